@@ -76,7 +76,7 @@ export interface ConsultedPool {
  * The pools of the tiers up to the one that serves. On any basis worse than up these are all pools, because an ok pool anywhere
  * would have been better.
  *
- * `lastTier` is a later tier that was also asked: for a trickle, for clients of full sites, or to fill up an answer. Drained
+ * `lastTier` is a later tier that was also asked: for a trickle, for sharing, for full sites, or to fill up an answer. Drained
  * endpoints count only if nothing is up or unknown, and standby endpoints only if nothing else is up: before that their verdicts
  * are not used. A forced-down endpoint counts, too: its cell has a limit only if the override ends, and then the answer changes.
  */

@@ -8,7 +8,7 @@ import { chooseSites } from '../answers/whole-sites.ts'
 import { type Decision, isAllDown } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health-table.ts'
-import { isSharingPool } from '../policies/share-clients.ts'
+import { sharesUpTo } from '../policies/share-clients.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Service } from '../service.ts'
@@ -55,9 +55,7 @@ export function evaluateFamily(
     : withoutSpill(main)
   const filled = fillUp(rule, spill.spread, { plan: { tiers }, choice, isRefused })
   const reached = Math.max(choice.tier, backup, filled.lastTier, spill.lastTier)
-  // Any later pool that comes back may join one that shares its clients.
-  const isShared = plan.tiers.slice(0, reached + 1).some((tier) => tier.some((one) => isSharingPool(one, question)))
-  const asksAll = plan.readsVerdicts || isShared || (plan.trickle > 0 && backup < 0)
+  const asksAll = plan.readsVerdicts || sharesUpTo(plan.tiers, reached, question) || (plan.trickle > 0 && backup < 0)
   const lastTier = asksAll ? tiers.length - 1 : reached
   const consulted = listWithIpv6(choice, { tiers: plan.tiers, lastTier, ipv6 })
   const lifetime = limitLifetime(service, consulted, client.view, health)

@@ -144,12 +144,32 @@ function siteOfEachBucket({ variants, buckets }: Decision): string {
   return buckets === undefined ? sites.join(' ') : [...buckets].map((number) => sites[number]).join(' ')
 }
 
-test('the TTL of AAAA counts a site that fills up only that family', () => {
+test('the TTL of AAAA counts a site that fills up only that family, and no farther one', () => {
   const { service, health } = fixture(
-    { a: ['U/40', 'U/40', 'U/40 v6'], b: ['U/40', 'U/7 v6'] },
+    { a: ['U/40', 'U/40', 'U/40 v6'], b: ['U/40', 'U/7 v6'], c: ['U/3', 'U/3 v6'] },
     { steps: [{ kind: 'nearest' }], missingFamily: 'same_site', answers: 2, minAnswers: 2, ttl: { min: 1, max: 60 } },
   )
   const [a, aaaa] = ['ipv4', 'ipv6'].map((family) => decide(service, family, placedAt(0, 1), health))
   expect([served(a), a.ttl]).toEqual([['a1', 'a2'], 40])
   expect([served(aaaa), aaaa.ttl]).toEqual([['a3', 'b2'], 7])
+})
+
+test('the TTL of AAAA counts the last resort, as that of A does', () => {
+  const all = fixture(
+    { a: ['D/40', 'D/40 v6'], sorry: ['U/7', 'U/7 v6'] },
+    { missingFamily: 'same_site', ttl: { min: 1, max: 60 } },
+  )
+  const [own, sorry] = all.service.pools
+  const nested = { service: { ...all.service, name: 'sorry', pools: [sorry] }, weight: 0 }
+  const service = { ...all.service, pools: [own, { ...sorry, site: -1, endpoints: [], nested, isLastResort: true }] }
+  expect(['ipv4', 'ipv6'].map((family) => decide(service, family, placedAt(0), all.health).ttl)).toEqual([7, 7])
+})
+
+test("an AAAA answer of another site has the shortest TTL if the client's rule ends soon", () => {
+  const { service, health } = fixture(
+    { a: ['U', 'D v6'], b: ['D', 'U v6'] },
+    { steps: [{ kind: 'nearest' }], missingFamily: 'same_site', ttl: { min: 5, max: 60 } },
+  )
+  const decision = decide(service, 'ipv6', { ...placedAt(0, 1), endsSoon: true }, health)
+  expect([served(decision), decision.ttl]).toEqual([['b2'], 5])
 })

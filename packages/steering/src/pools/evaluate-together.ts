@@ -7,6 +7,7 @@ import { type Lifetime, limitLifetime, listConsulted, shorterLifetime } from '..
 import { isAbsent } from '../answers/whole-sites.ts'
 import { isAllDown } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
+import { sharesUpTo } from '../policies/share-clients.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
@@ -43,7 +44,8 @@ export function evaluateTogether(question: SteeringQuestion, decideNested: Decid
   const alone = evaluateFamily(question, decideNested)
   if (lead.pools.length === 0) return alone
   const lifetime = shorterLifetime(alone.lifetime, lead.lifetime)
-  const { ttl, validUntil } = lifetime
+  const ttl = Math.min(alone.outcome.ttl, lifetime.ttl)
+  const validUntil = Math.min(alone.outcome.validUntil, lifetime.validUntil)
   const dependsOnClient = alone.outcome.dependsOnClient || lead.outcome.dependsOnClient
   const basisOfIpv4 = lead.outcome.basis
   return {
@@ -123,7 +125,8 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
     }),
   )
   const { standIn, failing, backup, spill, ramping, outcome } = lead
-  const lifetime = filled.lastTier > lead.filled.lastTier ? lifetimeOfAll(question, lead, ipv6) : lead.lifetime
+  const lifetime =
+    filled.lastTier > lead.filled.lastTier ? filledLifetime(question, lead, plan, filled.lastTier) : lead.lifetime
   // Written out, because copying `lead` with `...` takes longer than the rest of this function.
   return {
     pools: ipv6,
@@ -151,9 +154,12 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
   }
 }
 
-/** For an answer that is filled up from pools that IPv4 has not consulted. Their IPv4 counts too, because it orders them. */
-function lifetimeOfAll({ service, client, health }: SteeringQuestion, lead: Findings, ipv6: Tier): Lifetime {
-  const consulted = listConsulted(lead.choice, [[...lead.pools, ...ipv6]], 0)
+/** For an answer that is filled up from tiers that IPv4 has not consulted. Their IPv4 counts too, because it can join tiers. */
+function filledLifetime(question: SteeringQuestion, lead: Findings, plan: Tiers, reached: number): Lifetime {
+  const { service, client, health } = question
+  const both = plan.tiers.map((tier, i) => [...tier, ...(lead.plan.tiers[i] ?? [])])
+  const asksAll = plan.readsVerdicts || sharesUpTo(both, reached, question)
+  const consulted = listConsulted(lead.choice, both, asksAll ? both.length - 1 : reached)
   return shorterLifetime(lead.lifetime, limitLifetime(service, consulted, client.view, health))
 }
 
