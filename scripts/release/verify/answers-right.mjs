@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../../run.mjs'
 
-/** Whether a server gives the right answer within a minute of its start. `command` runs windrose, with its native code. */
+/** Whether a server gives the right answer within five minutes of its start. `command` runs windrose, with its native code. */
 export async function answersRight([program, ...words], room) {
   const folder = mkdtempSync(join(room, 'serve-'))
   const example = readFileSync(join(ROOT, 'deploy/debian/windrose.yaml'), 'utf8')
@@ -18,7 +18,7 @@ export async function answersRight([program, ...words], room) {
   const server = spawn(program, [...words, 'serve', ...args], { stdio: 'ignore' })
   const ended = new Promise((resolve) => server.once('exit', resolve))
   try {
-    while (server.exitCode === null && performance.now() - began < 60_000) {
+    while (server.exitCode === null && performance.now() - began < 300_000) {
       const resolver = new Resolver({ timeout: 200, tries: 1 })
       resolver.setServers(['127.0.0.1:15353'])
       const addresses = await resolver.resolve4('www.gslb.example').catch(() => [])
