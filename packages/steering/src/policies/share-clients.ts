@@ -29,13 +29,8 @@ export function shareClients(
   return [...tiers.slice(0, at), joined, ...rest.filter(({ length }) => length > 0)]
 }
 
-/** Whether a pool of the tiers up to `last` shares its clients. Then the later pools matter too: one that comes back may join it. */
-export function sharesUpTo(tiers: readonly Tier[], last: number, circumstances: Circumstances): boolean {
-  return tiers.slice(0, last + 1).some((tier) => tier.some((state) => isSharingPool(state, circumstances)))
-}
-
 /** One marked endpoint is enough, because an endpoint that is forced up has no mark. */
-function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
+export function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
   return inService.up.some(({ index }) => isSharingCell(cellAt(health, client.view, index)))
 }
 

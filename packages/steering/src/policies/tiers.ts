@@ -4,7 +4,7 @@ import { failover } from './failover.ts'
 import { areaOf, geo } from './geo.ts'
 import { latency } from './latency.ts'
 import { nearest } from './nearest.ts'
-import { shareClients } from './share-clients.ts'
+import { isSharingPool, shareClients } from './share-clients.ts'
 import type { Circumstances, StepRule, Tier } from './tier.ts'
 
 /** All pools in order of preference, how answers are drawn, and whether another client could get another order. */
@@ -67,6 +67,18 @@ export function splitTiers(policy: readonly Step[], pools: readonly PoolState[],
     readsVerdicts,
     areas,
   }
+}
+
+/**
+ * Whether a verdict can move a pool from a later tier into the tiers up to `last`. Then every pool limits the TTL. A step may order
+ * by verdicts, and a pool that comes back may join one that shares its clients.
+ */
+export function mayMoveUp(
+  { tiers, readsVerdicts }: Pick<Tiers, 'tiers' | 'readsVerdicts'>,
+  last: number,
+  circumstances: Circumstances,
+): boolean {
+  return readsVerdicts || tiers.slice(0, last + 1).some((tier) => tier.some((one) => isSharingPool(one, circumstances)))
 }
 
 function isDraw(step: Step): step is Extract<Step, { kind: DrawKind }> {

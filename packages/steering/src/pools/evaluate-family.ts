@@ -8,9 +8,8 @@ import { chooseSites } from '../answers/whole-sites.ts'
 import { type Decision, isAllDown } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health-table.ts'
-import { sharesUpTo } from '../policies/share-clients.ts'
 import type { Tier } from '../policies/tier.ts'
-import { splitTiers, type Tiers } from '../policies/tiers.ts'
+import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Service } from '../service.ts'
 import { type PoolState, readPools } from './pool-state.ts'
 import { type Spill, spillOver } from './spill.ts'
@@ -55,7 +54,7 @@ export function evaluateFamily(
     : withoutSpill(main)
   const filled = fillUp(rule, spill.spread, { plan: { tiers }, choice, isRefused })
   const reached = Math.max(choice.tier, backup, filled.lastTier, spill.lastTier)
-  const asksAll = plan.readsVerdicts || sharesUpTo(plan.tiers, reached, question) || (plan.trickle > 0 && backup < 0)
+  const asksAll = mayMoveUp(plan, reached, question) || (plan.trickle > 0 && backup < 0)
   const lastTier = asksAll ? tiers.length - 1 : reached
   const consulted = listWithIpv6(choice, { tiers: plan.tiers, lastTier, ipv6 })
   const lifetime = limitLifetime(service, consulted, client.view, health)

@@ -7,9 +7,8 @@ import { type Lifetime, limitLifetime, listConsulted, shorterLifetime } from '..
 import { isAbsent } from '../answers/whole-sites.ts'
 import { isAllDown } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
-import { sharesUpTo } from '../policies/share-clients.ts'
 import type { Tier } from '../policies/tier.ts'
-import { splitTiers, type Tiers } from '../policies/tiers.ts'
+import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
 import { type DecideNested, evaluateFamily } from './evaluate-family.ts'
 import { followSites } from './follow-sites.ts'
@@ -158,7 +157,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
 function filledLifetime(question: SteeringQuestion, lead: Findings, plan: Tiers, reached: number): Lifetime {
   const { service, client, health } = question
   const both = plan.tiers.map((tier, i) => [...tier, ...(lead.plan.tiers[i] ?? [])])
-  const asksAll = plan.readsVerdicts || sharesUpTo(both, reached, question)
+  const asksAll = mayMoveUp({ tiers: both, readsVerdicts: plan.readsVerdicts }, reached, question)
   const consulted = listConsulted(lead.choice, both, asksAll ? both.length - 1 : reached)
   return shorterLifetime(lead.lifetime, limitLifetime(service, consulted, client.view, health))
 }
