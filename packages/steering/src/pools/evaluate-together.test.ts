@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
-import { RAMP_SHIFT } from '../health-table.ts'
+import { RAMP_SHIFT, SHARING } from '../health-table.ts'
 import type { Service, Step } from '../service.ts'
 import { anyClient, anyFixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 
@@ -152,6 +152,19 @@ test('the TTL of AAAA counts a site that fills up only that family, and no farth
   const [a, aaaa] = ['ipv4', 'ipv6'].map((family) => decide(service, family, placedAt(0, 1), health))
   expect([served(a), a.ttl]).toEqual([['a1', 'a2'], 40])
   expect([served(aaaa), aaaa.ttl]).toEqual([['a3', 'b2'], 7])
+  health.changesAt[4] = 5000
+  expect(decide(service, 'ipv6', placedAt(0, 1), health).validUntil).toBe(5000)
+})
+
+test('the TTL of AAAA counts a farther site if the site that fills it up shares its clients', () => {
+  const { service, health } = fixture(
+    { a: ['U/40', 'U/40', 'U/40 v6'], b: ['U/40', 'U/40 v6'], c: ['D/7', 'U/40 v6'] },
+    { ...NEAREST, answers: 2, minAnswers: 2, ttl: { min: 1, max: 60 } },
+  )
+  const ttl = () => decide(service, 'ipv6', placedAt(0, 1, 2), health).ttl
+  expect(ttl()).toBe(40)
+  health.cells[3] |= SHARING
+  expect(ttl()).toBe(7)
 })
 
 test('the TTL of AAAA counts the last resort, as that of A does', () => {
@@ -163,6 +176,8 @@ test('the TTL of AAAA counts the last resort, as that of A does', () => {
   const nested = { service: { ...all.service, name: 'sorry', pools: [sorry] }, weight: 0 }
   const service = { ...all.service, pools: [own, { ...sorry, site: -1, endpoints: [], nested, isLastResort: true }] }
   expect(['ipv4', 'ipv6'].map((family) => decide(service, family, placedAt(0), all.health).ttl)).toEqual([7, 7])
+  all.health.changesAt[3] = 5000
+  expect(decide(service, 'ipv6', placedAt(0), all.health).validUntil).toBe(5000)
 })
 
 test("an AAAA answer of another site has the shortest TTL if the client's rule ends soon", () => {
