@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../../run.mjs'
 
-/** Whether a server gives the right answer within five minutes of its start. `command` runs windrose, with its native code. */
-export async function answersRight([program, ...words], room) {
+/** Whether a server gives the right answer within `limitMs` of its start. `command` runs windrose, with its native code. */
+export async function answersRight([program, ...words], room, limitMs = 60_000) {
   const folder = mkdtempSync(join(room, 'serve-'))
   const example = readFileSync(join(ROOT, 'deploy/debian/windrose.yaml'), 'utf8')
   cpSync(join(ROOT, 'deploy/debian/gslb.example.zone'), join(folder, 'gslb.example.zone'))
@@ -18,7 +18,7 @@ export async function answersRight([program, ...words], room) {
   const server = spawn(program, [...words, 'serve', ...args], { stdio: 'ignore' })
   const ended = new Promise((resolve) => server.once('exit', resolve))
   try {
-    while (server.exitCode === null && performance.now() - began < 300_000) {
+    while (server.exitCode === null && performance.now() - began < limitMs) {
       const resolver = new Resolver({ timeout: 200, tries: 1 })
       resolver.setServers(['127.0.0.1:15353'])
       const addresses = await resolver.resolve4('www.gslb.example').catch(() => [])

@@ -69,7 +69,8 @@ export async function verifyArm64(file, folder, version) {
   claim('windrose --version works on arm64', said.stdout.startsWith(`${version} (`), said.stderr)
   const checked = run('check', join(root, 'etc/windrose/windrose.yaml'))
   claim('windrose check works on arm64', /valid/.test(checked.stdout), checked.stderr)
-  claim('windrose serve answers on arm64', await answersRight(command, folder))
+  // An emulated processor can take more than a minute to start the server.
+  claim('windrose serve answers on arm64', await answersRight(command, folder, 300_000))
 }
 
 /** The compose file that uses the image. */
