@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { isAlias, isCollection, isPair, isScalar, parseDocument, stringify } from 'yaml'
+import { isAlias, isCollection, isPair, isScalar, parseDocument, stringify, visit } from 'yaml'
 import { parseInSlices } from './parse-in-slices.ts'
 import { readDocument, readList } from './read-document.ts'
 
@@ -10,7 +10,16 @@ function shape(node) {
   return isScalar(node) || isAlias(node) ? [node.range[0], node.anchor, node.source, node.value] : node
 }
 
-const whole = (text) => parseDocument(text, { version: '1.2', uniqueKeys: false, stringKeys: true })
+/** The library's reading. A value that it parsed and then left out counts as an error. */
+function whole(text) {
+  const document = parseDocument(text, { version: '1.2', uniqueKeys: false, stringKeys: true, keepSourceTokens: true })
+  visit(document, {
+    Pair(_, pair) {
+      if (pair.value === null && pair.srcToken?.value) document.errors.push('a value is left out')
+    },
+  })
+  return document
+}
 
 const printed = fc
   .tuple(fc.array(fc.jsonValue({ maxDepth: 3 }), { minLength: 3 }), fc.boolean(), fc.boolean())
@@ -28,6 +37,7 @@ const LINES = [
   'c: |',
   'd: &x',
   '? e',
+  ': g',
   '# f',
   '',
   '---',
@@ -53,7 +63,7 @@ test('a text has the same nodes and positions in slices as in one piece, or is i
         shape(expected.contents)?.items ?? [],
       )
     }),
-    { numRuns: 400 },
+    { numRuns: 400, examples: [['? e\n- a: 1\n  - a\n- a\n- a\n', 1]] },
   )
 })
 
@@ -89,4 +99,22 @@ test('a syntax error in an early slice is reported at its line', () => {
   for (const { problems } of [readDocument('f', text), [...readList('f', text)].at(-1)]) {
     expect(problems).toMatchObject([{ position: { line: 41, column: 3 } }])
   }
+})
+
+test.each([
+  ['at the top', '? listen\n- 127.0.0.1:53\n', 1, 1],
+  ['in a mapping', 'a:\n  ? "b"\n    [c]\n', 2, 3],
+  ['in an early slice', `${FILLER}- ? a\n  - b\n${FILLER}`, 41, 3],
+  ['that is cut into slices', `? a\n${FILLER}`, 1, 1],
+])('after "? key", a value without its colon is refused: one %s', (_, text, line, column) => {
+  const message = 'not valid YAML: the value of a key with "?" must start with ": "'
+  for (const { document, problems } of [readDocument('f', text), [...readList('f', text)].at(-1)]) {
+    expect(problems).toMatchObject([{ message, position: { line, column } }])
+    expect(document).toBeUndefined()
+  }
+})
+
+test('"? key" is read with a value after a colon, and without a value', () => {
+  const { document, problems } = readDocument('f', '? a\n: - 1\n? b\n# c\n? d\n')
+  expect([document.value, problems]).toEqual([{ a: [1], b: null, d: null }, []])
 })

@@ -54,8 +54,22 @@ export function* parseInSlices(text: string, slicing: Slicing = {}): Generator<D
   if (second !== undefined) {
     document!.errors.push(new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', 'a second document'))
   }
+  refuseDroppedValues(tokens.find((token) => token.type === 'document')?.value, document!.errors)
   yield slices.complete(document!)
   return true
+}
+
+/** If the `:` between `? key` and its value is missing, the composer drops the value and reports nothing. */
+function refuseDroppedValues(token: CST.Token | undefined, errors: YAMLParseError[]): void {
+  if (token?.type !== 'block-map' && token?.type !== 'block-seq') return
+  for (const { start, sep, value } of token.items) {
+    const mark = start.find(({ type }) => type === 'explicit-key-ind')
+    if (mark !== undefined && value !== undefined && !sep?.some(({ type }) => type === 'map-value-ind')) {
+      const message = 'the value of a key with "?" must start with ": "'
+      errors.push(new YAMLParseError([mark.offset, mark.offset + 1], 'MISSING_CHAR', message))
+    }
+    refuseDroppedValues(value, errors)
+  }
 }
 
 /** The nodes that were made early, until the rest of their collection is parsed. */
@@ -69,6 +83,7 @@ class Slices {
   cut(open: CST.BlockMap | CST.BlockSequence): Document.Parsed {
     const value = { ...open, items: open.items.splice(0, open.items.length - OPEN_ENTRIES) } as typeof open
     const [slice] = new Composer(OPTIONS).compose([{ type: 'document', offset: open.offset, start: [], value }])
+    refuseDroppedValues(value, slice!.errors)
     open.offset = slice!.contents!.range[1]
     return slice!
   }
