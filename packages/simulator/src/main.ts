@@ -24,7 +24,7 @@ was judged and excused. Exits with 1 if one breaks.
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written;
                      of the alarm alone: outages, or company (each seed is an hour without an outage);
-                     of sites that half work: gray, bursts, overloads or firewalls;
+                     of sites that half work: gray, bursts, overloads, regret or firewalls;
                      of the share of requests that fail: shares;
                      of deploys on a bad day: deploys;
                      of alerts that end while a pool stays down: standby

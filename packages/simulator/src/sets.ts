@@ -6,6 +6,7 @@ import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
 import { badDay } from './subjects/pipelines/bad-days.ts'
+import { regretHistory } from './subjects/regret/histories.ts'
 import { rolesHistory } from './subjects/roles/roles.ts'
 import { shareHistory } from './subjects/shares/histories.ts'
 
@@ -19,6 +20,7 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   gray: grayHistory,
   bursts: burstHistory,
   overloads: (seed) => overloadHistory(seed),
+  regret: regretHistory,
   firewalls: firewallHistory,
   shares: shareHistory,
   roles: (seed) => rolesHistory(seed),

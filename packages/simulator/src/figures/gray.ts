@@ -6,6 +6,7 @@ import { deployFigures } from './deploys.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
 import { noiseFigures } from './noise.ts'
 import { OVERLOAD_FIGURES } from './overload.ts'
+import { REGRET_FIGURES } from './regret.ts'
 import { SHARE_FIGURES } from './shares.ts'
 
 type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
@@ -19,6 +20,7 @@ export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   bursts: burstFigures,
   noise: noiseFigures,
   ...OVERLOAD_FIGURES,
+  ...REGRET_FIGURES,
   company: companyFigures,
   deploys: deployFigures,
   ...SHARE_FIGURES,

@@ -51,9 +51,10 @@ export function askWithTtl(
   label: string,
   site: string,
   family: Family = 'ipv4',
+  subnet = 255,
 ): (Answer & { readonly ttlSeconds: number }) | undefined {
   if (!server.process?.isRunning) return undefined
-  const client = readAddress(addressAt(world.layout, site, 255, 1))!
+  const client = readAddress(addressAt(world.layout, site, subnet, 1))!
   const qtype = family === 'ipv4' ? Rtype.A : Rtype.AAAA
   const response = server.dns?.respond(queryFor(label, qtype), client) as Uint8Array | undefined
   if (response === undefined) return undefined

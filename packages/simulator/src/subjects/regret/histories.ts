@@ -1,0 +1,47 @@
+import { Draw } from '../../draw.ts'
+import { faultStep, type History } from '../../history.ts'
+import { Crowd, SURGE_AT } from '../gray/crowd.ts'
+import { addInitService, initFleet } from '../gray/init-fleet.ts'
+import { RegretJudge } from './judge-regret.ts'
+import { drawScene, type RegretScene } from './scenes.ts'
+
+export interface RegretHistory extends History {
+  readonly watchers: readonly RegretJudge[]
+}
+
+/** The scenes are services of one fleet, which the first one chooses. They are watched, but not ruled on. */
+export function watchScenes(seed: number, scenes: readonly RegretScene[]): RegretHistory {
+  const { forMs, isAlone } = scenes[0]!
+  const fleet = initFleet(seed, forMs)
+  const layout = { ...fleet.layout, servers: fleet.layout.servers.slice(0, isAlone ? 1 : undefined) }
+  const history = { ...fleet, layout, endMs: SURGE_AT + forMs }
+  const watchers = scenes.map((scene) => {
+    const service = addInitService(history, scene)
+    const watcher = new RegretJudge(service, new Crowd(service, scene, new Draw(seed).fork(service.name)))
+    history.judges.push(watcher.crowd.observe, watcher.observe)
+    return watcher
+  })
+  return { ...history, watchers }
+}
+
+/** The same under the judge of C13. A server loses its disk at `replacedAtMs` after the start of the faults. */
+export function judgeScenes(
+  seed: number,
+  scenes: readonly RegretScene[],
+  { regretMax, replacedAtMs }: { readonly regretMax: number; readonly replacedAtMs: number },
+): History {
+  const history = watchScenes(seed, scenes)
+  for (const watcher of history.watchers) history.judges.push((world) => watcher.rule(world, regretMax))
+  history.steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, SURGE_AT + replacedAtMs, 5000))
+  return history
+}
+
+/** Three random scenes. In one of them, half of the users keep their connections. */
+export function regretHistory(seed: number): History {
+  const draw = new Draw(seed)
+  const scenes = [false, false, true].map((keepsConnections) => ({ ...drawScene(draw), keepsConnections }))
+  return judgeScenes(seed, scenes, { regretMax: REGRET_MAX, replacedAtMs: draw.between(0, 800_000) })
+}
+
+/** EC13: only a move shows what a substitute can carry, and two faults in a row look like overload. */
+const REGRET_MAX = 90
