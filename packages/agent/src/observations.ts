@@ -3,6 +3,9 @@ import {
   type CountedProbes,
   EARLY_MAX,
   type EarlyScores,
+  SAMPLED_MAX,
+  type SampleCount,
+  type SampleCounts,
   StateRow,
   type TargetDetail,
   type TargetIds,
@@ -18,6 +21,7 @@ export interface Observation {
   readonly counted?: keyof CountedProbes | undefined
   /** Its entry in `EarlyScores`. */
   readonly early?: number | undefined
+  readonly sampled?: SampleCount | undefined
 }
 
 /** What a prober sees of its targets, by id. */
@@ -31,6 +35,8 @@ export class Observations {
   #counted: CountedProbes | undefined
   readonly #earlyById = new Map<string, number>()
   #early: EarlyScores | undefined
+  readonly #sampled = new Map<string, SampleCount>()
+  #sampledCopy: SampleCounts | undefined
   #isCut = false
   #revision = 0
   readonly #row = new StateRow((id) => this.#byId.get(id)?.state ?? TargetState.none)
@@ -81,6 +87,7 @@ export class Observations {
     else this.#troubled.set(id, observation)
     this.#counted = undefined
     this.#setEarly(id, observation.early)
+    this.#setSampled(id, observation.sampled)
     this.#setPassive(id, observation.detail?.isPassive === true)
     this.#revision++
   }
@@ -93,6 +100,7 @@ export class Observations {
     this.#passiveCopy = undefined
     this.#troubled.clear()
     this.#earlyById.clear()
+    this.#sampled.clear()
     this.#row.touchAll()
     this.#revision++
   }
@@ -133,6 +141,20 @@ export class Observations {
     return this.#early
   }
 
+  /** Undefined while all is well. If the list has no room for all, a target keeps its place in it. */
+  sampled(): SampleCounts | undefined {
+    if (this.#sampled.size === 0) return undefined
+    this.#sampledCopy ??= Object.fromEntries([...this.#sampled].slice(0, SAMPLED_MAX))
+    return this.#sampledCopy
+  }
+
+  #setSampled(id: string, count: SampleCount | undefined): void {
+    if (this.#sampled.get(id) === count) return
+    if (count === undefined) this.#sampled.delete(id)
+    else this.#sampled.set(id, count)
+    this.#sampledCopy = undefined
+  }
+
   #setEarly(id: string, early: number | undefined): void {
     if (this.#earlyById.get(id) === early) return
     if (early === undefined) this.#earlyById.delete(id)
@@ -149,6 +171,7 @@ export class Observations {
   #delete(id: string): void {
     this.#setPassive(id, false)
     this.#setEarly(id, undefined)
+    this.#setSampled(id, undefined)
     if (this.#troubled.delete(id)) this.#counted = undefined
     this.#byId.delete(id)
     this.#unreliable.delete(id)

@@ -7,6 +7,7 @@ import {
   fromPublishedTarget,
   type ProbeResult,
   type ProbeTarget,
+  type SampleCounts,
   type TargetDetail,
   type TargetIds,
   TargetState,
@@ -69,6 +70,8 @@ export interface Prober {
   counted(): CountedProbes | undefined
   /** What quick samples have found; undefined if nothing. `onStateChange` announces it. */
   early(): EarlyScores | undefined
+  /** The running counts of the targets in doubt; undefined if there are none. `onStateChange` announces each failure. */
+  sampled(): SampleCounts | undefined
   /** Grows when the result of `states`, `detail` or `isCut` changes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
@@ -173,11 +176,12 @@ export function startProber(
     const state = passive ? TargetState.down : alive
     const hasFailed = passive || failures.has(id) || known?.results.success === undefined
     const counted = check.isAuxiliary ? undefined : countedAs(state, hasFailed)
-    const early = earlyScoreOf(scores.get(id))
+    const [early, sampled] = [earlyScoreOf(scores.get(id)), scores.countOf(id)]
     const hasTurned = before.state !== state || before.detail?.isPassive !== updated?.reported?.isPassive
-    const isNews = hasTurned || before.counted !== counted || before.early !== early
-    if (!isNews && before.detail === updated?.reported) return
-    const observation = { state, detail: updated?.reported, counted, early }
+    const isNews =
+      hasTurned || before.counted !== counted || before.early !== early || before.sampled?.[1] !== sampled?.[1]
+    if (!isNews && before.detail === updated?.reported && before.sampled === sampled) return
+    const observation = { state, detail: updated?.reported, counted, early, sampled }
     observations.set(id, observation)
     onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
@@ -231,7 +235,7 @@ export function startProber(
     showAll()
   }
 
-  const scheduler = new Scheduler({
+  const scheduler: Scheduler = new Scheduler({
     agent: name,
     clock,
     random,
@@ -256,7 +260,7 @@ export function startProber(
     lostMs: () => lost.ms,
     scores,
     onSample: (target, sample, pace) => {
-      if (scores.add(target.id, sample, pace)) show(target)
+      if (scores.add(target.id, sample, pace, scheduler.isCompared(target.id))) show(target)
       if (pace === 'quick') onQuickSample?.(target.id, sample === 'failed')
     },
     onCounted: ({ id }, hasFailed, durationMs) => failures.take(id, hasFailed, durationMs),
@@ -327,6 +331,7 @@ export function startProber(
     passive: () => observations.passive(),
     counted: () => observations.counted(),
     early: () => observations.early(),
+    sampled: () => observations.sampled(),
     memory: () => ({ ...reporter.memory(), ...scores.memory(targets) }),
     stats: () => ({
       ...scheduler.stats,

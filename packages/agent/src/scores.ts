@@ -1,4 +1,4 @@
-import { addToScore, type FailureScore, type Pace, type Sample } from '@windrose/health'
+import { addToScore, type FailureScore, failureIn, type Pace, type Sample, type SampleCount } from '@windrose/health'
 import type { Timing } from '@windrose/system'
 
 export interface ScoresMemory {
@@ -13,6 +13,7 @@ export class Scores {
   readonly #clock: Timing
   readonly #scores: Map<string, FailureScore>
   readonly #pausedAt: Map<string, number>
+  readonly #counts = new Map<string, SampleCount>()
 
   constructor(clock: Timing, { scores = {}, paused = [] }: ScoresMemory = {}) {
     this.#clock = clock
@@ -24,13 +25,23 @@ export class Scores {
     return this.#scores.get(id)
   }
 
-  /** Returns whether the score has changed. */
-  add(id: string, sample: Sample, pace: Pace): boolean {
+  countOf(id: string): SampleCount | undefined {
+    return this.#counts.get(id)
+  }
+
+  /**
+   * Returns whether the score or the count has changed. While a target `isCompared`, all its samples count as quick ones: their load may
+   * be what fails the regular probes, so these confirm nothing.
+   */
+  add(id: string, sample: Sample, pace: Pace, isCompared = false): boolean {
     const before = this.#scores.get(id)
-    const score = addToScore(before, sample, pace)
+    const score = addToScore(before, sample, isCompared ? 'quick' : pace)
     if (score !== undefined) this.#scores.set(id, score)
     else if (this.#scores.delete(id) && before!.earlyPercent !== undefined && !before!.isUnreliable) this.pause(id)
-    return score !== before
+    if (score === undefined && !isCompared) return this.#counts.delete(id) || before !== undefined
+    const [samples, failures] = this.#counts.get(id) ?? [0, 0]
+    this.#counts.set(id, [samples + 1, Math.round(10 * (failures + failureIn(sample))) / 10])
+    return true
   }
 
   /** For a target that limits its rate: it has said so, or regular samples have not confirmed what quick ones found. */
@@ -51,6 +62,7 @@ export class Scores {
   forget(id: string): void {
     this.#scores.delete(id)
     this.#pausedAt.delete(id)
+    this.#counts.delete(id)
   }
 
   memory(targets: ReadonlyMap<string, unknown>): ScoresMemory {
@@ -60,4 +72,4 @@ export class Scores {
   }
 }
 
-const PAUSE_MS = 3_600_000
+export const PAUSE_MS = 3_600_000

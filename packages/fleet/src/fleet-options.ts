@@ -68,4 +68,4 @@ export type FleetProber = Pick<
   'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
   DoubtingProber &
-  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early' | 'sample'>>
+  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early' | 'sampled' | 'sample'>>

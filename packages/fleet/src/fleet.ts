@@ -19,6 +19,7 @@ import { AuxiliaryTargets } from './auxiliary-targets.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
 import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
+import { MoveExchange } from './entries/move-exchange.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
 import { PARTS } from './entries/parts.ts'
 import { TargetDistributor } from './entries/target-distributor.ts'
@@ -55,6 +56,7 @@ export class Fleet {
   readonly #uptimes: PeerUptimes
   readonly #pushSharing: PushSharing
   readonly #parts: SharedParts
+  readonly #moves: MoveExchange
   readonly #targets: TargetDistributor
   readonly #peers: Peers
   readonly #voteCounter: VoteCounter
@@ -136,6 +138,7 @@ export class Fleet {
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
+    this.#moves = new MoveExchange(this.#parts, this.verdicts.records, this.verdicts.unreliable)
     this.roster = new Roster(options, this.#parts)
     this.auxiliary = new AuxiliaryTargets(this, this.#targets, this.#prober, this.#peers)
     const onReceived = (): void => this.#saver.noteMinorChange()
@@ -239,7 +242,9 @@ export class Fleet {
     this.#findServiceProblems()
     const uptime = Math.round(this.#options.clock.monotonicMs())
     const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact) }
-    const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, situation)
+    this.#moves.step(endpointIndex)
+    const moment = { now, timeMs, compared: this.verdicts.unreliable.compared }
+    const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, moment)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))

@@ -54,11 +54,11 @@ export {
   stateBeforeLoss,
 } from './problems/survival.ts'
 export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
+export { ProbeTally } from './samples/probe-tally.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
 export type { UnreliablePool } from './unreliable/episodes.ts'
 export type { Overload } from './unreliable/overloads.ts'
-export { ProbeTally } from './unreliable/probe-tally.ts'
 export { ScoreVotes } from './unreliable/score-votes.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
 export type { IndexedEndpoint } from './verdicts/endpoint-index.ts'

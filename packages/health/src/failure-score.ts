@@ -66,6 +66,11 @@ export function addToScore(
   return isEarly ? { ...added, points: UNCONFIRMED, earlyPercent: percent } : { ...added, isUnreliable: true }
 }
 
+/** How much of a failure a sample is. */
+export function failureIn(sample: Sample): number {
+  return Math.max(0, POINTS.regular[sample] / POINTS.regular.failed)
+}
+
 /** Whether the prober finds the target unreliable, early or for certain. */
 export function hasVerdict(score: FailureScore | undefined): boolean {
   return score !== undefined && (score.isUnreliable || score.earlyPercent !== undefined)

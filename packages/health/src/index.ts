@@ -83,6 +83,7 @@ export {
 export {
   addToScore,
   type FailureScore,
+  failureIn,
   hasVerdict,
   isSuspect,
   PASSES_FOR_A_FAILURE,
@@ -135,6 +136,7 @@ export { findPredecessors } from './targets/patience.ts'
 export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
+export { COMPARISON, SAMPLED_MAX, type SampleCount, type SampleCounts, sumFailures } from './targets/sample-counts.ts'
 export { StateRow } from './targets/state-row.ts'
 export {
   type DetailLookup,

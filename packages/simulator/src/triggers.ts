@@ -16,6 +16,7 @@ import { deployStep } from './subjects/pipelines/deploy.ts'
 import { checkNameServers } from './subjects/pipelines/name-servers.ts'
 import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
+import { writtenRegret } from './subjects/regret/histories.ts'
 import { rolesHistory } from './subjects/roles/roles.ts'
 import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
 import { shareFleet, withRecovery, withScenes } from './subjects/shares/histories.ts'
@@ -155,6 +156,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     addGray(history, { plot: 'deploys', sizes: [2, 1] })
     return { ...history, endMs: 80_000 }
   },
+  regret: () => writtenRegret(1),
   burst: () => burstHistory(1),
   overload: () => overloadHistory(1, SURGES['2 sites shed']),
   'private-address': () => behindFirewalls(1, [{ kind: 'private', at: 'ams' }], ['ams']),

@@ -1,4 +1,4 @@
-import type { RampStep } from './pools/ramp.ts'
+import { type RampStep, rampPercent } from './pools/ramp.ts'
 
 /**
  * All verdicts by endpoint index, in the form that steering reads: one 32-bit cell for each endpoint and view.
@@ -10,7 +10,8 @@ import type { RampStep } from './pools/ramp.ts'
  *   bit  5     by result. Down: disputed, some place sees it up. Unknown: stale, it was up when somebody last saw it. Up: warming,
  *              its ramp is that of a new endpoint; or, without a ramp, sharing
  *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
- *              them. Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
+ *              them. Up and flapping: it sheds clients, and keeps so many quarters of them.
+ *              Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
  *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
  *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
@@ -155,6 +156,11 @@ export function partlyDrained(cell: number, percent: number): number {
 
 export function cellRamp(cell: number): RampStep {
   return (cell & Verdict.up && (cell >>> RAMP_SHIFT) & 0b11) as RampStep
+}
+
+/** The percentage of clients for which an endpoint that is up also ranks so. */
+export function cellOpenPercent(cell: number): number {
+  return (cell & FLAPPING) === 0 ? rampPercent(cellRamp(cell)) : 25 * cellRamp(cell)
 }
 
 /** Seconds before checks can change the verdict; Infinity when they never can. */

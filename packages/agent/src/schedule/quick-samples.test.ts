@@ -233,3 +233,38 @@ test('a thread whose timers come late takes no quick samples', () => {
   }
   expect(starts).toEqual([400, 2501])
 })
+
+/** A server asks in each beat. Returns the number of probes. */
+async function compare(world, seconds) {
+  let probes = 0
+  for (let i = 0; i < seconds; i += 2) {
+    world.prober.hearDoubts(world.list.ids.map((id) => `!${id}`))
+    probes += (await world.pass(2000)).length
+  }
+  return probes
+}
+
+test('a comparison gets a counted sample each second, and both end soon after the last request', async () => {
+  const world = await watchSites([1], AVOIDING)
+  expect([world.prober.sampled(), await compare(world, 100)]).toEqual([undefined, 20 + 100])
+  expect(Object.values(world.prober.sampled())).toEqual([[120, 0]])
+  expect([(await world.pass(20_000)).length, world.prober.sampled()]).toEqual([4 + 3, undefined])
+})
+
+test('the samples of a comparison go on after a verdict, and no failure confirms it meanwhile', async () => {
+  const world = await watchSites([1], AVOIDING)
+  failHalf(world)
+  await compare(world, 60)
+  expect(Object.values(world.prober.sampled())[0][1]).toBeGreaterThan(20)
+  expect([earlyOf(world) > 0, percentOf(world)]).toEqual([true, 0])
+})
+
+test.each([
+  ['after status 429', {}, 4 + 1],
+  ['if the check turns them off', { quickSamples: 'off' }, 4],
+])('a comparison gets no samples %s', async (_, keys, probes) => {
+  const world = await watchSites([1], { ...AVOIDING, ...keys })
+  let count = 0
+  world.origin = () => ({ ...WELL, isRateLimited: count++ === 0 })
+  expect(await compare(world, 20)).toBe(probes)
+})

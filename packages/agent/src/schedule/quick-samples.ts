@@ -1,6 +1,6 @@
 import { type Check, hasVerdict, isSuspect, type ProbeResult, type Sample, usesTls } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
-import type { Scores } from '../scores.ts'
+import { PAUSE_MS, type Scores } from '../scores.ts'
 import { Allowance } from './allowance.ts'
 import type { Entry } from './entry.ts'
 import { type Owner, OwnerCounts } from './owner-counts.ts'
@@ -21,6 +21,9 @@ export interface QuickOptions {
  * Takes extra samples of a target that is in doubt: it has a score but no verdict, or another place suspects it. They come at the fast
  * interval and on new connections. They change only the score, so they can neither take a target down nor keep it up.
  *
+ * After a move, servers ask for samples of both places, to compare them (C13). These go on after a verdict, and beyond the budget of the
+ * target, because the servers limit their time. Only status 429 stops them.
+ *
  * Each target has a budget, and the owners share that of the prober evenly. Stray failures get only the upper half of an owner's
  * budget, so noise cannot use up what a sick target needs.
  */
@@ -30,6 +33,7 @@ export class QuickSamples {
   readonly #owners = new OwnerCounts()
   readonly #ofOwners = new Map<Owner, Allowance>()
   readonly #ofTargets = new WeakMap<Entry, { readonly budget: Allowance; sampledAt?: number }>()
+  readonly #limitedAt = new WeakMap<Entry, number>()
   readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
 
   constructor(options: QuickOptions) {
@@ -53,6 +57,8 @@ export class QuickSamples {
     if (!result.isRateLimited || result.isPassive || !samplesQuickly(check)) return result
     const { clock, scores } = this.#options
     scores.pause(id)
+    this.#limitedAt.set(entry, clock.monotonicMs())
+    this.end(entry)
     const agoMs = clock.monotonicMs() - (this.#ofTargets.get(entry)?.sampledAt ?? Number.NEGATIVE_INFINITY)
     return result.outcome === 'failure' && agoMs <= check.intervalMs ? { ...result, outcome: 'inconclusive' } : result
   }
@@ -60,6 +66,18 @@ export class QuickSamples {
   /** Samples a target that another place suspects. */
   hear(entry: Entry): void {
     if (this.#maySample(entry)) this.#begin(entry).asked = ASKED
+  }
+
+  /** Samples a target for the next seconds, because a server compares it with another. */
+  compare(entry: Entry): void {
+    const now = this.#options.clock.monotonicMs()
+    const isLimited = now - (this.#limitedAt.get(entry) ?? Number.NEGATIVE_INFINITY) < PAUSE_MS
+    if (samplesQuickly(entry.target.check) && !isLimited) this.#begin(entry).comparedUntil = now + COMPARED_MS
+  }
+
+  isCompared(entry: Entry): boolean {
+    const until = this.#doubted.get(entry)?.comparedUntil
+    return until !== undefined && this.#options.clock.monotonicMs() < until
   }
 
   /** Takes one sample whatever the score is, if the check and the budgets allow it. */
@@ -108,7 +126,8 @@ export class QuickSamples {
     const { id } = entry.target
     const doubted = this.#doubted.get(entry)!
     const isAsked = doubted.asked-- > 0
-    if (!this.#maySample(entry) || (!isAsked && scores.get(id) === undefined)) return void this.end(entry)
+    const isInDoubt = this.#maySample(entry) && (isAsked || scores.get(id) !== undefined)
+    if (!isInDoubt && !this.isCompared(entry)) return void this.end(entry)
     doubted.cancel = this.#sampleAfter(entry, paceMs(entry))
     if (!isLate && entry.sampler.isPassing && hasSpareRoom(entry) && this.#takeBudget(entry, doubted.owner))
       start(entry)
@@ -121,8 +140,9 @@ export class QuickSamples {
     const ofOwner = this.#ofOwners.get(owner) ?? new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND)
     this.#ofTargets.set(entry, ofTarget)
     this.#ofOwners.set(owner, ofOwner)
-    if (!ofOwner.has(now, isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2) || !ofTarget.budget.tryTake(now))
-      return false
+    const isCompared = this.isCompared(entry)
+    if (!ofOwner.has(now, isCompared || isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2)) return false
+    if (!isCompared && !ofTarget.budget.tryTake(now)) return false
     ofTarget.sampledAt = now
     ofOwner.take(now, Math.max(1, this.#owners.size) * (usesTls(check) || check.type === 'command' ? 1 : CHEAP))
     return true
@@ -133,6 +153,7 @@ interface Doubted {
   readonly owner: Owner
   /** The samples that the suspicion of another place still asks for. */
   asked: number
+  comparedUntil?: number
   /** Ends the timer of the next sample. */
   cancel: Cancel
 }
@@ -151,6 +172,8 @@ const FIRST_MS = 300
 const LATE_MS = 100
 /** As many as clear one failure. */
 const ASKED = 12
+/** A server repeats its request in each beat, and one beat may be lost. */
+const COMPARED_MS = 5000
 /** After these, a target gets one quick sample in each interval. */
 const TARGET_BURST = 60
 /** In TLS handshakes or programs started. Forty handshakes a second take about a fifth of a core. */

@@ -1,4 +1,4 @@
-import { type ProbeTarget, SUSPICION } from '@windrose/health'
+import { COMPARISON, type ProbeTarget, SUSPICION } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
 import { ProbeAbort } from '../probes/probe-signal.ts'
 import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
@@ -95,10 +95,16 @@ export class Scheduler {
   /** Looks at targets that another place doubts. */
   hearDoubts(ids: readonly string[]): void {
     for (const id of ids) {
-      const suspected = id.startsWith(SUSPICION) ? this.#entries.get(id.slice(SUSPICION.length)) : undefined
-      if (suspected === undefined) this.#doubts.hear(id)
-      else this.#quick.hear(suspected)
+      const marked = this.#entries.get(id.slice(1))
+      if (marked !== undefined && id.startsWith(SUSPICION)) this.#quick.hear(marked)
+      else if (marked !== undefined && id.startsWith(COMPARISON)) this.#quick.compare(marked)
+      else this.#doubts.hear(id)
     }
+  }
+
+  /** Whether a target gets the quick samples of a comparison. */
+  isCompared(id: string): boolean {
+    return this.#quick.isCompared(this.#entries.get(id)!)
   }
 
   /** Takes a quick sample of each of these targets, as far as there is room. */

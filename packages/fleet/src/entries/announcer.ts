@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
-import { type ProbeTarget, packDetails, TargetState } from '@windrose/health'
+import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
@@ -17,7 +17,7 @@ import type { ServerBody } from './server-body.ts'
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
 type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
-  Pick<FleetProber, 'counted' | 'early' | 'passive'> &
+  Pick<FleetProber, 'counted' | 'early' | 'sampled' | 'passive'> &
   DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -47,7 +47,7 @@ export class Announcer {
     endpointIndex: EndpointIndex,
     vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
-    { now, timeMs }: { readonly now: number; readonly timeMs: number },
+    { now, timeMs, compared }: { readonly now: number; readonly timeMs: number; readonly compared: readonly string[] },
   ): ServerBody {
     const { list, common, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
@@ -56,8 +56,9 @@ export class Announcer {
     const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
     const counted = isCut ? undefined : this.#prober.counted?.()
     const early = isCut ? undefined : this.#prober.early?.()
+    const sampled = isCut ? undefined : this.#prober.sampled?.()
     const passive = isCut ? undefined : packMarks([common], this.#prober.passive?.() ?? NO_MARKS)
-    const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early])}`
+    const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early, sumFailures(sampled)])}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
@@ -66,7 +67,7 @@ export class Announcer {
     const lived = Math.round(now)
     const report = this.#report.make(withoutState(targets, own), now, timeMs)
     this.#doubts.hear(this.#replicator.received.values())
-    const doubts = this.#doubts.tell(now)
+    const doubts = this.#doubts.tell(now, compared)
     const places = this.#doubts.takeTurn(vantages)
     const body = {
       cut: isCut,
@@ -74,6 +75,7 @@ export class Announcer {
       passive,
       counted,
       early,
+      sampled,
       version,
       commit,
       ...report,

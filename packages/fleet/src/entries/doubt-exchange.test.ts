@@ -67,3 +67,19 @@ test('a server names each place once, in order, and at most a hundred', () => {
   expect(exchange.takeTurn(['iad', 'fra', 'ams'])).toEqual(['ams', 'fra', 'iad'])
   expect(exchange.takeTurn(Array.from({ length: 200 }, (_, i) => `p${i}`))).toHaveLength(100)
 })
+
+test('a server asks its own prober and the agents for the samples of at most 200 targets, once in each beat', () => {
+  const [server, agent] = [open(), open()]
+  const wanted = Array.from({ length: 201 }, (_, i) => `t${i}`)
+  const told = [0, 1999, 2000].map((now) => server.exchange.tell(now, wanted))
+  for (const body of [told[0].fields, told[0].fields, { compared: wanted }]) agent.exchange.hearCompared([{ body }])
+  expect(told.map(({ isUrgent }) => isUrgent)).toEqual([true, false, false])
+  for (const { prober } of [server, agent])
+    expect(prober.hearDoubts.mock.calls).toEqual(Array(2).fill([wanted.slice(0, 200).map((id) => `!${id}`)]))
+})
+
+test('a doubt cannot ask for the samples of a comparison, which have no budget for each target', () => {
+  const { prober, exchange } = open()
+  exchange.hear([{ key: 'x', body: { doubts: ['!a'], compared: ['a'] } }])
+  expect(prober.hearDoubts).not.toHaveBeenCalled()
+})

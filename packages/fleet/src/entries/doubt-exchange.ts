@@ -1,51 +1,73 @@
 import type { Prober } from '@windrose/agent'
-import { BEAT_MS, SUSPICION } from '@windrose/health'
+import { BEAT_MS, COMPARISON, SUSPICION } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { fieldsOf } from './fields-of.ts'
 
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**
- * What probers tell each other for `down_after` and quick samples, in two fields of their beats. Neither changes a vote, so a process
+ * What probers tell each other for `down_after` and quick samples, in three fields of their beats. None changes a vote, so a process
  * that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's doubt when a
  * server shares it.
  *
- *   doubts   the ids of the targets that it has begun to doubt in the last beat. With `?` before it, an id asks for quick samples
- *   places   only of servers: the vantages that vote, in the order of their turns
+ *   doubts     the ids of the targets that it has begun to doubt in the last beat. With `?` before it, an id asks for quick samples
+ *   compared   only of servers: the ids of the targets that need quick samples, because their clients have just moved
+ *   places     only of servers: the vantages that vote, in the order of their turns
  */
 export class DoubtExchange {
   readonly #vantage: string
   readonly #prober: DoubtingProber
   #own: readonly { readonly id: string; readonly at: number }[] = []
   #heard: ReadonlyMap<string, readonly string[]> = new Map()
+  readonly #beats = new WeakSet<object>()
+  #compared = { text: '', at: 0 }
 
   constructor(vantage: string, prober: DoubtingProber) {
     this.#vantage = vantage
     this.#prober = prober
   }
 
-  /** The field for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
-  tell(now: number): { readonly fields: { readonly doubts?: readonly string[] }; readonly isUrgent: boolean } {
+  /** The fields for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
+  tell(now: number, wanted: readonly string[] = []): { readonly fields: Fields; readonly isUrgent: boolean } {
     const added = this.#prober.takeDoubts().map((id) => ({ id, at: now }))
     const all = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added]
     // A suspicion must not displace a doubt, which may be about a dead site.
     const rank = ({ id }: { readonly id: string }): number => Number(!id.startsWith(SUSPICION))
     this.#own = all.sort((a, b) => rank(a) - rank(b)).slice(-DOUBTS_MAX)
     const doubts = this.#own.map(({ id }) => id)
-    return { fields: doubts.length === 0 ? {} : { doubts }, isUrgent: added.length > 0 }
+    const compared = wanted.slice(0, COMPARED_MAX)
+    const isNew = compared.join() !== this.#compared.text
+    if (isNew || now - this.#compared.at >= BEAT_MS) {
+      this.#compared = { text: compared.join(), at: now }
+      this.#compare(compared)
+    }
+    const fields = { ...(doubts.length > 0 && { doubts }), ...(compared.length > 0 && { compared }) }
+    return { fields, isUrgent: added.length > 0 || isNew }
+  }
+
+  #compare(ids: readonly string[]): void {
+    if (ids.length > 0) this.#prober.hearDoubts(ids.map((id) => `${COMPARISON}${id}`))
   }
 
   /** Passes the new doubts of others to the prober. */
   hear(received: Iterable<PeerEntry>): void {
     const heard = new Map<string, readonly string[]>()
     for (const { key, body } of received) {
-      const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX)
+      const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX).filter((id) => !id.startsWith(COMPARISON))
       if (doubts.length === 0) continue
       heard.set(key, doubts)
       const added = doubts.filter((id) => !this.#heard.get(key)?.includes(id))
       if (added.length > 0) this.#prober.hearDoubts(added)
     }
     this.#heard = heard
+  }
+
+  /** For an agent: takes the samples that servers ask for, once for each beat. A server makes its own comparisons. */
+  hearCompared(servers: readonly PeerEntry[]): void {
+    for (const fields of servers.map(({ body }) => fieldsOf(body)).filter((one) => !this.#beats.has(one))) {
+      this.#beats.add(fields)
+      this.#compare(textsIn(fields['compared'], COMPARED_MAX))
+    }
   }
 
   /** Gives the prober its turn among these vantages and its own. Returns them in order. */
@@ -65,11 +87,15 @@ export class DoubtExchange {
   }
 }
 
+type Fields = Readonly<Partial<Record<'doubts' | 'compared', readonly string[]>>>
+
 function textsIn(value: unknown, max: number): readonly string[] {
   return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []
 }
 
 const DOUBTS_MAX = 32
+/** A prober starts no more quick samples in a second. */
+const COMPARED_MAX = 200
 const PLACES_MAX = 100
 /** An agent reads each server at least once a minute. */
 const HEARD_MS = 90_000

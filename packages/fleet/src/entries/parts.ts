@@ -25,6 +25,7 @@ export type PartName =
   | 'readings'
   | 'missed'
   | 'renewals'
+  | 'moves'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -82,6 +83,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   missed: { writers: 'servers', maxOctets: MIB },
   // How often the commands of deploys have renewed their drains.
   renewals: { writers: 'servers', maxOctets: MIB },
+  // The last move of each pool or machine that has half worked.
+  moves: { writers: 'servers', maxOctets: 4 * MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),

@@ -1,5 +1,12 @@
 import type { Behind } from '@windrose/agent'
-import { COUNTED_MAX, type CountedProbes, EARLY_MAX, type EarlyScores } from '@windrose/health'
+import {
+  COUNTED_MAX,
+  type CountedProbes,
+  EARLY_MAX,
+  type EarlyScores,
+  SAMPLED_MAX,
+  type SampleCounts,
+} from '@windrose/health'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
@@ -42,6 +49,8 @@ export interface ServerBody {
   readonly counted?: CountedProbes | undefined
   /** Absent unless quick samples have found something. */
   readonly early?: EarlyScores | undefined
+  /** Absent unless some target is in doubt. */
+  readonly sampled?: SampleCounts | undefined
   /** The version of windrose. */
   readonly version: string
   /** Release b7b9a8c8 does not send it. */
@@ -110,6 +119,9 @@ const SERVER_BODY = z.object({
   ),
   early: ifValid(
     z.record(z.string(), z.number().min(0).max(100)).refine((all) => Object.keys(all).length <= EARLY_MAX),
+  ),
+  sampled: ifValid(
+    z.record(z.string(), z.tuple([z.int().min(0), AMOUNT])).refine((all) => Object.keys(all).length <= SAMPLED_MAX),
   ),
   version: TEXT,
   commit: PRINTABLE.optional().catch(''),

@@ -4,6 +4,7 @@ import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
+import { MOVE } from '../verdicts/records/move.ts'
 import { REACTIONS } from '../verdicts/records/pool-record.ts'
 import type { RestoredVerdicts } from '../verdicts/verdicts.ts'
 
@@ -39,15 +40,13 @@ const EPISODE = z.object({
   percent: z.number(),
   isEarly: z.literal(true).optional(),
 })
-const MACHINE = z.object({ memory: z.custom<SavedMemory>(Array.isArray), isOut: z.boolean() })
+const MACHINE = z.object({ memory: z.custom<SavedMemory>(Array.isArray) })
 const OVERLOAD = z.object({
   taker: z.string(),
   left: z.string(),
   family: z.enum(['ipv4', 'ipv6']),
-  isFollowed: z.boolean(),
   isLasting: z.boolean(),
   pools: TEXTS,
-  dropped: TEXTS,
   since: z.number(),
 })
 const SCORE = z.object({
@@ -68,6 +67,7 @@ const SAVED_FLEET = z.object({
     .object({
       pools: goodFields(EPISODE),
       excused: goodFields(z.number()),
+      moves: goodFields(MOVE).optional(),
       machines: goodFields(goodFields(MACHINE)).optional(),
       overloads: goodFields(OVERLOAD).optional(),
     })

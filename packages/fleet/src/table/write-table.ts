@@ -110,6 +110,7 @@ export function writeEndpoint(
           : addMs(memory.steppedDownAt, longestSwitchoverMs(endpointIndex, endpoint)),
       poolSettlesAt: () => addMs(returnsAt(record.pool[record.family].falls?.get(name)), rampLengthMs(rampMs)),
       avoidedUntil: avoidedUntil(record),
+      shed: record.pool[record.family].move.to,
       isSharing,
       stability,
       override,

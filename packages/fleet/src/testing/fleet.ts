@@ -171,6 +171,9 @@ export class TestServer {
   #configuration: IndexedConfiguration
   readonly #answers = [0, 0]
   #percents: readonly (number | undefined)[] = []
+  /** The percentage of the samples that fail at each site now. Undefined: the prober sends no counts, as in version 0.6.0. */
+  failing: readonly (number | undefined)[] | undefined = []
+  readonly #sampled = new Map<string, readonly [number, number]>()
   #time = 0
   #revision = 0
 
@@ -253,9 +256,10 @@ export class TestServer {
     this.fleet.step()
   }
 
-  /** Sets the `failedPercent` of each site in order. */
+  /** Sets the `failedPercent` of each site in order. So many of its samples fail from now on, one each second. */
   score(...percents: readonly (number | undefined)[]): void {
     this.#percents = percents
+    this.failing &&= percents
     this.#revision++
   }
 
@@ -274,7 +278,16 @@ export class TestServer {
   async pass(seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i += 2) {
       this.#time += 2000
+      this.#takeSamples(2)
       await this.fleet.beat()
+    }
+  }
+
+  #takeSamples(count: number): void {
+    for (const [i, { id }] of this.#configuration.probeTargets.entries()) {
+      const [percent, [samples, failures]] = [this.failing?.[i], this.#sampled.get(id) ?? [0, 0]]
+      if (percent === undefined) this.#sampled.delete(id)
+      else this.#sampled.set(id, [samples + count, failures + (count * percent) / 100])
     }
   }
 
@@ -336,6 +349,7 @@ export class TestServer {
       },
       states: ({ ids }: TargetIds) => Uint8Array.from(ids, (id) => stateOf(id) ?? TargetState.none),
       detail: detailOf,
+      sampled: () => (this.#sampled.size === 0 ? undefined : Object.fromEntries(this.#sampled)),
       unreliable: () => this.#configuration.probeTargets.flatMap(({ id }) => (detailOf(id)?.failedPercent ? id : [])),
       memory: () => ({ seenUp: [], control: [], list: '', words: '' }),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,

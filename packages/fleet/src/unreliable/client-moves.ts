@@ -16,6 +16,8 @@ import { keyOf, type Members, servicesOf } from './pool-grades.ts'
 /** Asks steering where the clients of a pool go if some pools are in another state. */
 export class ClientMoves {
   readonly #index: EndpointIndex
+  /** One copy of the table serves all questions of a look. */
+  #health: HealthTable | undefined
 
   constructor(index: EndpointIndex) {
     this.#index = index
@@ -24,38 +26,35 @@ export class ClientMoves {
   /** Whether some clients get the pool `taker`, while it works, only because the pool `left` is out. An idle pool gives and takes none. */
   hasTakenClients(taker: Members, left: Members): boolean {
     const isDrained = taker.every(({ index }) => isKeptOutCell(this.#index.table.health.cells[index]!))
-    const [present, repaired] = [this.#tableWith([taker, WELL]), this.#tableWith([taker, WELL], [left, WELL])]
-    return !isDrained && this.#clientsOf(left).some((ask) => gets(ask(repaired), left) && gets(ask(present), taker))
+    const [present, repaired] = [this.#ask(left, [taker], WELL), this.#ask(left, [taker, left], WELL)]
+    return !isDrained && repaired.some((keys, i) => gets(keys, left) && gets(present[i]!, taker))
   }
 
   /** Whether the policy lets the clients of one pool be shared with another. */
   canShare(pool: Members, other: Members): boolean {
-    const sharing = this.#tableWith([pool, WELL | SHARING], [other, WELL | SHARING])
-    return this.#clientsOf(pool).some((ask) => [pool, other].every(gets.bind(undefined, ask(sharing))))
+    return this.#ask(pool, [pool, other], WELL | SHARING).some((keys) => gets(keys, pool) && gets(keys, other))
   }
 
-  /** The keys of the pools that the clients of the first pool would get if all these were down. */
-  findRefuges(pools: readonly Members[]): ReadonlySet<string> {
-    const lost = this.#tableWith(...pools.map((one) => [one, healthCell(Verdict.down, 0, 0)] as const))
-    return new Set(this.#clientsOf(pools[0]!).flatMap((ask) => [...ask(lost)]))
+  /** Those of the `others` that the clients of the first pool would get if all the `pools` were down. */
+  findRefuges(pools: readonly Members[], others: readonly Members[]): readonly Members[] {
+    const keys = new Set(this.#ask(pools[0]!, pools, healthCell(Verdict.down, 0, 0)).flatMap((some) => [...some]))
+    return others.filter((one) => !pools.includes(one) && keys.delete(keyOf(one[0]!)))
   }
 
-  #tableWith(...changes: readonly (readonly [Members, cell: number])[]): HealthTable {
-    const { health } = this.#index.table
-    const cells = health.cells.slice(0, health.endpoints)
-    for (const [members, cell] of changes) for (const { index } of members) cells[index] = cell
-    return { ...health, cells }
-  }
-
-  /** Some clients that are nearest to a pool, each as a function that gives the keys of the pools that it gets. */
-  #clientsOf(members: Members): readonly ((health: HealthTable) => ReadonlySet<string>)[] {
-    const { site } = this.#index.configuration.endpoints[members[0]!.index]!
-    return servicesOf(this.#index, members).flatMap((service) =>
-      this.#classesAt(service, site).map((client) => (health: HealthTable) => {
-        const { variants } = decide(service, familyOf(members[0]!), client, health)
+  /** For some clients that are nearest to `home`: the keys of the pools that they get if the `changed` ones have this cell. */
+  #ask(home: Members, changed: readonly Members[], cell: number): readonly ReadonlySet<string>[] {
+    const { table, configuration } = this.#index
+    this.#health ??= { ...table.health, cells: table.health.cells.slice(0, table.health.endpoints) }
+    const health = this.#health
+    for (const { index } of changed.flat()) health.cells[index] = cell
+    const answers = servicesOf(this.#index, home).flatMap((service) =>
+      this.#classesAt(service, configuration.endpoints[home[0]!.index]!.site).map((client) => {
+        const { variants } = decide(service, familyOf(home[0]!), client, health)
         return new Set(variants.flatMap(({ endpoints }) => endpoints.map(keyOf)))
       }),
     )
+    for (const { index } of changed.flat()) health.cells[index] = table.health.cells[index]!
+    return answers
   }
 
   /** Each kind of client counts, with the orders of sites that real ones near the site have. */

@@ -1,7 +1,9 @@
 import { type LivedTime, leavesOf } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import type { Reading, RecentSamples } from '../samples/recent-samples.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Records } from '../verdicts/records/records.ts'
+import { ClientMoves } from './client-moves.ts'
 import type { DrainExcuses } from './drain-excuses.ts'
 import { PoolGrades } from './pool-grades.ts'
 import { type Grade, type ScoreReport, ScoreVotes } from './score-votes.ts'
@@ -18,6 +20,8 @@ export interface Look {
   readonly records: Records
   readonly votes: ScoreVotes
   readonly grades: PoolGrades
+  readonly moves: ClientMoves
+  readonly read: (endpoints: readonly Endpoint[]) => Reading
   /** With the early verdicts of quick samples, and without. */
   readonly early: GradeOf
   readonly confirmed: GradeOf
@@ -31,12 +35,14 @@ interface Evidence extends Pick<Look, 'index' | 'records' | 'now'> {
   /** The common states of the targets. */
   readonly global: Uint8Array
   readonly excuses: DrainExcuses
+  readonly samples: RecentSamples
 }
 
-/** Also brings the `excuses` up to date. Scores are read only when somebody asks for a grade. */
-export function openLook({ index, records, reports, global, excuses, now }: Evidence): Look {
+/** Also brings the `excuses` and `samples` up to date. Scores are read only when somebody asks for a grade. */
+export function openLook({ index, records, reports, global, excuses, samples, now }: Evidence): Look {
   const votes = new ScoreVotes(index, reports, global, 'early')
   excuses.step(index, records, votes, now)
+  samples.update(index, reports, now)
   const { checks = [] } = index.configuration
   let avoiding: ReadonlySet<string> | undefined
   const isAvoiding = (check: string): boolean => {
@@ -55,6 +61,8 @@ export function openLook({ index, records, reports, global, excuses, now }: Evid
     records,
     votes,
     grades: new PoolGrades(index, votes),
+    moves: new ClientMoves(index),
+    read: (endpoints) => samples.read(index, endpoints),
     early: gradeBy(votes),
     confirmed: gradeBy(new ScoreVotes(index, reports, global, 'confirmed')),
     avoids: ({ index: row }) => leavesOf(index.endpoints[row]!.rule).some(({ check }) => isAvoiding(check)),

@@ -3,10 +3,10 @@ import {
   canSpare,
   cellResult,
   type Endpoint,
-  FLAPPING,
   FORCED,
   isCandidate,
   isDeadCell,
+  isHeldCell,
   isKeptOutCell,
   presentState,
   type Service,
@@ -64,13 +64,6 @@ export class PoolGrades {
     return [undrained.filter(({ standby }) => standby !== true), undrained].find(({ length }) => length > 0) ?? up
   }
 
-  /** Those that serve, or would if they were not down. */
-  working(members: Members): Members {
-    const fallen = members.filter((one) => isDeadCell(this.#cellOf(one)))
-    const serving = this.serving(members)
-    return serving.length > 0 ? serving : fallen
-  }
-
   /** Whether the rest of their pool can serve without these endpoints. */
   canSpare(spared: Members): boolean {
     const { question, position } = this.#locate(spared)
@@ -90,6 +83,19 @@ export class PoolGrades {
 
   hasKeptOut(members: Members): boolean {
     return members.some((one) => isKeptOutCell(this.#cellOf(one)))
+  }
+
+  isKeptOut(members: Members): boolean {
+    return members.every((one) => isKeptOutCell(this.#cellOf(one)))
+  }
+
+  isHeld(members: Members): boolean {
+    return members.some((one) => isHeldCell(this.#cellOf(one)))
+  }
+
+  /** A bad machine that is forced up keeps the clients. Avoiding its neighbours would give it all of them. */
+  isPinned(serving: Members): boolean {
+    return !this.isClean(serving.filter((one) => (this.#cellOf(one) & FORCED) !== 0 && isHealthy(this.#cellOf(one))))
   }
 
   /** It is no recovery if some of the bad machines go down. */
@@ -131,12 +137,14 @@ export class PoolGrades {
 
   /** Whether a pool has failed, or an operator keeps it out. */
   isLost(members: Members): boolean {
-    return (this.#stateOf(members) ?? 'ok') !== 'ok' || members.every((one) => isKeptOutCell(this.#cellOf(one)))
+    return (this.#stateOf(members) ?? 'ok') !== 'ok' || this.isKeptOut(members)
   }
 
-  /** Whether most of a pool has fallen repeatedly. */
-  flaps(members: Members): boolean {
-    return isMost(members, (one) => (this.#cellOf(one) & FLAPPING) !== 0)
+  /** The sites at which the other pools of a service are lost, as a text to compare. */
+  listLost(own: Members): string {
+    return this.siblings(own)
+      .flatMap((one) => (this.isLost(one) ? one[0]!.id.split('/')[1] : []))
+      .join()
   }
 
   takesClients(members: Members): boolean {

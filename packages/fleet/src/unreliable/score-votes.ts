@@ -5,6 +5,7 @@ import {
   type EarlyScores,
   evaluateRule,
   positionsIn,
+  type SampleCounts,
   TargetState,
   unmarked,
 } from '@windrose/health'
@@ -13,6 +14,8 @@ import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.
 
 /** What one voting process reports. */
 export interface ScoreReport {
+  /** Undefined for this server. */
+  readonly key: string | undefined
   readonly vantage: string
   /** By position of the target. */
   readonly states: Uint8Array
@@ -21,6 +24,7 @@ export interface ScoreReport {
   /** The ids of the targets that it finds unreliable. */
   readonly unreliable: readonly string[]
   readonly early: EarlyScores | undefined
+  readonly sampled: SampleCounts | undefined
   readonly counted: CountedProbes | undefined
 }
 
@@ -139,7 +143,8 @@ const RANKED: Readonly<Record<Grade, TargetState>> = {
   unreliable: TargetState.down,
 }
 
-function listVerdicts({ unreliable, early = {} }: ScoreReport): readonly string[] {
+/** The ids of the targets that a process finds unreliable, early or for certain. */
+export function listVerdicts({ unreliable, early = {} }: ScoreReport): readonly string[] {
   return [...unreliable, ...Object.keys(early).filter((id) => early[id]! > 0)]
 }
 

@@ -41,17 +41,37 @@ test('one vantage moves no client, and two of three do', async () => {
   expect([await pass(), reactions()]).toEqual(['iad', ['avoided']])
 })
 
-test('clients move only when the other pools are clean, and then stay until their pool is reliable', async () => {
+test('clients stay away until their pool is reliable, despite stray failures at the others', async () => {
   const { score } = await open()
-  expect(await score(BAD, SUSPECT, CLEAN)).toBe('fra')
-  expect(await score(BAD, CLEAN, CLEAN)).toBe('iad')
-  expect(await score(BAD, SUSPECT, SUSPECT)).toBe('iad')
-  expect(await score(CLEAN, SUSPECT, SUSPECT)).toBe('fra')
+  expect([
+    await score(BAD, SUSPECT, SUSPECT),
+    await score(BAD, SUSPECT, SUSPECT),
+    await score(CLEAN, SUSPECT, SUSPECT),
+  ]).toEqual(['iad', 'iad', 'fra'])
 })
 
 test('if all pools are unreliable, clients stay until one is repaired', async () => {
-  const { score } = await open()
-  expect([await score(BAD, BAD, BAD), await score(BAD, BAD, CLEAN)]).toEqual(['fra', 'sin'])
+  const { score, pass } = await open()
+  expect(await score(BAD, BAD, BAD)).toBe('fra')
+  await score(BAD, BAD, CLEAN)
+  expect(await pass()).toBe('sin')
+})
+
+test.each([
+  ['counts', []],
+  ['no counts, as in version 0.6.0', undefined],
+])('after a shared fault, the score that decays last moves nobody, if the beats have %s', async (_, failing) => {
+  const { servers, score, pass } = await open({ sites: ['fra', 'iad'] })
+  await score(BAD, BAD)
+  for (const server of servers) Object.assign(server, { failing }).score(BAD, CLEAN)
+  for (const server of servers) server.failing = failing
+  expect(await pass(200)).toBe('fra')
+})
+
+test('clients leave if all probers are of version 0.6.0', async () => {
+  const { servers, score } = await open()
+  for (const server of servers) server.failing = undefined
+  expect(await score(BAD)).toBe('iad')
 })
 
 test('an unreliable pool is preferred to dead ones', async () => {
@@ -61,19 +81,35 @@ test('an unreliable pool is preferred to dead ones', async () => {
   expect([await pass(), fleet.verdicts.unreliable.pools[0].isNeeded]).toEqual(['fra', true])
 })
 
-test('if the failures follow the clients, they move no more until the pool has been reliable for 20 minutes', async () => {
+test('clients return if the pool that took them fails far more, and may move again after five minutes', async () => {
   const { score, pass, reactions } = await open({ sites: ['fra', 'iad'] })
-  expect([await score(BAD), await score(BAD, BAD), await score(CLEAN, BAD)]).toEqual(['iad', 'iad', 'fra'])
-  expect([await score(BAD, CLEAN), reactions()]).toEqual(['fra', ['followed']])
-  await score()
-  await pass(1200)
-  expect(await score(BAD)).toBe('iad')
+  expect([await score(15), await score(15, 60), await score(15, CLEAN)]).toEqual(['iad', 'fra', 'fra'])
+  expect([await pass(260), reactions(), await pass(80)]).toEqual(['fra', ['followed'], 'iad'])
 })
 
-test('clients return if the pool that took them fails far more, and may move again after an hour', async () => {
-  const { score, pass } = await open({ sites: ['fra', 'iad'] })
-  expect([await score(10), await score(10, 60), await score(10, CLEAN)]).toEqual(['iad', 'fra', 'fra'])
-  expect([await pass(3500), await pass(100)]).toEqual(['fra', 'iad'])
+test.each([
+  ['at a substitute that fails less', [BAD, 20], 'iad'],
+  ['at home during a backoff', [15, 60], 'fra'],
+])('a new server leaves the clients %s, as the others do', async (_, percents, site) => {
+  const sites = ['fra', 'iad']
+  const { memory, servers, score, pass } = await open({ sites })
+  await score(percents[0])
+  await score(...percents)
+  servers.push(new TestServer('d', [memory], { ...SETTINGS, sites }))
+  servers[3].see('up', 'up')
+  expect(await pass(4)).toBe(site)
+  expect([await score(percents[0]), await pass(100)]).toEqual([site, site])
+})
+
+test('a server whose check only notes unreliable pools neither follows a move nor takes it back', async () => {
+  const { servers, score } = await open()
+  servers[0].reload({ ...SETTINGS, check: TCP })
+  expect(await score(BAD)).toBe('fra,iad')
+})
+
+test('a manual failover waits until the standby is clean', async () => {
+  const { score } = await open({ sites: ['fra', 'iad'], manualFailback: true })
+  expect([await score(BAD, SUSPECT), await score(BAD, CLEAN), await score(BAD, 90)]).toEqual(['fra', 'iad', 'iad'])
 })
 
 test.each([

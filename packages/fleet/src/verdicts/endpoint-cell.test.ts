@@ -42,6 +42,15 @@ test.each([
   ['flaps in a pool that has settled', FLAPS, { poolSettlesAt: () => NOW }, 'up', FLAPPING | REJOINED | FULL, 9000],
   ['flaps, but is not ready,', { ...FLAPS, ...DOWN, flapsUntil: NOW + 1 }, { isUnready: true }, 'down', FULL, NEVER],
   ['flaps in a pool that shares', FLAPS, { isSharing: true }, 'up', FLAPPING | REJOINED | SHARING, 9000],
+  ['is in a pool that sheds a quarter', recovered(0), { shed: 0.25 }, 'up', FLAPPING | (3 << RAMP_SHIFT), NEVER],
+  [
+    'flaps in a pool that sheds half',
+    FLAPS,
+    { shed: 0.5, poolSettlesAt: () => -NEVER },
+    'up',
+    FLAPPING | (2 << RAMP_SHIFT),
+    NEVER,
+  ],
   ['has just recovered in a pool that shares', recovered(0), { isSharing: true }, 'up', SHARING, NEVER],
   ['has just recovered', recovered(0), {}, 'up', step(1), 10_000],
   [

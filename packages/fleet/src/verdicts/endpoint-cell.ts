@@ -56,6 +56,8 @@ export interface CellSource {
   readonly poolSettlesAt: () => LivedTime
   /** Until when it or its pool is avoided as unreliable. That ranks and ends as flapping does. */
   readonly avoidedUntil?: LivedTime
+  /** The share of its clients that its pool gives up, in whole quarters (C13). */
+  readonly shed?: number
   /** Its pool shares the clients of others, so it has no ramp, and the pool's falls keep no client away (C11). */
   readonly isSharing?: boolean
   /** Seconds before checks can change the result. */
@@ -84,7 +86,8 @@ export function endpointCell(source: CellSource): EndpointCell {
   const known = verdictOfState(isByState ? state : memory.verdict)
   const isStale = known === Verdict.up && source.isUnconfirmed
   const result = isStale ? Verdict.unknown : known
-  const { flags, changesInMs } = result === Verdict.up ? whileUp(source) : whileNotUp(source, result)
+  const { flags, changesInMs } =
+    result === Verdict.up ? withShedding(whileUp(source), source) : whileNotUp(source, result)
   const plannedAt = Number.isFinite(changesInMs) ? addMs(now, Math.min(changesInMs, PLANNED_MS)) : NO_END
   return {
     cell: underOverride(healthCell(result, isStale ? flags | STALE : flags, stability), override),
@@ -111,6 +114,12 @@ function whileUp(source: CellSource): Standing {
   const ramp = rampAt(elapsedMs(isFirstUp ? memory.turnedAt : returnsAt, now), rampMs)
   if (ramp === undefined) return SETTLED
   return isFirstUp ? { ...ramp, flags: ramp.flags | WARMING } : withPool(ramp, source)
+}
+
+/** All endpoints that serve in a pool shed the same clients, or these would crowd on the one that has just restarted. */
+function withShedding(standing: Standing, { shed = 0 }: CellSource): Standing {
+  if (shed === 0 || (standing.flags & (FLAPPING | REJOINED)) === FLAPPING) return standing
+  return { ...SETTLED, flags: FLAPPING | ((4 * (1 - shed)) << RAMP_SHIFT) }
 }
 
 /** Clients that avoid an endpoint leave its site only until its pool has settled. From then on they stay in the pool. */

@@ -5,6 +5,7 @@ import {
   isUpState,
   leavesOf,
   mayVote,
+  NO_END,
   type Override,
   rankOverrides,
   type TargetDetail,
@@ -16,6 +17,8 @@ import type { Fleet } from '../fleet.ts'
 import { verdictOfState } from './endpoint-cell.ts'
 import { type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { isPassiveOn } from './passive-votes.ts'
+import { avoidedUntil } from './records/endpoint-record.ts'
+import { isShedding } from './records/move.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -203,7 +206,12 @@ function explainUnreliable(
   const effect = verdicts.unreliable.isLeftOut(id) ? '; left out of the answers' : ''
   if (own !== undefined) return `unreliable: ${describeFailures(own)}${effect}`
   const ofPool = verdicts.unreliable.avoidedFor(endpoint, 'early')
-  return ofPool === undefined ? undefined : `its pool is unreliable: ${describeFailures(ofPool)}`
+  if (ofPool !== undefined) return `its pool is unreliable: ${describeFailures(ofPool)}`
+  const record = verdicts.records.find(id)
+  if (record === undefined) return undefined
+  const { move } = record.pool[record.family]
+  if (isShedding(move)) return `its pool was unreliable, and sheds ${100 * move.to} % of its clients`
+  return avoidedUntil(record) === NO_END ? 'it was unreliable, and waits for its clients to return' : undefined
 }
 
 const NO_RESULT = 'no result yet'

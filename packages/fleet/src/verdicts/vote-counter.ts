@@ -9,6 +9,7 @@ import {
   isUpState,
   mayVote,
   type ProbeTarget,
+  type SampleCounts,
   seenUpAnywhere,
   TargetState,
   vantageView,
@@ -34,6 +35,7 @@ export interface Voter extends MarkedVote {
   readonly reported: Uint8Array
   readonly counted: CountedProbes | undefined
   readonly early: EarlyScores | undefined
+  readonly sampled: SampleCounts | undefined
   /** The ids of the targets that it finds unreliable. */
   readonly unreliable: () => readonly string[]
 }
@@ -131,9 +133,9 @@ export class VoteCounter {
     }
   }
 
-  #scoresOf({ key, vantage, states, unreliable, early, counted }: Voter, own: DetailLookup): ScoreReport {
+  #scoresOf({ key, vantage, states, unreliable, early, sampled, counted }: Voter, own: DetailLookup): ScoreReport {
     const details = (): DetailLookup => (key === undefined ? own : this.#reader.details(key))
-    return { vantage, states, details, unreliable: unreliable(), early, counted }
+    return { key, vantage, states, details, unreliable: unreliable(), early, sampled, counted }
   }
 
   /**
@@ -177,9 +179,21 @@ export class VoteCounter {
       const { key, vantage, name, states: reported, passive } = one
       const counted = key === undefined ? this.#prober.counted?.() : one.counted
       const early = key === undefined ? this.#prober.early?.() : one.body?.early
+      const sampled = key === undefined ? this.#prober.sampled?.() : one.body?.sampled
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
-      return { key, vantage, name, states: this.#named.votesOf(one), reported, passive, counted, early, unreliable }
+      return {
+        key,
+        vantage,
+        name,
+        states: this.#named.votesOf(one),
+        reported,
+        passive,
+        counted,
+        early,
+        sampled,
+        unreliable,
+      }
     })
   }
 

@@ -8,7 +8,7 @@ import {
   type ServerBody,
   VotesWriter,
 } from '@windrose/fleet'
-import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
+import { type ProbeTarget, packDetails, packStates, sumFailures } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
 import type { Clock } from '@windrose/system'
 import type { EndList } from '../core/credentials/credential-end.ts'
@@ -28,6 +28,7 @@ interface AgentLoopOptions {
     | 'counted'
     | 'passive'
     | 'early'
+    | 'sampled'
     | 'isCut'
     | 'revision'
     | 'stats'
@@ -103,6 +104,7 @@ export class AgentLoop {
     if (servers.length === 0) return
     this.#doubts.followTurns(servers, clock.monotonicMs())
     this.#doubts.hear(servers)
+    this.#doubts.hearCompared(servers)
     const { added, gone, isRedefined } = this.#ofSources.read(servers)
     if (versions !== this.#versions) {
       this.#versions = versions
@@ -143,7 +145,8 @@ export class AgentLoop {
       version: build.version,
       commit: build.commit,
     }
-    const text = JSON.stringify(body)
+    const sampled = prober.isCut ? undefined : prober.sampled()
+    const text = JSON.stringify([body, sumFailures(sampled)])
     const report = this.#report.make(
       this.#allTargets(),
       this.#options.clock.monotonicMs(),
@@ -152,7 +155,15 @@ export class AgentLoop {
     this.#blind = report.blind
     const doubts = this.#doubts.tell(this.#options.clock.monotonicMs())
     replicator.publish(
-      { ...body, ...report, ...doubts.fields, skipped: this.#countSkipped(), ...this.#denials(), ...this.#expiring() },
+      {
+        ...body,
+        sampled,
+        ...report,
+        ...doubts.fields,
+        skipped: this.#countSkipped(),
+        ...this.#denials(),
+        ...this.#expiring(),
+      },
       doubts.isUrgent || text !== this.#published,
     )
     this.#published = text

@@ -2,6 +2,7 @@ import type { Decision, TraceLine } from '../decision.ts'
 import {
   cellAt,
   cellDrainedPercent,
+  cellOpenPercent,
   cellResult,
   cellVerdict,
   DISPUTED,
@@ -128,7 +129,8 @@ export function describeCell(cell: number): string {
 }
 
 function qualify(cell: number): string {
-  if (cellResult(cell) === Verdict.up) return ''
+  const sheds = cellVerdict(cell) === Verdict.flapping && cellOpenPercent(cell) > 0
+  if (cellResult(cell) === Verdict.up) return sheds ? `sheds ${100 - cellOpenPercent(cell)} % of its clients` : ''
   const isDown = cellResult(cell) === Verdict.down
   if ((cell & DISPUTED) !== 0) return isDown ? 'up from some vantage' : 'stale: was up, no recent data'
   if (!isAbsentCell(cell)) return ''

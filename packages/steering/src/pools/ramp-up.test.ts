@@ -26,6 +26,18 @@ describe.each(Object.entries(POLICIES))('a site that comes back under %s', (_, s
     expect(probabilities(decision, 'first')['b1']! * 100).toBeCloseTo(100 - percent, 1)
   })
 
+  test.each([
+    [2, 50],
+    [3, 75],
+  ])(
+    'keeps %d quarters of its clients while it sheds the others, and all if nothing else is up',
+    (quarters, percent) => {
+      const a = [`F r${quarters}`]
+      expect(probabilities(ask({ a, b: ['U'] }, steps), 'first')['a1']! * 100).toBeCloseTo(percent, 1)
+      for (const other of ['D', 'F']) expect(served(ask({ a, b: [other] }, steps))).toEqual(['a1'])
+    },
+  )
+
   test('serves all clients in the end, and at once if nothing else is up', () => {
     expect(served(ask({ a: ['U'], b: ['U'] }, steps))).toEqual(['a1'])
     expect(served(ask({ a: ['U r1'], b: ['D'] }, steps))).toEqual(['a1'])

@@ -2,13 +2,13 @@ import { mixByClient } from '../answers/mix.ts'
 import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellRamp } from '../health-table.ts'
+import { cellAt, cellOpenPercent } from '../health-table.ts'
 import type { Endpoint } from '../service.ts'
-import { type Ramping, rampPercent } from './ramp.ts'
+import type { Ramping } from './ramp.ts'
 
 /**
  * Sends clients step by step to endpoints that came back or are new, whatever the policy: clients whose bucket is not yet in the
- * share are answered as before. If nothing else is up, nobody waits.
+ * share are answered as before. If nothing else is up, nobody waits. A pool that sheds clients keeps its share in the same way.
  */
 export function rampUp(question: SteeringQuestion, evaluate: (question: SteeringQuestion) => Findings): Findings {
   const whole = evaluate(question)
@@ -65,7 +65,7 @@ function findRamping(
 ): readonly Ramping[] {
   const found: Ramping[] = []
   const check = (endpoint: Endpoint): void => {
-    const percent = rampPercent(cellRamp(cellAt(health, client.view, endpoint.index)))
+    const percent = cellOpenPercent(cellAt(health, client.view, endpoint.index))
     if (percent < 100 && percent > ramped) found.push({ endpoint, percent })
   }
   for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) check(endpoint)

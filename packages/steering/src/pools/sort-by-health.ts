@@ -1,7 +1,7 @@
 import {
   BY_TEAM,
   cellAt,
-  cellRamp,
+  cellOpenPercent,
   cellResult,
   DISPUTED,
   DRAINED,
@@ -16,7 +16,6 @@ import {
   WARMING,
 } from '../health-table.ts'
 import type { Endpoint } from '../service.ts'
-import { FULL_RAMP, rampPercent } from './ramp.ts'
 
 /** Endpoints by rank, the best first. The present result decides; the past only orders endpoints with the same result. */
 export interface ByHealth {
@@ -128,8 +127,8 @@ function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint
 export function rankOf(cell: number, ramped: number): keyof ByHealth {
   switch (cellResult(cell)) {
     case Verdict.up:
+      if (cellOpenPercent(cell) > ramped) return 'up'
       if ((cell & FLAPPING) !== 0) return 'flapping'
-      if (cellRamp(cell) === FULL_RAMP || rampPercent(cellRamp(cell)) > ramped) return 'up'
       return (cell & WARMING) === 0 ? 'down' : 'unknown'
     case Verdict.down:
       if (isPassiveCell(cell)) return 'passive'

@@ -311,7 +311,11 @@ function readFacts({ fixture, ...question }: Question): Facts {
         const isAside = isDrained || isForcedDown
         const isStandby = endpoint.standby === true && !isAside
         const isEligible = !isStandby && !isAside
-        const flaps = result === Verdict.up && (cell & FLAPPING) !== 0 && !(isEligible && (cell & REJOINED) !== 0)
+        // With a ramp it only sheds some clients, and these stay unless another endpoint is up.
+        const flaps =
+          result === Verdict.up &&
+          (cell & (FLAPPING | (0b11 << RAMP_SHIFT))) === FLAPPING &&
+          !(isEligible && (cell & REJOINED) !== 0)
         const verdict = flaps ? Verdict.flapping : result
         const order = rankOf(verdict, cell)
         const rank =

@@ -1,6 +1,6 @@
 import type { PlannedLossBody } from '@windrose/api'
 import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
-import { ABSENT, cellVerdict, FLAPPING, isCandidate, RESULT_MASK, type Service, Verdict } from '@windrose/steering'
+import { cellVerdict, FLAPPING, isCandidate, RAMP_SHIFT, RESULT_MASK, type Service, Verdict } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
 import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
@@ -108,7 +108,7 @@ function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly Unse
 function withoutDoubts(side: Side): Side {
   const { health } = side.snapshot
   const cells = health.cells.map((cell) =>
-    cellVerdict(cell) === Verdict.down ? cell : (cell & ~(RESULT_MASK | FLAPPING | ABSENT)) | Verdict.up,
+    cellVerdict(cell) === Verdict.down ? cell : (cell & ~(RESULT_MASK | FLAPPING | (0b11 << RAMP_SHIFT))) | Verdict.up,
   )
   return { ...side, snapshot: { ...side.snapshot, health: { ...health, cells } } }
 }

@@ -9,7 +9,8 @@ import {
   NO_MEMORY,
 } from '@windrose/health'
 import type { Endpoint, Family } from '@windrose/steering'
-import { type Episode, endOfAvoidance, GLOBAL, type PoolRecord, returnsAt } from './pool-record.ts'
+import { ejectedUntil, type Move, NO_MOVE } from './move.ts'
+import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
 
 /** The verdicts of an endpoint. They are kept for a while when it leaves the configuration. */
 export interface RememberedVerdicts {
@@ -33,7 +34,9 @@ export interface EndpointRecord extends RememberedVerdicts {
   warmBefore: number | undefined
   /** A revision on trial has changed its checks, so it keeps its verdict. */
   isOnTrial: boolean
-  unreliable: BadMachine | undefined
+  /** Whether it is ejected as a bad machine. That has an effect only while it `isLeftOut`, because its pool can spare it. */
+  move: Move
+  isLeftOut: boolean
   /**
    * Until when an operator kept all clients off it, by a drain or by forcing it down. A hold of manual failback does not count. A fall
    * before then brings it no nearer to flapping. `maintenanceUntil` and `scoreExcusedUntil` follow from it.
@@ -48,14 +51,6 @@ export interface EndpointRecord extends RememberedVerdicts {
   scoreExcusedUntil: LivedTime | undefined
 }
 
-/** An endpoint has left the answers lately, because it fails a steady share of its probes while the rest of its pool works. */
-export interface BadMachine<Memory = EndpointMemory> {
-  /** It is "down" while the endpoint is unreliable, so a relapse is damped. */
-  readonly memory: Memory
-  /** False while the rest of its pool cannot do without it. */
-  readonly isOut: boolean
-}
-
 export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: RememberedVerdicts): EndpointRecord {
   return {
     id: endpoint.id,
@@ -67,7 +62,8 @@ export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: Rememb
     absence: undefined,
     warmBefore: undefined,
     isOnTrial: false,
-    unreliable: undefined,
+    move: NO_MOVE,
+    isLeftOut: false,
     keptOutUntil: LONG_AGO,
     maintenanceUntil: undefined,
     scoreExcusedUntil: undefined,
@@ -111,7 +107,6 @@ export function episodeOf({ pool, family }: EndpointRecord): Episode | undefined
 }
 
 /** Until when clients avoid it because it, or its pool, is unreliable. */
-export function avoidedUntil(record: EndpointRecord): LivedTime {
-  const { unreliable } = record
-  return laterOf(endOfAvoidance(episodeOf(record)), unreliable?.isOut ? returnsAt(unreliable.memory) : LONG_AGO)
+export function avoidedUntil({ pool, family, move, isLeftOut }: EndpointRecord): LivedTime {
+  return laterOf(ejectedUntil(pool[family].move), isLeftOut ? ejectedUntil(move) : LONG_AGO)
 }

@@ -9,18 +9,19 @@ import {
   TargetState,
 } from '@windrose/health'
 import type { Family, PoolFailure } from '@windrose/steering'
+import { type Move, NO_MOVE } from './move.ts'
 
 /**
  * All that a server remembers of the endpoints of one service at one site. `update-pool.ts` keeps it up to date.
  *
  * Clients leave a pool for one of these reasons, and only while another pool is better. Steering reads no record, but the cells of the
- * endpoints (`../endpoint-cell.ts`). `falls` and `episode` go into these cells, and the other fields sum them up.
+ * endpoints (`../endpoint-cell.ts`). `falls` and `move` go into these cells, and the other fields sum them up.
  *
  *   reason                 in this record                       in the cells                           it ends when
  *   it has failed          `state` is down or small             too few are up                         enough are up
  *   it is not ready        `state` is empty, starting or open   too few are known to be up             enough are up
  *   it has failed lately   `falls` flap, or their ramp runs     FLAPPING or a ramp, without REJOINED   `returnsAt` and the ramp are over
- *   it half works          `episode` has the reaction avoided   the same                               its probes are clean, then the same
+ *   it half works          `move` sheds some clients, or all    the same                               it recovers, or its substitute is worse
  *   it is kept out         `keptOutUntil` has no end            DRAINED, or FORCED down                the override ends
  *   it awaits failback     nothing: its fall made an override   HELD                                   an operator clears that
  *   it is a replica        nothing                              PASSIVE                                a check finds it active
@@ -69,21 +70,22 @@ export interface FamilyRecord {
    */
   readonly falls: ReadonlyMap<string, EndpointMemory> | undefined
   readonly episode: Episode | undefined
+  readonly move: Move
 }
 
 /**
- * What is done about an unreliable pool:
+ * What is done about an unreliable pool. All but the first follow from its `move`. The state file has these words:
  *
  *   noted      nothing, because its checks do not ask for more
- *   waiting    its clients stay until other pools are clean, or while it shares them
- *   avoided    it ranks as flapping
- *   followed   its clients stay, because the failures have followed them before
+ *   waiting    it is suspect, or sheds some of its clients
+ *   avoided    it is ejected, and ranks as flapping
+ *   followed   as `waiting`, during the backoff of a move that the failures have followed
  */
 export const REACTIONS = ['noted', 'waiting', 'avoided', 'followed'] as const
 
 /** A pool is up but fails a steady share of its probes, or did so lately. `unreliable/episodes.ts` writes this. */
 export interface Episode<Memory = EndpointMemory> {
-  /** It is "down" while the pool is unreliable. So a pool that relapses is damped as one that falls. */
+  /** It is "down" while the pool is unreliable. */
   memory: Memory
   reaction: (typeof REACTIONS)[number]
   /** Regular probes have not confirmed it yet. Its clients may move, but nobody is paged. */
@@ -107,6 +109,7 @@ export const UNSEEN_FAMILY: FamilyRecord = {
   passesChecks: false,
   falls: undefined,
   episode: undefined,
+  move: NO_MOVE,
 }
 
 export function newPool(name: string, site: string): PoolRecord {
@@ -136,18 +139,19 @@ export function isExcused({ keptOutUntil, isInMaintenance }: PoolRecord): boolea
   return keptOutUntil === NO_END || isInMaintenance
 }
 
-/** When something that has fallen, or was unreliable, begins to get its clients back. */
+/** When something that has fallen begins to get its clients back. */
 export function returnsAt(memory: EndpointMemory = STEADY): LivedTime {
   return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
 }
 
-/** Leaves out what `Episodes` keeps on the object for this process alone. */
+/** Leaves out what `followEpisode` keeps on the object for this process alone. */
 export function copyEpisode<Memory>({ reaction, percent, isEarly }: Episode, memory: Memory): Episode<Memory> {
   return { memory, reaction, percent, isEarly }
 }
 
-export function endOfAvoidance(episode: Episode | undefined): LivedTime {
-  return episode?.reaction === 'avoided' ? returnsAt(episode.memory) : LONG_AGO
+/** Whether the scores find the pool unreliable now. */
+export function isOpen(episode: Episode | undefined): boolean {
+  return episode?.memory.verdict === TargetState.down
 }
 
 /** Whether only quick samples have found it unreliable, which may be a mere burst. */
@@ -161,5 +165,5 @@ export function avoidedFor(
   verdicts: 'early' | 'confirmed' = 'confirmed',
 ): number | undefined {
   if (verdicts === 'confirmed' && isEarly(episode)) return undefined
-  return endOfAvoidance(episode) === NO_END ? episode?.percent : undefined
+  return isOpen(episode) && episode?.reaction === 'avoided' ? episode.percent : undefined
 }

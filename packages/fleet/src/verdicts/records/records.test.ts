@@ -6,12 +6,14 @@ import { loadRecords, saveRecords } from './saved-records.ts'
 /** It came up just now, and flaps for so long. */
 const flapping = (ms, verdict = TargetState.up) => [verdict, 0, 2, 1000, ms, 0]
 const at = (...sites) => configurationFor({ sites, rampMs: 40_000 })
+const backoffs = [{ shed: 0, cost: 0.3, strikes: 1, until: 9000 }]
+const EJECTED = { serial: 3, from: 0, to: 1, at: -1000, isRecovery: false, backoffs, lost: '' }
 const NOTHING = {
   verdicts: {},
   newcomers: {},
   absent: [],
   pools: {},
-  unreliable: { pools: {}, excused: {}, machines: {} },
+  unreliable: { pools: {}, excused: {}, moves: {} },
 }
 
 /** Every section of the state file, for the first endpoint. */
@@ -25,7 +27,7 @@ function everything(site) {
     unreliable: {
       pools: { [`${pool} ipv4`]: { memory, reaction: 'avoided', percent: 30, isEarly: true } },
       excused: { [id]: 3000 },
-      machines: { [`${pool} ipv4`]: { [id]: { memory, isOut: true } } },
+      moves: { [`${pool} ipv4`]: EJECTED, [id]: EJECTED },
     },
   }
 }
@@ -121,4 +123,21 @@ test('in a state without pools, a pool flaps for as long as all its endpoints do
   expect(save(loadRecords(at('fra', 'iad'), { verdicts }, 0)).pools).toEqual({
     'web/fra': { ipv4: flapping(2000), ipv6: flapping(2000) },
   })
+})
+
+test('the avoided pools and bad machines of version 0.6.0 stay ejected, and failures that have followed become a backoff', () => {
+  const [open, over] = [flapping(0, TargetState.down), flapping(0)]
+  const pools = {
+    'web/fra ipv4': { memory: open, reaction: 'avoided', percent: 30 },
+    'web/iad ipv4': { memory: open, reaction: 'followed', percent: 20 },
+    'web/sin ipv4': { memory: over, reaction: 'avoided', percent: 30 },
+  }
+  const machines = { 'web/sin ipv4': { 'web/sin/192.0.2.3': { memory: flapping(5000), isOut: true } } }
+  const records = loadRecords(at('fra', 'iad', 'sin'), { unreliable: { pools, machines } }, 0)
+  expect([...records.moves()]).toMatchObject([
+    ['web/sin/192.0.2.3', { to: 1 }],
+    ['web/fra ipv4', { to: 1 }],
+    ['web/iad ipv4', { to: 0, backoffs: [{ shed: 1, cost: 0.2, until: 3_600_000 }] }],
+  ])
+  expect(records.rows.map(({ isLeftOut }) => isLeftOut)).toEqual([false, false, true])
 })

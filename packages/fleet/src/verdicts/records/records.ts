@@ -1,10 +1,11 @@
 import { FAMILIES, treeOf } from '@windrose/guarantees'
 import { type EndpointMemory, isForgotten, type LivedTime, LONG_AGO, NO_MEMORY } from '@windrose/health'
-import type { Service } from '@windrose/steering'
+import type { Family, Service } from '@windrose/steering'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
 import { findFormerIds } from './former-ids.ts'
-import { copyEpisode, newPool, type PoolRecord } from './pool-record.ts'
+import { type Move, NO_MOVE } from './move.ts'
+import { copyEpisode, familyKey, newPool, type PoolRecord } from './pool-record.ts'
 
 type Configured = IndexedConfiguration['endpoints'][number]
 
@@ -26,6 +27,7 @@ export class Records {
   #pools = new Map<string, PoolRecord>()
   readonly #rows: EndpointRecord[] = []
   #configuration: IndexedConfiguration
+  #movesRevision = 0
 
   constructor(configuration: IndexedConfiguration) {
     this.#configuration = { ...configuration, endpoints: [] }
@@ -64,6 +66,34 @@ export class Records {
   /** The pools of a service, and those of its nested services. */
   poolsOf(service: Service): readonly PoolRecord[] {
     return treeOf(service).flatMap((one) => ownSites(one).flatMap((site) => this.poolAt(one, site) ?? []))
+  }
+
+  /** The last move of a place, which is the id of an endpoint or a `familyKey`. Undefined if there is no such place. */
+  moveOf(place: string): Move | undefined {
+    const [name, family] = splitFamilyKey(place)
+    return (this.find(place) ?? (family && this.#pools.get(name)?.[family]))?.move
+  }
+
+  /** Does nothing if there is no such place. */
+  setMove(place: string, move: Move): void {
+    const [name, family] = splitFamilyKey(place)
+    const [machine, pool] = [this.find(place), this.#pools.get(name)]
+    if (machine !== undefined) machine.move = move
+    else if (pool !== undefined && family !== undefined) pool[family] = { ...pool[family], move }
+    this.#movesRevision++
+  }
+
+  /** All places whose clients have ever moved. */
+  *moves(): Generator<readonly [string, Move]> {
+    for (const { id, move } of this.#rows) if (move !== NO_MOVE) yield [id, move]
+    for (const pool of this.#pools.values())
+      for (const family of FAMILIES)
+        if (pool[family].move !== NO_MOVE) yield [familyKey(pool, family), pool[family].move]
+  }
+
+  /** Grows when `moves` change. */
+  get movesRevision(): number {
+    return this.#movesRevision
   }
 
   /** Switches to another configuration. Returns the former ids of renamed endpoints. */
@@ -133,7 +163,8 @@ export class Records {
   }
 
   #remove({ endpoint: { id, source } }: Configured): void {
-    const { memory, views } = this.find(id)!
+    const { memory, views, move, pool, family } = this.find(id)!
+    if (move !== NO_MOVE || (pool[family].move !== NO_MOVE && !this.#pools.has(pool.name))) this.#movesRevision++
     if (source === undefined) this.removed.set(id, { memory, views })
     this.#endpoints.delete(id)
   }
@@ -147,6 +178,11 @@ export function hasFalls({ ipv4, ipv6 }: PoolRecord): boolean {
 /** `service/site` of the id of an endpoint that may have no record. */
 export function poolOf(id: string): string {
   return id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
+}
+
+function splitFamilyKey(key: string): readonly [pool: string, family: Family | undefined] {
+  const [pool, family] = key.split(' ')
+  return [pool!, FAMILIES.find((one) => one === family)]
 }
 
 /** The service `web/fra` stands for a pool of `web` that another service uses. */

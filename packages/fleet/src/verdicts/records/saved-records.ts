@@ -10,8 +10,9 @@ import {
   saveMemory,
 } from '@windrose/health'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
-import { type BadMachine, type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
-import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord } from './pool-record.ts'
+import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
+import { type Move, NO_MOVE, onClock, Shed } from './move.ts'
+import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, returnsAt } from './pool-record.ts'
 import { poolOf, Records } from './records.ts'
 
 /**
@@ -29,8 +30,10 @@ export interface SavedRecords {
   readonly unreliable: {
     /** By `service/site family`. */
     readonly pools: Record<string, Episode<SavedMemory>>
-    /** By the same, then by id. */
-    readonly machines?: Record<string, Record<string, BadMachine<SavedMemory>>> | undefined
+    /** By the same, or by the id of a machine. */
+    readonly moves?: Record<string, Move> | undefined
+    /** Only from version 0.6.0: its bad machines by `service/site family`, then by id. */
+    readonly machines?: Record<string, Record<string, { readonly memory: SavedMemory }>> | undefined
     /** By id: the milliseconds until `scoreExcusedUntil`. */
     readonly excused: Record<string, number>
   }
@@ -41,7 +44,8 @@ export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: Saved
 
 /** Returns after steps of about a millisecond. The records may change between two of them. */
 export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
-  const unreliable = { pools: {}, excused: {}, machines: {} }
+  const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, onClock(move, -now)]))
+  const unreliable = { pools: {}, excused: {}, moves }
   const saved: SavedRecords = { verdicts: {}, newcomers: {}, absent: [], pools: {}, unreliable }
   let count = 0
   for (const [id, verdicts] of records.removed) {
@@ -67,14 +71,12 @@ function saveVerdicts(id: string, { memory, views }: RememberedVerdicts, saved: 
 }
 
 function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTime): void {
-  const { id, pool, family, warmBefore, absence, scoreExcusedUntil, unreliable } = record
-  const { excused, machines = {} } = saved.unreliable
+  const { id, warmBefore, absence, scoreExcusedUntil } = record
+  const { excused } = saved.unreliable
   saveVerdicts(id, record, saved, now)
   if (warmBefore !== undefined) saved.newcomers[id] = warmBefore
   if (absence === 'sure') saved.absent.push(id)
   if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
-  if (unreliable !== undefined)
-    partOf(machines, familyKey(pool, family))[id] = { ...unreliable, memory: saveMemory(unreliable.memory, now) }
 }
 
 function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
@@ -114,11 +116,11 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
   for (const id of absent) set(id, { absence: 'sure' })
   for (const [id, leftMs] of Object.entries(unreliable?.excused ?? {}))
     set(id, { scoreExcusedUntil: addMs(now, leftMs) })
-  for (const [id, { memory, isOut }] of Object.values(unreliable?.machines ?? {}).flatMap((some) =>
-    Object.entries(some),
-  ))
-    set(id, { unreliable: { memory: loadMemory(memory, now), isOut } })
   for (const pool of records.pools.values()) loadPool(pool, { pools, unreliable }, now)
+  for (const [place, move] of Object.entries(unreliable?.moves ?? movesOfEpisodes(unreliable))) {
+    records.setMove(place, onClock(move, now))
+    set(place, { isLeftOut: move.to === Shed.all })
+  }
   return records
 }
 
@@ -132,6 +134,27 @@ function loadPool(pool: PoolRecord, { pools, unreliable }: RestoredRecords, now:
     if (episode) pool[family] = { ...pool[family], episode: { ...episode, memory: loadMemory(episode.memory, now) } }
   }
 }
+
+/** Up to version 0.6.0, the episodes and the bad machines said where the clients are. Failures that had followed them are a backoff. */
+function movesOfEpisodes({
+  pools = {},
+  machines = {},
+}: Partial<SavedRecords['unreliable']> = {}): Record<string, Move> {
+  const first = { ...NO_MOVE, serial: 1, at: PROCESS_START }
+  const episodes = Object.entries(pools)
+  const avoided = [
+    ...episodes.filter(([, { reaction }]) => reaction === 'avoided'),
+    ...Object.values(machines).flatMap((some) => Object.entries(some)),
+  ].filter(([, { memory }]) => returnsAt(loadMemory(memory, PROCESS_START)) > PROCESS_START)
+  const followed = episodes.filter(([, { reaction }]) => reaction === 'followed')
+  const backoff = { shed: Shed.all, strikes: 1, until: addMs(PROCESS_START, FOLLOWED_MS) }
+  return Object.fromEntries([
+    ...avoided.map(([place]) => [place, { ...first, to: Shed.all }]),
+    ...followed.map(([place, { percent }]) => [place, { ...first, backoffs: [{ ...backoff, cost: percent / 100 }] }]),
+  ])
+}
+
+const FOLLOWED_MS = 3_600_000
 
 /**
  * Up to version 0.3.0 only the falls of endpoints were saved. If all endpoints of a pool were flapping, the pool was avoided, so it

@@ -17,7 +17,7 @@ import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from './drained-ta
 /** What is wrong in a target before its deploy. */
 export function readBefore(drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
   const endpoints = endpointsIn(target, target.rows)
-  const leftOut = endpoints.flatMap((one) => (recordOf(target, one).unreliable?.isOut ? one.id : []))
+  const leftOut = endpoints.flatMap((one) => (recordOf(target, one).isLeftOut ? one.id : []))
   const failing = [...poolsIn(target)]
     .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked.cells)] as const)
     .filter(([, percent]) => percent > 0)

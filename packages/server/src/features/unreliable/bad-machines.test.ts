@@ -22,7 +22,7 @@ test('a bad machine of a pair leaves the answers with a ticket, and returns afte
     /^endpoint web\/fra\/192.0.2.11 is unreliable: about \d+ % of its probes fail; clients get the rest of the pool$/,
   )
   const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
-  expect(unreliable.machines).toMatchObject({ 'web/fra ipv4': { [`web/fra/${A}`]: { isOut: true } } })
+  expect(unreliable.moves).toMatchObject({ [`web/fra/${A}`]: { to: 1 } })
   expect(await sicken({}).watch(290)).toEqual([B, `${A} ${B}`])
   expect(world.told().at(-1)).toBe('endpoint_unreliable ticket up')
 })
@@ -65,11 +65,21 @@ test('a bad machine stays if its pool would fall below min_healthy', async () =>
   expect(await world.watch(60)).toEqual([`${A} ${B}`])
 })
 
-test('a machine does not leave while its neighbour is not clean', async () => {
-  await open(`[${A}, ${B}]`, { [B]: 0.085 }, (text) => text.replace('avoid', 'avoid, quick_samples: off'))
-  await world.pass(120)
-  expect(await sicken({ [A]: 0.5, [B]: 0.085 }).watch(60)).toEqual([`${A} ${B}`])
-  expect([...world.server.fleet.verdicts.unreliable.endpoints.keys()]).toEqual([`web/fra/${A}`])
+test('a machine does not leave while its neighbour fails nearly as much', async () => {
+  await open(`[${A}, ${B}]`, { [A]: 0.5, [B]: 0.35, [IAD]: 1 })
+  expect(await world.watch(90)).toEqual([`${A} ${B}`])
+})
+
+test('after a burst, a machine returns as soon as its neighbour fails under the load', async () => {
+  await open(`[${A}, ${B}]`, { [A]: 0.5, [IAD]: 1 })
+  expect(await world.watch(15)).toEqual([`${A} ${B}`, B])
+  world.share = (address) => (address === IAD ? 1 : world.answer().join() === address ? 0.3 : 0)
+  expect([await world.watch(20), await world.watch(100)]).toEqual([[B, `${A} ${B}`], [`${A} ${B}`]])
+})
+
+test('two bad machines of four both leave', async () => {
+  await open(`[${A}, ${B}, ${C}, 192.0.2.14]`, { [A]: 0.4, [B]: 0.4 })
+  expect((await world.watch(20)).at(-1)).toBe(`${C} 192.0.2.14`)
 })
 
 test('while a neighbour restarts, the bad machine of three serves again, and no client changes its site', async () => {
@@ -82,7 +92,7 @@ test('while a neighbour restarts, the bad machine of three serves again, and no 
 test('the restart of the only good machine moves the clients meanwhile, and pages nobody', async () => {
   await open(`[${A}, ${B}]`, { [A]: 0.4 })
   await world.pass(60)
-  expect(await sicken({ [A]: 0.4, [B]: 1 }).watch(12)).toEqual([B, IAD])
+  expect((await sicken({ [A]: 0.4, [B]: 1 }).watch(12)).at(-1)).toBe(IAD)
   expect((await sicken({ [A]: 0.4 }).watch(60)).at(-1)).toBe(B)
   expect(world.told().filter((one) => one.includes('page'))).toEqual([])
 })

@@ -22,57 +22,63 @@ function crowd({ needs = 2, share = 0.5, faults = {} } = {}) {
 }
 const noteOf = async (kind) => (await world.status()).notes.find((one) => one.kind === kind)?.message
 
-test('if the failures follow the clients, two pools share them for five minutes, and then for half an hour with a page', async () => {
+test('an overloaded pool sheds half of its clients, for longer after each relapse, and with a page after the second', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
-  expect(await crowd().watch(300)).toEqual([FRA, IAD, BOTH])
-  expect([world.answer([1, 0, 2]), world.answer([2, 0, 1]), world.told()]).toEqual([[FRA, IAD], [SIN], []])
-  expect(await world.watch(240)).toEqual([BOTH, FRA, IAD, BOTH])
-  const text = 'pool web/iad failed when it got the clients of web/fra, so web/fra and web/iad share their clients'
+  expect(await crowd().watch(300)).toEqual([FRA, BOTH, FRA, BOTH])
+  expect([world.answer([1, 0, 2]), world.answer([2, 0, 1]), world.told()]).toEqual([[IAD], [SIN], []])
+  const text = 'pool web/fra failed with all of its clients, so web/fra and web/iad share their clients'
+  expect(await noteOf('clients_shared')).toContain(text)
+  expect(await world.watch(300)).toEqual([BOTH, FRA, BOTH])
   const page = world.notices.find(({ kind }) => kind === 'pool_unreliable')
   expect(page.text).toContain(`${text}; if this is overload, set "capacity"`)
-  const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
-  expect(unreliable.overloads.web).toMatchObject({ pools: ['web/fra', 'web/iad'], isLasting: true })
-  expect(await crowd({ needs: 1 }).watch(1600)).toEqual([BOTH])
-  expect((await world.status()).problems).toMatchObject([{ level: 'warn', message: expect.stringContaining(text) }])
-  expect([await world.watch(200), (await world.status()).problems]).toEqual([[BOTH, FRA], []])
+  expect(await crowd({ needs: 1 }).watch(600)).toEqual([BOTH])
+  const { problems, endpoints } = await world.status()
+  expect(problems).toMatchObject([{ level: 'warn', message: expect.stringContaining(text) }])
+  expect(endpoints[0].reason).toBe('its pool was unreliable, and sheds 50 % of its clients')
+  expect([await world.watch(300), (await world.status()).problems]).toEqual([[BOTH, FRA], []])
 })
 
-test('bursts at two sites in a row page nobody, and their clients share only for some minutes', async () => {
+test('bursts at two sites in a row page nobody, and move their clients only for some minutes', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
   for (const site of [FRA, IAD]) {
     await crowd({ needs: 1, faults: { [site]: 0.5 } }).pass(12)
     await crowd({ needs: 1 }).pass(20)
   }
-  expect(await noteOf('clients_shared')).toContain('web/fra and web/iad share their clients')
-  expect([await world.watch(340), world.told()]).toEqual([[BOTH, FRA], []])
+  await world.pass(180)
+  expect([world.answer(), world.answer([1, 0, 2]), world.told()]).toEqual([[FRA], [IAD], []])
+})
+
+test('if the pool that takes shed clients dies, a later tier does not serve beside the first', async () => {
+  world = await openSickFleet(`policy: [{ failover: [[fra, iad], sin] }, nearest], ${THREE}`)
+  expect(await crowd().watch(30)).toEqual([FRA, BOTH])
+  expect(await crowd({ needs: 1, faults: { [IAD]: 1 } }).watch(30)).toEqual([BOTH, FRA])
 })
 
 test('if the pool that took the clients of a sick one dies, they get a clean pool', async () => {
   world = await openSickFleet(`policy: nearest, ttl: 300s, ${THREE}`)
   await crowd({ needs: 1, faults: { [FRA]: 0.5 } }).pass(25)
-  expect(await crowd({ needs: 1, faults: { [FRA]: 0.5, [IAD]: 1 } }).watch(60)).toEqual([IAD, SIN])
+  await crowd({ needs: 1, faults: { [FRA]: 0.5, [IAD]: 1 } }).pass(25)
+  expect(await world.watch(60)).toEqual([SIN])
 })
 
 test('the sharing goes on while only one family of the burnt pool is lost', async () => {
   const pools = THREE.replace(FRA, `${FRA}, "2001:db8::1"`)
   world = await openSickFleet(`policy: nearest, missing_family: next_site, ${pools}`)
-  expect(await crowd({ faults: { [FRA]: 1 } }).watch(120)).toEqual([FRA, IAD, `${IAD} ${SIN}`])
+  expect(await crowd({ faults: { [FRA]: 1 } }).watch(90)).toEqual([FRA, IAD, `${IAD} ${SIN}`])
 })
 
 test('pools that overload takes down share their clients too', async () => {
   world = await openSickFleet(`policy: nearest, ${PAIR}`)
-  await crowd({ share: 1 }).pass(120)
+  await crowd({ share: 1 }).pass(240)
   expect(await world.watch(120)).toEqual([BOTH])
-})
-
-test('if two pools are not enough, a third one joins them', async () => {
-  world = await openSickFleet(`policy: nearest, ${THREE}`)
-  expect(await crowd({ needs: 3 }).watch(200)).toEqual([FRA, IAD, BOTH, `${BOTH} ${SIN}`])
+  await world.pass(500)
+  const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
+  expect(unreliable.overloads.web).toMatchObject({ pools: ['web/fra', 'web/iad'], isLasting: true })
 })
 
 test('after a fire, an overloaded neighbour shares with the last site, until the burnt one returns', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
-  expect(await crowd({ faults: { [FRA]: 1 } }).watch(120)).toEqual([FRA, IAD, `${IAD} ${SIN}`])
+  expect(await crowd({ faults: { [FRA]: 1 } }).watch(330)).toEqual([FRA, IAD, `${IAD} ${SIN}`, IAD, `${IAD} ${SIN}`])
   await crowd({ needs: 1 }).pass(20)
   expect([world.answer(), world.answer([1, 0, 2])]).toEqual([[FRA], [IAD]])
 })
@@ -102,7 +108,7 @@ test.each([
   ],
 ])('%s do not share, and the clients return to the first pool', async (_, web, edit = undefined) => {
   world = await openSickFleet(web, edit)
-  expect(await crowd().watch(400)).toEqual([FRA, IAD, FRA])
+  expect(await crowd({ faults: { [FRA]: 0.2 } }).watch(300)).toEqual([FRA, IAD, FRA])
   const [{ message }] = (await world.status()).problems.filter(({ kind }) => kind === 'pool_unreliable')
   expect(message).toContain('the failures followed them when they last moved; if this is overload, set "capacity"')
 })

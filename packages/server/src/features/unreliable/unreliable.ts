@@ -17,7 +17,14 @@ import type { Server } from '../../core/server.ts'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
 export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
-  const report = (): void => fleet.problems.set('pool_unreliable', listProblems(fleet))
+  let problems: readonly FoundProblem[] = []
+  const report = (): void => {
+    problems = listProblems(
+      fleet,
+      new Set(problems.flatMap(({ subject, level }) => (level === 'error' ? subject : []))),
+    )
+    fleet.problems.set('pool_unreliable', problems)
+  }
   report()
   host.clock.every(BEAT_MS, report)
   const { unreliable } = fleet.verdicts
@@ -70,15 +77,17 @@ function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): reado
 
 /** Undefined if they have left, or the check does not ask for that. */
 function whyClientsStay(pool: UnreliablePool): string | undefined {
-  const { reaction, isNeeded, isForcedUp, waitsFor, isSharing } = pool
+  const { reaction, isNeeded, isForcedUp, waitsFor, isSharing, shed } = pool
   if (reaction === 'noted') return undefined
   if (isForcedUp) return 'its clients stay, because it is forced up'
-  if (isSharing) return `it shares its clients with other pools; ${ADVICE}`
+  if (reaction !== 'avoided' && (isSharing || shed > 0)) return `it shares its clients with other pools; ${ADVICE}`
   if (reaction === 'followed')
     return `its clients stay, because the failures followed them when they last moved; ${ADVICE}`
   if (isNeeded) return `${reaction === 'avoided' ? 'some of ' : ''}its clients stay, because they have no reliable pool`
   if (waitsFor !== undefined) return `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
-  return reaction === 'waiting' ? 'its clients stay until regular probes confirm this' : undefined
+  if (reaction === 'avoided') return undefined
+  if (!pool.isFailing) return 'its clients stay, because its latest probes have passed'
+  return `its clients stay until ${pool.isEarly ? 'regular probes confirm this' : 'another pool is clearly better'}`
 }
 
 function isLeft(pool: UnreliablePool): boolean {
@@ -115,7 +124,7 @@ function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, 
   return new Map(
     overloads.map(({ taker, left, pools }) => [
       taker,
-      `pool ${taker} failed when it got the clients of ${left}, so ${printList(pools)} share their clients; ${ADVICE}`,
+      `pool ${taker} failed ${taker === left ? 'with all of its clients' : `when it got the clients of ${left}`}, so ${printList(pools)} share their clients; ${ADVICE}`,
     ]),
   )
 }
@@ -123,20 +132,20 @@ function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, 
 const ADVICE = 'if this is overload, set "capacity" for the sites'
 
 /** A pool may recover as soon as it shares, and people must hear of the overload all the same. */
-function listProblems(fleet: Fleet): readonly FoundProblem[] {
+function listProblems(fleet: Fleet, paged: ReadonlySet<string>): readonly FoundProblem[] {
   const lasting = fleet.verdicts.unreliable.overloads.filter(({ isLasting }) => isLasting)
   const shared = describeOverloads(lasting)
   const told = new Set(lasting.flatMap(({ pools }) => pools))
   return [
     ...[...shared].map(([name, message]) => ({ ...aboutPool(name, message), level: 'warn' as const })),
-    ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool))),
+    ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool, paged.has(pool.name)))),
   ]
 }
 
-/** If the clients have left, the incident of the site pages. */
-function problemOf(pool: NamedPool): readonly FoundProblem[] {
+/** If the clients have left, the incident of the site pages. A fault that has ended begins no page (C13). */
+function problemOf(pool: NamedPool, wasPaged: boolean): readonly FoundProblem[] {
   if (pool.reaction === 'noted' || pool.isEarly) return []
-  const isSymptom = isLeft(pool)
+  const isSymptom = isLeft(pool) || !(pool.isFailing || wasPaged)
   return [{ ...aboutPool(pool.name, describePool(pool)), level: isSymptom ? 'warn' : 'error', isSymptom }]
 }
 

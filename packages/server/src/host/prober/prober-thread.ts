@@ -10,7 +10,7 @@ import {
   type Turn,
 } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import type { CountedProbes, EarlyScores, ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
+import type { CountedProbes, EarlyScores, ProbeTarget, SampleCounts, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
@@ -152,6 +152,10 @@ class ProberThread implements Prober {
 
   early(): EarlyScores | undefined {
     return this.#observations.early()
+  }
+
+  sampled(): SampleCounts | undefined {
+    return this.#observations.sampled()
   }
 
   /** The state of a few seconds ago. */

@@ -3,7 +3,7 @@ import { faultStep, type History } from '../../history.ts'
 import { Crowd, SURGE_AT } from '../gray/crowd.ts'
 import { addInitService, initFleet } from '../gray/init-fleet.ts'
 import { RegretJudge } from './judge-regret.ts'
-import { drawScene, type RegretScene } from './scenes.ts'
+import { drawScene, REGRET_SCENES, type RegretScene } from './scenes.ts'
 
 export interface RegretHistory extends History {
   readonly watchers: readonly RegretJudge[]
@@ -25,7 +25,7 @@ export function watchScenes(seed: number, scenes: readonly RegretScene[]): Regre
 }
 
 /** The same under the judge of C13. A server loses its disk at `replacedAtMs` after the start of the faults. */
-export function judgeScenes(
+function judgeScenes(
   seed: number,
   scenes: readonly RegretScene[],
   { regretMax, replacedAtMs }: { readonly regretMax: number; readonly replacedAtMs: number },
@@ -34,6 +34,14 @@ export function judgeScenes(
   for (const watcher of history.watchers) history.judges.push((world) => watcher.rule(world, regretMax))
   history.steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, SURGE_AT + replacedAtMs, 5000))
   return history
+}
+
+/** Faults at a primary with a small standby, a shared fault and a surge, for five minutes. */
+export function writtenRegret(seed: number): History {
+  const small = REGRET_SCENES['a burst, small standby']!
+  const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
+  const scenes = [{ ...small, forMs: 330_000 }, { ...small, capacities: [2, 0.5], faults: () => [0.2] }, ...others]
+  return judgeScenes(seed, scenes, { regretMax: 12, replacedAtMs: 250_000 })
 }
 
 /** Three random scenes. In one of them, half of the users keep their connections. */

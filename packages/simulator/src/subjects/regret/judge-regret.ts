@@ -4,7 +4,7 @@ import { askWithTtl } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { type Crowd, SURGE_AT } from '../gray/crowd.ts'
 import type { InitService } from '../gray/init-fleet.ts'
-import { namesService, noticesOf } from '../notices/notice.ts'
+import { type Notice, namesService, noticesOf } from '../notices/notice.ts'
 
 /** C13, by what fails for the users of one service and what people are told. It knows nothing of scores or comparisons. */
 export class RegretJudge {
@@ -32,7 +32,7 @@ export class RegretJudge {
     this.#notices += notices.length
     if (this.#mayFlap(world)) return
     for (const notice of notices)
-      if (notice.status === 'down' && namesService(notice, name) && pools.flat().every(hasEnded))
+      if (isNewsOf(notice, name) && pools.flat().every(hasEnded))
         this.latePages.push(`${notice.from.name} sends "${notice.text}", although all faults have ended`)
     for (const [address, at] of this.crowd.leftAt)
       if (at === now && hasEnded(address)) this.lateMoves.push(`clients of ${name} leave ${address}, which works`)
@@ -66,6 +66,14 @@ export class RegretJudge {
       return new Set(answers).size <= 1
     })
   }
+}
+
+/** The page of a site also repeats the harms of its other services. */
+function isNewsOf(notice: Notice, name: string): boolean {
+  if (notice.status !== 'down') return false
+  return notice.harms.length === 0
+    ? namesService(notice, name)
+    : notice.harms.some(({ service, isNew }) => isNew && service === name)
 }
 
 const LATE_MS = 60_000

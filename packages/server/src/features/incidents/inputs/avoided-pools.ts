@@ -156,7 +156,7 @@ function isOnlySuspected(endpoints: readonly Endpoint[], { verdicts, clock }: Fl
   const records = endpoints.map((one) => verdicts.records.of(one))
   if (records.some(({ memory }) => now < memory.flapsUntil)) return false
   const avoided = records.filter((one) => now < avoidedUntil(one))
-  return avoided.length > 0 && avoided.map(episodeOf).every(isEarly)
+  return avoided.length > 0 && avoided.map(episodeOf).every((one) => one === undefined || isEarly(one))
 }
 
 function isTroubled({ state }: PoolHealth): boolean {

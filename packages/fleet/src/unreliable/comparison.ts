@@ -1,0 +1,189 @@
+import { addMs, elapsedMs, type LivedTime, PASSES_FOR_A_FAILURE } from '@windrose/health'
+import type { Reading } from '../samples/recent-samples.ts'
+import { type Backoff, type Move, Shed } from '../verdicts/records/move.ts'
+
+/**
+ * Outlier ejection for a place, which is a pool or one machine of a pool (C13). A place can pass enough probes to stay up, and still
+ * fail a share of its requests. Moving its clients helps only if their substitute does better, and that may be too small, or have the
+ * same fault. Probes cannot tell beforehand. So the place is compared with its substitute before a move, and again afterwards.
+ *
+ *   state      its clients                      it changes when
+ *   serving    stay                             most vantages score it as unreliable: suspect
+ *   suspect    stay                             it fails now, and clearly more than its substitute: shedding or ejected
+ *   shedding   a quarter or half of them left   the same: one step further. The substitute fails more: one step back
+ *   ejected    all left                         the substitute fails more: one step back
+ *
+ * From any state, a place whose score has recovered is serving again. Only pools that may serve beside their substitute shed.
+ *
+ * Each vantage keeps two cumulative sums of failed probes, one for leaving and one for returning. Clients move when most vantages have
+ * a full one. A move that is soon taken back starts a backoff: that state is not tried again for 5, 15, 45, then 60 minutes, unless the
+ * present one fails more than it did. See docs/decisions/a-move-must-help.md.
+ */
+export class Comparison {
+  readonly #leaving = new Map<string, number>()
+  readonly #returning = new Map<string, number>()
+  #serial = 0
+  /** Where to go if the substitute, which fails under the clients, collapses. It then gives no more samples. */
+  #fallback: Shed | undefined
+  #suspicion: Suspicion = Suspicion.none
+  /** What has failed since the clients arrived where they are. */
+  #stay = { lostMs: 0, ms: 0 }
+  #at: LivedTime | undefined
+
+  /** Takes the samples since the last call. Returns the next move, or the last one if the clients stay. */
+  step(last: Move, evidence: Evidence): Move {
+    const { taker, steps, lost, now } = evidence
+    if (last.serial !== this.#serial) this.#restart(last)
+    const [nearer, fallback] = [steps.findLast((one) => one < last.to) ?? Shed.none, this.#fallback]
+    this.#fallback = taker.share > MARGIN && last.to > last.from && isWatched(last, evidence) ? nearer : undefined
+    const hasTaker = taker.byVantage.size > 0
+    if (!hasTaker && lost !== last.lost && fallback !== undefined) return moveTo(fallback, last, 1, now)
+    // The shed clients now get a pool that must not serve beside this one.
+    if (hasTaker && !steps.includes(last.to)) return recall(last, now)
+    return this.#compare(last, nearer, evidence)
+  }
+
+  #compare(last: Move, nearer: Shed, evidence: Evidence): Move {
+    const { own, lost, now } = evidence
+    const move = last.lost === lost ? last : { ...last, backoffs: [], lost }
+    const further = stepFurther(move, evidence)
+    const isSettled = elapsedMs(move.at, now) >= evidence.settleMs
+    const cost = this.#measure(move, isSettled, evidence)
+    const costOf = (shed: Shed): number => backoffAt(move, shed, now)?.cost ?? 0
+    if (move.to < Shed.all) this.#addLeaving(costOf(further) / (1 - move.to), evidence)
+    else if (isSettled) this.#addLeaving(0, evidence)
+    // A substitute goes on failing for a while after some clients were told to leave it.
+    if (isSettled || move.to > move.from) this.#addReturning(costOf(nearer), evidence)
+    this.#suspicion = evidence.suspicion
+
+    const isWorse = evidence.suspicion > Suspicion.none && own.isFailing && isMostlyFull(this.#leaving, own)
+    if (isWorse && move.to < Shed.all && evidence.mayLeave()) return moveTo(further, move, cost, now)
+    if (move.to === Shed.none) return last
+    if (isMostlyFull(this.#returning, own)) return moveTo(nearer, move, cost, now)
+    if (backoffAt(move, Shed.none, now) === undefined)
+      return isSettled && evidence.hasRecovered ? { ...recall(move, now), isRecovery: true } : last
+    // A fault that shows without clients is no overload. Probes will show its end, so the return needs no backoff.
+    return isWorse && move.to === Shed.all ? { ...move, serial: move.serial + 1, backoffs: [] } : last
+  }
+
+  #restart({ serial }: Move): void {
+    this.#serial = serial
+    this.#fallback = undefined
+    this.#stay = { lostMs: 0, ms: 0 }
+    this.#leaving.clear()
+    this.#returning.clear()
+  }
+
+  /** Returns what the present state costs. Loads are unknown, so a busy substitute is taken to have as many clients as this place. */
+  #measure({ to }: Move, isSettled: boolean, { own, taker, isTakerBusy, now }: Evidence): number {
+    const share = (1 - to) * own.share + (to === Shed.none ? 0 : (to + Number(isTakerBusy)) * taker.share)
+    const ms = isSettled ? elapsedMs(this.#at ?? now, now) : 0
+    this.#at = now
+    this.#stay = { lostMs: this.#stay.lostMs + share * ms, ms: this.#stay.ms + ms }
+    return (this.#stay.lostMs + share * PRESENT_MS) / (this.#stay.ms + PRESENT_MS)
+  }
+
+  #addLeaving(cost: number, { own, substitute, suspicion, isSubstituteSuspect }: Evidence): void {
+    // A score is such a sum too, without the substitute. So its verdict is enough if nothing speaks against the move.
+    const isProven = suspicion > this.#suspicion && cost < MARGIN && !isSubstituteSuspect
+    for (const [vantage, { count, failures }] of own.byVantage) {
+      const theirs = CLEARLY * (substitute.byVantage.get(vantage)?.share ?? 1)
+      add(
+        this.#leaving,
+        vantage,
+        isProven && theirs <= own.share ? SUM_MAX : failures - count * (MARGIN + theirs + cost),
+      )
+    }
+  }
+
+  #addReturning(cost: number, { own, taker, isTakerBusy }: Evidence): void {
+    for (const [vantage, { count, failures }] of taker.byVantage) {
+      const atHome = Math.max(cost + MARGIN / 2, own.byVantage.get(vantage)?.share ?? 1)
+      add(this.#returning, vantage, (isTakerBusy ? 2 : 1) * failures - count * atHome)
+    }
+  }
+}
+
+/** What the scores say of a place: nothing, a verdict of quick samples, or one of regular probes. */
+export const Suspicion = { none: 0, early: 1, confirmed: 2 } as const
+export type Suspicion = (typeof Suspicion)[keyof typeof Suspicion]
+
+export interface Evidence extends Pick<Move, 'lost'> {
+  readonly suspicion: Suspicion
+  readonly hasRecovered: boolean
+  readonly own: Reading
+  /** Where its clients would end up, and where those are that have left. These differ while a neighbour fails too. */
+  readonly substitute: Reading
+  readonly taker: Reading
+  readonly isSubstituteSuspect: boolean
+  /** The taker has clients of its own, which its overload harms too. */
+  readonly isTakerBusy: boolean
+  readonly mayLeave: () => boolean
+  /** The states that the place can have, in order. */
+  readonly steps: readonly Shed[]
+  /** After this time, most clients have followed a move. */
+  readonly settleMs: number
+  readonly now: LivedTime
+}
+
+/** Whether the last move is so recent that the opposite one would take it back. */
+export function isRecent({ at }: Move, now: LivedTime): boolean {
+  return elapsedMs(at, now) < RECENT_MS
+}
+
+/** Whether a move is so fresh that it is the likely cause of new failures. */
+export function isWatched({ at }: Move, { settleMs, now }: Pick<Evidence, 'settleMs' | 'now'>): boolean {
+  return elapsedMs(at, now) < settleMs + WATCH_MS
+}
+
+export function backoffAt({ backoffs }: Move, shed: Shed, now: LivedTime): Backoff | undefined {
+  return backoffs.find((one) => one.shed === shed && now < one.until)
+}
+
+/** Gives a place all its clients back, without a verdict on the last move. */
+export function recall(move: Move, now: LivedTime): Move {
+  return { ...move, serial: move.serial + 1, from: move.to, to: Shed.none, at: now, isRecovery: false }
+}
+
+/** Half of the clients go first. All go if regular probes have confirmed the fault, and a relapse goes back to what has worked. */
+function stepFurther(move: Move, { steps, suspicion, now }: Evidence): Shed {
+  const isRelapse = move.isRecovery && isRecent(move, now)
+  const aim = isRelapse ? move.from : suspicion === Suspicion.confirmed ? Shed.all : Shed.half
+  const further = steps.filter((one) => one > move.to)
+  const barred = further.findIndex(
+    (one) => one > aim || (backoffAt(move, one, addMs(now, -BACKOFF_MAX_MS))?.cost ?? 0) > MARGIN,
+  )
+  return barred < 0 ? Shed.all : further[Math.max(0, barred - 1)]!
+}
+
+function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
+  const move = { ...recall(last, now), to }
+  if (!isRecent(last, now) || to > last.to === last.to > last.from) return move
+  const strikes = 1 + (backoffAt(last, last.to, addMs(now, -BACKOFF_MAX_MS))?.strikes ?? 0)
+  const until = addMs(now, Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 3 ** (strikes - 1)))
+  const others = last.backoffs.filter(({ shed }) => shed !== last.to)
+  return { ...move, backoffs: [...others, { shed: last.to, cost, strikes, until }] }
+}
+
+function add(sums: Map<string, number>, vantage: string, points: number): void {
+  sums.set(vantage, Math.max(0, Math.min(SUM_MAX, (sums.get(vantage) ?? 0) + points)))
+}
+
+function isMostlyFull(sums: ReadonlyMap<string, number>, { byVantage }: Reading): boolean {
+  return 2 * [...byVantage.keys()].filter((vantage) => (sums.get(vantage) ?? 0) >= FULL).length > byVantage.size
+}
+
+/** The share of failures below which a score decays. Each probe counts this much in favour of staying. */
+export const MARGIN: number = 1 / PASSES_FOR_A_FAILURE
+/** A place must fail so many times as often as its substitute, which may get worse with more clients. */
+const CLEARLY = 3
+/** In failed probes. The little room above FULL is used up soon after a fault has ended. */
+const FULL = 2.5
+const SUM_MAX = 3.5
+/** In the cost of a state, the present share weighs as much as a stay of this length. */
+const PRESENT_MS = 10_000
+const WATCH_MS = 45_000
+const RECENT_MS = 600_000
+const BACKOFF_MS = 300_000
+/** A backoff is also remembered for so long after its end. */
+const BACKOFF_MAX_MS = 3_600_000

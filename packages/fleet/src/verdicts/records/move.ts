@@ -1,0 +1,76 @@
+import { addMs, type LivedTime, LONG_AGO, NO_END } from '@windrose/health'
+import * as z from 'zod'
+
+/** The share of its clients that a pool or a machine gives up. `../../unreliable/comparison.ts` explains these states. */
+export const Shed = { none: 0, quarter: 0.25, half: 0.5, all: 1 } as const
+export type Shed = (typeof Shed)[keyof typeof Shed]
+
+/** The last move of the clients of a pool or a machine that half works. It is saved, and travels between the servers. */
+export interface Move {
+  /** Counts the moves of this place, on all servers together. */
+  readonly serial: number
+  readonly from: Shed
+  readonly to: Shed
+  readonly at: LivedTime
+  /** The clients have returned because their place has recovered, and not because its substitute fails. */
+  readonly isRecovery: boolean
+  readonly backoffs: readonly Backoff[]
+  /** What was down or drained: the other pools, or the number of a machine's neighbours. The backoffs hold only while it stays so. */
+  readonly lost: string
+}
+
+/** A state was tried, and had to be taken back. */
+export interface Backoff {
+  readonly shed: Shed
+  /** The requests that failed in it, as a share of those of the place's own clients. */
+  readonly cost: number
+  /** How often that has happened in a row. */
+  readonly strikes: number
+  readonly until: LivedTime
+}
+
+export const NO_MOVE: Move = {
+  serial: 0,
+  from: Shed.none,
+  to: Shed.none,
+  at: LONG_AGO,
+  isRecovery: false,
+  backoffs: [],
+  lost: '',
+}
+
+/** Until when a place is ejected. Its ramp begins then, so clients that flee from a substitute need not wait for one. */
+export function ejectedUntil({ from, to, at, isRecovery }: Move): LivedTime {
+  return to === Shed.all ? NO_END : isRecovery && from === Shed.all ? at : LONG_AGO
+}
+
+export function isShedding({ to }: Move): boolean {
+  return to !== Shed.none && to !== Shed.all
+}
+
+/** All servers take the same one of two moves, also if two of them have decided at once. */
+export function isLater(one: Move, other: Move): boolean {
+  return (one.serial - other.serial || one.to - other.to) > 0
+}
+
+/** The same move on a clock that is so far ahead. The clock of the state file shows 0. */
+export function onClock(move: Move, aheadMs: number): Move {
+  const shift = (time: LivedTime): LivedTime => Math.round(addMs(time, aheadMs)) as LivedTime
+  return { ...move, at: shift(move.at), backoffs: move.backoffs.map((one) => ({ ...one, until: shift(one.until) })) }
+}
+
+const SHED = z.literal(Object.values(Shed))
+const TIME = z.custom<LivedTime>(Number.isFinite)
+
+/** A move in the state file, or from another server. */
+export const MOVE: z.ZodType<Move> = z.object({
+  serial: z.int().positive(),
+  from: SHED,
+  to: SHED,
+  at: TIME,
+  isRecovery: z.boolean(),
+  backoffs: z
+    .array(z.object({ shed: SHED, cost: z.number().min(0), strikes: z.int().positive(), until: TIME }))
+    .max(Object.keys(Shed).length),
+  lost: z.string(),
+})

@@ -1,0 +1,19 @@
+/** The running totals of one target's samples, regular and quick. A sample that has stalled is a part of a failure. */
+export type SampleCount = readonly [samples: number, failures: number]
+
+/**
+ * By the id of the target, while it has a score or is being compared. A score tells that a target has failed, and takes minutes to decay.
+ * From these counts, servers see whether it fails now (C13). Version 0.6.0 neither sends nor reads them.
+ */
+export type SampleCounts = Readonly<Record<string, SampleCount>>
+
+/** The list must fit into a beat. Further targets count by their counted probes. */
+export const SAMPLED_MAX = 500
+
+/** Stands before the id in a doubt by which a server asks for the samples of a comparison. */
+export const COMPARISON = '!'
+
+/** A process sends its beat at once if this changes. Samples that pass wait for the next one. */
+export function sumFailures(counts: SampleCounts = {}): number {
+  return Object.values(counts).reduce((sum, [, failures]) => sum + failures, 0)
+}
