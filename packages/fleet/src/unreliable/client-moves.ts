@@ -1,7 +1,8 @@
-import { classesOf, kindsOf } from '@windrose/guarantees'
+import { classesOf, kindsOf, leafPools } from '@windrose/guarantees'
 import {
   type ClientClass,
   decide,
+  type Endpoint,
   type HealthTable,
   healthCell,
   isKeptOutCell,
@@ -9,6 +10,7 @@ import {
   SHARING,
   Verdict,
 } from '@windrose/steering'
+import { LastResult } from '@windrose/system'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { familyOf } from '../verdicts/records/endpoint-record.ts'
 import { keyOf, type Members, servicesOf } from './pool-grades.ts'
@@ -42,18 +44,26 @@ export class ClientMoves {
   }
 
   /** For some clients that are nearest to `home`: the keys of the pools that they get if the `changed` ones have this cell. */
-  #ask(home: Members, changed: readonly Members[], cell: number): readonly ReadonlySet<string>[] {
+  #ask(home: Members, changed: readonly Members[], cell: number): Answers {
+    const { table, maps } = this.#index
+    const question = `${cell} ${[home, ...changed].map(([first]) => keyOf(first!))}`
+    return servicesOf(this.#index, home).flatMap((service) => {
+      const cells = leafPools(service).map(({ endpoints }) => endpoints.map(({ index }) => table.health.cells[index]))
+      const known = ANSWERS.of(service, [maps, cells.join()], () => new Map())
+      if (!known.has(question)) known.set(question, this.#decide(service, home[0]!, changed.flat(), cell))
+      return known.get(question)!
+    })
+  }
+
+  #decide(service: Service, home: Endpoint, changed: Members, cell: number): Answers {
     const { table, configuration } = this.#index
     this.#health ??= { ...table.health, cells: table.health.cells.slice(0, table.health.endpoints) }
     const health = this.#health
-    for (const { index } of changed.flat()) health.cells[index] = cell
-    const answers = servicesOf(this.#index, home).flatMap((service) =>
-      this.#classesAt(service, configuration.endpoints[home[0]!.index]!.site).map((client) => {
-        const { variants } = decide(service, familyOf(home[0]!), client, health)
-        return new Set(variants.flatMap(({ endpoints }) => endpoints.map(keyOf)))
-      }),
-    )
-    for (const { index } of changed.flat()) health.cells[index] = table.health.cells[index]!
+    for (const { index } of changed) health.cells[index] = cell
+    const answers = this.#classesAt(service, configuration.endpoints[home.index]!.site)
+      .map((client) => decide(service, familyOf(home), client, health).variants)
+      .map((variants) => new Set(variants.flatMap(({ endpoints }) => endpoints.map(keyOf))))
+    for (const { index } of changed) health.cells[index] = table.health.cells[index]!
     return answers
   }
 
@@ -72,6 +82,10 @@ function gets(keys: ReadonlySet<string>, [first]: Members): boolean {
   return keys.has(keyOf(first!))
 }
 
+type Answers = readonly ReadonlySet<string>[]
+
+/** Each look asks the same questions, and the cells of a service seldom change. */
+const ANSWERS = new LastResult<Map<string, Answers>>()
 const WELL = healthCell(Verdict.up, 0, 0)
 /** A site seldom has more neighbours. */
 const ORDERS_MAX = 6

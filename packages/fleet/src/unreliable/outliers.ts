@@ -31,7 +31,8 @@ export class Outliers {
     const isAway = (one: Endpoint): boolean =>
       now < addMs(ejectedUntil(records.of(one).move), rampLengthMs(index.configuration.health.rampMs))
     const compared = serving.filter((one) => isBad(one) || isAway(one) || isRecent(records.of(one).move, now))
-    if (compared.length > 0) this.#compareWithPool(compared, members, isBad, isAway)
+    if (compared.length > 0 && (members.length > 1 || compared.some(isAway)))
+      this.#compareWithPool(compared, members, isBad, isAway)
     const away = serving.filter(isAway)
     const out = new Set(away.length > 0 && grades.canSpare(away) ? away : [])
     // One that is down or drained keeps its place, so that it does not return for a moment when it is up again.
@@ -81,6 +82,9 @@ export class Outliers {
     // Nothing takes a manual failover back, so it needs more proof.
     const { manualFailback } = index.configuration.endpoints[members[0]!.index]!
     const isCertain = suspicion === Suspicion.confirmed && substitutes.every((one) => grades.isClean(answeredBy([one])))
+    const lost = grades
+      .siblings(members)
+      .filter((one) => grades.isLost(one) || records.moveOf(keyOf(one[0]!))!.to === Shed.all)
     const taking = grades.isHeld(members) ? [] : answeredBy(takers)
     this.#compare(keyOf(members[0]!), judged.length > 0 ? judged : members, taking, {
       suspicion,
@@ -89,7 +93,7 @@ export class Outliers {
       substitute: read(answeredBy(substitutes)),
       taker: read(taking),
       isSubstituteSuspect: substitutes.some((one) => suspicionAt(one) > Suspicion.none),
-      lost: grades.listLost(members),
+      lost: lost.map(([first]) => records.of(first!).pool.site).join(),
       isTakerBusy,
       mayLeave: () => substitutes.length > 0 && (isCertain || !manualFailback),
       steps: isTakerBusy && !isSharing && mayShare(members, this.#look) ? Object.values(Shed) : WHOLE,

@@ -140,13 +140,6 @@ export class PoolGrades {
     return (this.#stateOf(members) ?? 'ok') !== 'ok' || this.isKeptOut(members)
   }
 
-  /** The sites at which the other pools of a service are lost, as a text to compare. */
-  listLost(own: Members): string {
-    return this.siblings(own)
-      .flatMap((one) => (this.isLost(one) ? one[0]!.id.split('/')[1] : []))
-      .join()
-  }
-
   takesClients(members: Members): boolean {
     return members.some((one) => takesLoad(this.#cellOf(one))) && (this.#stateOf(members) ?? 'ok') === 'ok'
   }

@@ -140,7 +140,8 @@ export class UnreliablePools {
       ...machines.map(({ pool }) => pool.name),
       ...this.#shedding.flatMap(({ pools }) => pools),
     ])
-    this.#restsUntil = addMs(now, (look.votes.reads + index.endpoints.length / ENDPOINTS_IN_A_READ) * REST_MS)
+    const reads = look.votes.reads + keys.size * READS_IN_A_POOL + index.endpoints.length / ENDPOINTS_IN_A_READ
+    this.#restsUntil = addMs(now, reads * REST_MS)
     this.#dueAt = addMs(now, BEAT_MS)
     return changed
   }
@@ -224,3 +225,5 @@ function keyOfRecord({ pool, family }: EndpointRecord): string {
 const REST_MS = 0.2
 /** A look also passes over all endpoints. So many take as long as one score. */
 const ENDPOINTS_IN_A_READ = 20
+/** The comparison of a pool takes as long as so many scores. */
+const READS_IN_A_POOL = 20

@@ -15,7 +15,7 @@ export interface Move {
   /** The clients have returned because their place has recovered, and not because its substitute fails. */
   readonly isRecovery: boolean
   readonly backoffs: readonly Backoff[]
-  /** What was down or drained: the other pools, or the number of a machine's neighbours. The backoffs hold only while it stays so. */
+  /** The other pools that were out, or the number of a machine's neighbours that were. The backoffs hold only while that stays so. */
   readonly lost: string
 }
 
