@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { WINDROSE } from '../support/processes.ts'
+import { eventually, WINDROSE, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
@@ -9,11 +9,12 @@ let server: TestServer
 beforeAll(async () => {
   server = await startServer({
     'windrose.yaml': `health: { control: [] }
-sites: { fra: { country: DE }, iad: { country: US } }
+sites: { fra: { country: DE }, iad: { country: US }, sin: { country: SG, capacity: 1 } }
 services:
   web: { policy: failover, ttl: 1s, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
   slow: { policy: failover, ttl: 1h, pools: { fra: [192.0.2.3], iad: [192.0.2.4] } }
-zones: { gslb.example: { records: zone, steer: { www: web, slow: slow } } }
+  busy: { policy: failover, ttl: 1s, pools: { fra: [192.0.2.5], sin: [192.0.2.6] } }
+zones: { gslb.example: { records: zone, steer: { www: web, slow: slow, busy: busy } } }
 `,
     zone: ZONE,
   })
@@ -86,6 +87,7 @@ test.each([
   ['web/fra --share 5% -- echo ran', undefined, 2, 'remove --share'],
   ['web/fra --from 22:00 -- echo ran', undefined, 2, 'remove --from'],
   ['web/fra --timeout 1m', undefined, 2, 'is for a deploy'],
+  ['web/fra --allow-overload', undefined, 2, 'is for a deploy'],
 ])('"drain %s" runs nothing, and leaves no drain', async (words, stopAt, end, text) => {
   expect(await drain(words.split(' '), stopAt, end)).toEqual({
     end,
@@ -93,6 +95,24 @@ test.each([
     stderr: expect.stringContaining(text),
   })
   expect(await drains()).toEqual([])
+})
+
+test('a deploy that would overload the other site runs only with --allow-overload', async () => {
+  const queries = ['+short', '-p', String(server.port), '@127.0.0.1', ...Array(200).fill('busy.gslb.example')]
+  const underLoad = (...words) => {
+    execFileSync('dig', queries)
+    return server.verb(...words)
+  }
+  await eventually(
+    () => underLoad('deploy', 'begin', 'busy/fra', '--dry-run'),
+    ({ code, output }) => code === 1 && output.includes('whole capacity of sin'),
+  )
+  const words = ['drain', 'busy/fra', '--reason', 'release', '--api', server.api]
+  expect(await windrose(...words, '--', 'true')).toEqual({
+    code: 1,
+    output: expect.stringContaining('add --allow-overload'),
+  })
+  expect(await drain(['busy/fra', '--allow-overload', '--', 'echo', 'ran'])).toMatchObject({ end: 0, stdout: 'ran\n' })
 })
 
 test('a second attempt ends the drain of a failed deploy, and the printed command still succeeds', async () => {

@@ -81,7 +81,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
 
   // What operators try and change.
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
-  startDeploys(server, overrides, lostServers) // a drain that harms no client, and ends when its target works
+  startDeploys(server, overrides, lostServers, clientShares) // a drain that harms no client, and ends when its target works
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
   startTeams(server, rollouts, plan) // the same for the files of each team

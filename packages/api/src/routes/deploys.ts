@@ -99,10 +99,17 @@ export const DEPLOY_ROUTES = {
       for: true,
       outage: true,
       dryRun: true,
-    }).refine(
-      (sent) => sent.outage === undefined || sent.for !== undefined,
-      'an announced "outage" must end: send "for"',
-    ),
+    })
+      .extend({
+        refuseOverload: z
+          .boolean()
+          .default(false)
+          .describe('true or false; true refuses a deploy that would overload the remaining sites, false only warns'),
+      })
+      .refine(
+        (sent) => sent.outage === undefined || sent.for !== undefined,
+        'an announced "outage" must end: send "for"',
+      ),
     output: DeployMadeBody,
     statuses: [201, 200],
     errors: [409, 429],

@@ -2,10 +2,10 @@ import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { failureOf, NotConnected } from '../client/request-failures.ts'
 import { begin, deploy } from './deploy-steps.ts'
 
-const REQUEST = { target: 'web/fra', reason: 'release' }
+const REQUEST = { target: 'web/fra', reason: 'release', refuseOverload: true }
 
 /**
- * Runs a command of 20 s. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its second, and
+ * Runs a command of 20 s. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its second and input, and
  * may throw, or return fields of the response.
  */
 async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity } = {}) {
@@ -16,7 +16,7 @@ async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infi
   const clientOf = (name) => ({
     call: async (key, input) => {
       const step = key.startsWith('DELETE') ? 'clear' : key.split('/').at(-1)
-      const fields = differ(`${name} ${step}`, nowMs() / 1000)
+      const fields = differ(`${name} ${step}`, nowMs() / 1000, input)
       if (['deploys', 'clear'].includes(step)) done.push(`${name} ${step}`)
       if (step === 'renew') renewals.push(input.isLast)
       const lists = 'warnings staying sick unproven excused silentSeconds cleared'.split(' ').map((one) => [one, []])
@@ -90,6 +90,13 @@ test('a deploy renews its drain until it ends, and says when its token is about 
 test.each([
   ['it cannot renew its drain', throwing(/renew/, failureOf(503)), 'cannot renew the drain id-a'],
   ['its server runs 0.5.0', throwing(/renew|check|take-over/, failureOf(404)), 'counts no failed probes'],
+  [
+    'its server runs 0.6.0',
+    (_request, _seconds, input) => {
+      if ('refuseOverload' in input) throw failureOf(400, 'unknown parameter "refuseOverload": expected target, reason')
+    },
+    'refuses no deploy for its load',
+  ],
 ])('a deploy goes on if %s, and says so', async (_, differ, text) => {
   expect(await play(['a'], differ)).toMatchObject({ end: 'done', notes: expect.stringContaining(text) })
 })

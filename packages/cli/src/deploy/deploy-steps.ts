@@ -73,8 +73,15 @@ export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<
 async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<DeployMadeBody> {
   progress('moving the clients on all servers')
   // Only the response tells which drain to end after Ctrl-C.
-  const made = await client
-    .call('POST /api/v1/deploys', request, { ignoresCtrlC: true, timeoutMs: 30_000 })
+  const send = (body: Request): Promise<DeployMadeBody> =>
+    client.call('POST /api/v1/deploys', body, { ignoresCtrlC: true, timeoutMs: 30_000 })
+  const made = await send(request)
+    .catch((error: Error) => {
+      if (!error.message.startsWith('unknown parameter "refuseOverload"')) throw error
+      note('warning: this server runs 0.6.0 or earlier, which refuses no deploy for its load')
+      const { refuseOverload: _, ...known } = request
+      return send(known)
+    })
     .catch((error: unknown) => {
       if (error instanceof ResponseLost) note('the override may be in force: see "windrose override list"')
       throw error instanceof NotFound

@@ -22,7 +22,7 @@ export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
   if (option !== undefined)
     throw new CommandFailure(`a deploy moves all clients, and begins now: remove --${option}`, ExitCode.usage)
   if (name === '') throw new CommandFailure('the command after "--" is empty', ExitCode.usage)
-  const [timeoutMs, request] = [readTimeout(input), readRequest(input)]
+  const [timeoutMs, request] = [readTimeout(input), readDeploy(input)]
   // An earlier stage of a pipeline may make the dry run, before the command is installed.
   if (input.dryRun) return beginDeploy(input)
   refuseMissing(name)
@@ -36,7 +36,7 @@ export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
 /** `windrose deploy begin`. */
 export function beginDeploy(input: InputOf<typeof DEPLOY_BEGIN>): Promise<void> {
   return inPipeline(input, async (pipeline) => {
-    const made = await begin(pipeline, readRequest(input))
+    const made = await begin(pipeline, readDeploy(input))
     const { id, target } = made.override
     if (input.json) printJson(made)
     else print(input.dryRun ? `a deploy of ${target} could begin now` : id)
@@ -52,6 +52,10 @@ export function endDeploy(input: InputOf<typeof DEPLOY_END>): Promise<void> {
     const outcome = await end(pipeline, input.id, timeoutMs)
     if (input.json) printJson(outcome)
   })
+}
+
+function readDeploy(input: InputOf<typeof DEPLOY_BEGIN>): ReturnType<typeof readRequest> {
+  return { ...readRequest(input), ...(!input.allowOverload && { refuseOverload: true }) }
 }
 
 function readTimeout({ timeout = '5m' }: { readonly timeout?: string }): number {

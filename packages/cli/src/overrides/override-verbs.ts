@@ -42,6 +42,8 @@ function readShareOption(text: string): number {
 export function drain(input: InputOf<typeof DRAIN>): Promise<void> {
   if (input.timeout !== undefined)
     throw new CommandFailure('--timeout is for a deploy: add "-- COMMAND", or use --for', ExitCode.usage)
+  if (input.allowOverload)
+    throw new CommandFailure('--allow-overload is for a deploy: add "-- COMMAND", or remove it', ExitCode.usage)
   return setOverride({ ...input, action: 'drain' })
 }
 

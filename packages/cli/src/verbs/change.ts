@@ -24,6 +24,8 @@ const TIMEOUT_OPTION = {
   '--timeout <duration>': 'how long the target may take to be healthy after the deploy (default: 5m)',
 }
 
+const OVERLOAD_OPTION = { '--allow-overload': 'deploy even if the remaining sites cannot carry the load' }
+
 export const DRAIN = defineVerb({
   name: 'drain',
   summary: 'stop sending new users to a site, service or endpoint',
@@ -41,6 +43,7 @@ export const DRAIN = defineVerb({
     '--share <percent>': 'move only this share of the clients, such as 25%; always the same ones',
     '--wait': 'wait until cached answers have expired',
     ...TIMEOUT_OPTION,
+    ...OVERLOAD_OPTION,
     ...JSON_AND_FLEET,
   },
   examples: [
@@ -59,7 +62,7 @@ export const DEPLOY_BEGIN = defineVerb({
   name: 'begin',
   description: 'drain a target if its clients can leave, wait until they have, and print the id of the drain',
   arguments: TARGET_ARGUMENT,
-  options: { ...DEPLOY_OPTIONS, ...JSON_AND_FLEET },
+  options: { ...DEPLOY_OPTIONS, ...OVERLOAD_OPTION, ...JSON_AND_FLEET },
   examples: ['shop/fra --reason "release 4.2"'],
 })
 

@@ -185,8 +185,18 @@ export class LossPredictor {
     return this.#flows
   }
 
-  #findOverloads(loss: Loss): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
-    const { sites } = this.#configuration
+  /** The overloads of a loss if each site may be filled to its whole capacity, beyond its `max_utilization`. */
+  exceedCapacity(loss: Loss): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
+    const sites = this.#configuration.sites.map((site) =>
+      site.capacity === undefined ? site : { ...site, capacity: { ...site.capacity, maxUtilization: 1 } },
+    )
+    return this.#findOverloads(loss, sites)
+  }
+
+  #findOverloads(
+    loss: Loss,
+    sites: PredictedConfiguration['sites'] = this.#configuration.sites,
+  ): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
     const flows = loss.rows === undefined ? this.flows : listFlows(this.index, this.loads, this.#state.health, loss)
     const excessOf = (all: readonly Overload[]): number => all.reduce((sum, { load, limit }) => sum + load - limit, 0)
     const overloads = findOverloads(flows, sites, loss.sites)

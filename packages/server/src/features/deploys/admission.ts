@@ -8,8 +8,9 @@ import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import type { LostServers } from '../name-servers/lost-servers.ts'
 import { endOverride } from '../overrides/clear-overrides.ts'
-import { type DrainedTarget, readTarget } from './drained-target.ts'
-import { findStaying, type Staying } from './find-staying.ts'
+import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
+import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
+import type { ExpectedLoad } from './expected-load.ts'
 import type { Renewals } from './renewals.ts'
 
 /** Admits a deploy if it makes no client worse off, on any name server that may still answer (T7). */
@@ -24,9 +25,9 @@ export class Admission {
     this.#renewals = renewals
   }
 
-  /** Throws an ApiError for what is known before any client is moved. */
-  refuseEarly(drain: Override, target: DrainedTarget): void {
-    const obstacle = this.#findSilent() ?? this.#findHarm(drain, target, this.#server.fleet.overrides.inForce)
+  /** Throws an ApiError for what is known before any client is moved. Without `load`, no overload refuses the deploy. */
+  refuseEarly(drain: Override, target: DrainedTarget, load: ExpectedLoad | undefined): void {
+    const obstacle = this.#findSilent() ?? this.#findHarm(drain, target, this.#server.fleet.overrides.inForce, load)
     if (obstacle !== undefined) throw refusal(drain, obstacle)
   }
 
@@ -36,18 +37,18 @@ export class Admission {
    * A server confirms a drain by publishing all its overrides. So of two deploys that begin at once on different servers, each sees the
    * other before it is admitted. The later one gives way, and the earlier one waits for that.
    */
-  async confirm(drain: Override): Promise<void> {
+  async confirm(drain: Override, load: ExpectedLoad | undefined): Promise<void> {
     const { host, fleet } = this.#server
     const isLater = ({ deploy, createdAt, id }: Override): boolean =>
       deploy !== undefined && (createdAt === drain.createdAt ? id > drain.id : createdAt > drain.createdAt)
     const advice = drain.target.kind === 'team' ? 'if it runs 0.4.0, deploy each pool by itself' : undefined
     for (const endsAt = fleet.clock.now() + CONFIRM_MS; ; await host.clock.sleep(POLL_MS)) {
       const target = readTarget(fleet, drain.target)
-      const harm = this.#findHarm(drain, target, inForceAnywhere(fleet))
+      const harm = this.#findHarm(drain, target, inForceAnywhere(fleet), load)
       const obstacle = harm ?? printUnreached(this.serversWith(drain).servers.missing, advice)
       if (obstacle === undefined) return
       const earlier = fleet.overrides.inForce.filter((one) => !isLater(one))
-      const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier) !== undefined
+      const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier, load) !== undefined
       if (!isFinal && fleet.clock.now() < endsAt) continue
       await endOverride(this.#server, drain, REFUSED)
       throw refusal(drain, obstacle)
@@ -58,7 +59,7 @@ export class Admission {
   progressOf(drain: Override, target: DrainedTarget): Omit<DrainBody, 'override' | 'sick' | 'checkSeconds'> {
     const { fleet } = this.#server
     const isInForce = fleet.overrides.inForce.some(({ id }) => id === drain.id)
-    const staying = isInForce ? this.#findStaying(drain, target, inForceAnywhere(fleet)) : []
+    const staying = isInForce ? findObstacles(fleet, this.#ask(drain, target, inForceAnywhere(fleet)), ['staying']) : []
     return {
       isInForce,
       ...this.serversWith(drain),
@@ -88,13 +89,23 @@ export class Admission {
     )
   }
 
-  #findStaying(drain: Override, target: DrainedTarget, overrides: readonly Override[]): readonly Staying[] {
+  #ask(drain: Override, drained: DrainedTarget, overrides: readonly Override[]): DrainQuestion {
     const deploy = drain.deploy && { isAbandoned: (one: Override): boolean => this.#renewals.isAbandoned(one) }
-    return findStaying(target, overrides, this.#server.fleet.clock.timeMs(), deploy)
+    return { target: drain.target, drained, overrides, deploy }
   }
 
-  #findHarm(drain: Override, target: DrainedTarget, overrides: readonly Override[]): string | undefined {
-    const staying = this.#findStaying(drain, target, [...overrides, drain])
+  #findHarm(
+    drain: Override,
+    target: DrainedTarget,
+    overrides: readonly Override[],
+    load: ExpectedLoad | undefined,
+  ): string | undefined {
+    const obstacles = findObstacles(
+      this.#server.fleet,
+      { ...this.#ask(drain, target, [...overrides, drain]), ...load },
+      load === undefined ? ['staying'] : ['staying', 'over_capacity', 'shared_overload'],
+    )
+    const staying = obstacles.filter((one) => one.kind === 'staying')
     // A team may accept the outage of its service, but not send clients where the platform keeps them out (T6).
     const forbidden = isOfPlatform(drain) ? undefined : staying.find(({ defeatsPlatform }) => defeatsPlatform)
     if (forbidden !== undefined)
@@ -106,7 +117,7 @@ export class Admission {
         : `${message}. Wait until the other deploy is over, or end its drain ${rival.id}`
     }
     const stranded = staying.filter(({ service }) => !drain.outage?.includes(service))
-    if (stranded.length === 0) return undefined
+    if (stranded.length === 0) return printOverload(obstacles.find(({ kind }) => kind !== 'staying')?.message)
     const messages = stranded.slice(0, NAMED).map(({ message }) => message)
     if (stranded.length > NAMED) messages.push(`and the clients of ${stranded.length - NAMED} more`)
     const services = staying.length > 4 * NAMED ? 'SERVICES' : staying.map(({ service }) => service).join()
@@ -139,6 +150,10 @@ function inForceAnywhere({ overrides, peers, clock }: Fleet): readonly Override[
 function printUnreached(servers: readonly string[], advice = 'see "windrose status"'): string | undefined {
   if (servers.length === 0) return undefined
   return `the drain does not reach ${printFirst(servers, 5)}, which may go on sending clients there; ${advice}`
+}
+
+function printOverload(message: string | undefined): string | undefined {
+  return message && `${message}. Wait until the load is lower. To deploy anyway, add --allow-overload`
 }
 
 function refusal({ target }: Override, obstacle: string): ApiError {

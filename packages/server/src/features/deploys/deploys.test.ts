@@ -189,6 +189,134 @@ test('deploys that leave a pool below its min_healthy start no incident, but a f
   }
 })
 
+/** The capacities are 4000 at fra and sin, and 3000 at iad. The limits are 80 % of that. */
+const THREE_SITES = COMPANY.replace('title: Singapore', 'capacity: 4000').replace(
+  'iad: [10.0.2.1]',
+  '$&, sin: [10.0.3.2]',
+)
+const CAREFUL = { refuseOverload: true }
+
+/** `loads` are by pool. */
+function setLoads({ fleet: { capacity, endpointIndex } }, loads) {
+  const answers = Object.entries(loads).map(([pool, answers]) => {
+    const [service, site] = pool.split('/')
+    return { service, site, answers }
+  })
+  const loadAt = (site) => answers.reduce((sum, one) => sum + (one.site === site ? one.answers : 0), 0)
+  const sites = capacity.sites(endpointIndex).map((use) => ({ ...use, load: loadAt(use.site) }))
+  jest.spyOn(capacity, 'measured').mockReturnValue({ sites, answers })
+}
+
+/** `failing` names pools or endpoints. */
+function setScores({ fleet: { verdicts, endpointIndex } }, failing, overloads = []) {
+  const all = endpointIndex.configuration.endpoints.map(({ endpoint }) => endpoint)
+  const membersOf = (name) => all.filter(({ id }) => id.startsWith(name))
+  const pools = failing.flatMap((name) => (name.includes('.') ? [] : { members: membersOf(name) }))
+  const endpoints = new Map(failing.flatMap(membersOf).map(({ id }) => [id, 30]))
+  for (const [key, value] of Object.entries({ pools, endpoints, overloads }))
+    jest.spyOn(verdicts.unreliable, key, 'get').mockReturnValue(value)
+}
+
+describe('load', () => {
+  const PEAK = { 'app/fra': 2000, 'app/iad': 1001 }
+  const EXCESS = 'the load would exceed the whole capacity of iad: 3001 of 3000 queries'
+  const SHARING = [{ taker: 'app/iad', left: 'app/fra', pools: ['app/fra', 'app/iad'] }]
+  const SHARED = 'app/fra and app/iad share an overload: app/iad failed when it got the clients of app/fra'
+
+  test.each([
+    ['beyond a capacity', (world) => setLoads(world, PEAK), EXCESS],
+    ['in a shared overload', (world) => setScores(world, [], SHARING), SHARED],
+  ])('a deploy %s is refused if it asks for that; other deploys and drains get a warning', async (_, prepare, why) => {
+    const world = await open()
+    prepare(world)
+    for (const more of [{}, { dryRun: true }, { outage: ['app'], for: '1h' }]) {
+      const { status, detail } = (await world.deploy('app/fra', { ...CAREFUL, ...more })).json()
+      expect([status, detail]).toEqual([409, expect.stringMatching(`refused: ${why}.*--allow-overload`)])
+    }
+    expect(world.fleet.overrides.set.made.size).toBe(0)
+    const drain = { target: 'app/fra', action: 'drain', reason: 'work', dryRun: true }
+    expect((await world.api.post('/api/v1/overrides', drain)).json().warnings).toContain(why)
+    const made = await world.deploy('app/fra')
+    expect(made.json().warnings).toContain(why)
+    expect(await world.look(made)).toMatchObject({ isInForce: true, staying: [] })
+  })
+
+  test('a deploy that fills a site to its whole capacity gets only a warning', async () => {
+    const world = await open()
+    setLoads(world, { 'app/fra': 2000, 'app/iad': 1000 })
+    const { warnings } = (await world.deploy('app/fra', CAREFUL)).json()
+    expect(warnings).toEqual(['iad lacks room: its load would be 3000 of 2400 queries'])
+  })
+
+  test.each([
+    ['is idle', 201, 'app/fra', { 'app/iad': 3500 }, '', []],
+    ['is idle at a busy site', 201, 'db/fra', PEAK, '', []],
+    ['is down', 201, 'app/iad', { 'app/fra': 3000, 'app/iad': 2000 }, '10.0.2.1 down', []],
+    ['is drained already', 201, 'app/fra', PEAK, 'app/fra drain', []],
+    ['fails by itself', 201, 'app/fra', PEAK, '', ['app/fra']],
+    ['has load only in a failing pool', 201, 'fra', PEAK, '', ['app/fra']],
+    ['leaves its clients at the site', 201, 'app/fra/10.0.1.1', PEAK, '', []],
+    ['has one bad machine', 409, 'app/fra', PEAK, '', ['app/fra/10.0.1.1']],
+    ['has a failing pool beside a busy one', 409, 'fra', PEAK, '', ['db/fra']],
+    ['is the last machine of its pool', 409, 'app/fra/10.0.1.1', PEAK, '10.0.1.2 down, 10.0.1.3 down', []],
+    ['follows other clients', 409, 'app/fra', { 'app/fra': 1600, 'web/fra': 1600 }, 'web/fra drain', []],
+  ])('at a peak, the deploy of a target that %s gets status %i', async (_, status, target, loads, steps, failing) => {
+    const world = await open()
+    await world.play(steps)
+    setLoads(world, loads)
+    setScores(world, failing)
+    const { statusCode, body } = await world.deploy(target, CAREFUL)
+    expect([statusCode, body.includes('--allow-overload')]).toEqual([status, status === 409])
+  })
+
+  test.each([
+    ['is one machine', 409, 'app/fra/10.0.1.1', '', []],
+    ['fails under the clients of another', 409, 'app/iad', '', ['app/iad']],
+    ['fails alone', 201, 'app/fra', '', ['app/fra']],
+    ['is a bad machine', 201, 'app/fra/10.0.1.1', '', ['app/fra/10.0.1.1']],
+    ['is down', 201, 'app/fra/10.0.1.1', '10.0.1.1 down', []],
+    ['has weight 0', 201, 'app/fra/10.0.1.2', '', []],
+    ['is an idle standby', 201, 'app/fra/10.0.1.3', '', []],
+    ['is of another service', 201, 'db/fra', '', []],
+  ])(
+    'in a shared overload, the deploy of a target that %s gets status %i',
+    async (_, status, target, steps, failing) => {
+      const idle = '{ address: 10.0.1.2, weight: 0 }, { address: 10.0.1.3, standby: true }'
+      const world = await open({}, COMPANY.replace('10.0.1.2, 10.0.1.3', idle))
+      await world.play(steps)
+      setScores(world, failing, SHARING)
+      const { statusCode, body } = await world.deploy(target, CAREFUL)
+      expect([statusCode, body.includes(SHARED)]).toEqual([status, status === 409])
+    },
+  )
+
+  test('a pool that fails together with those that it shares with does not fail by itself', async () => {
+    const world = await open()
+    setScores(world, ['app/fra', 'app/iad'], SHARING)
+    expect((await world.deploy('app/fra', { ...CAREFUL, outage: ['app'], for: '1h' })).json().detail).toContain(SHARED)
+  })
+
+  test('a drill only warns of a shared overload', async () => {
+    const world = await open()
+    setScores(world, [], SHARING)
+    await world.play('2001:db8::1 up, 2001:db8::2 up')
+    const drill = await world.api.post('/api/v1/drills', { site: 'fra', for: '5m', dryRun: true })
+    expect(drill.json()).toMatchObject({ refusals: [], warnings: expect.arrayContaining([SHARED]) })
+  })
+
+  test.each([
+    ['app/fra', '[fra, iad, sin] }, capacity: off', 409],
+    ['fra', '[fra, iad, sin] }, capacity: off', 409],
+    ['app/fra', '[fra, sin, iad] }, capacity: off', 201],
+    ['app/fra', '[fra, iad, sin] }', 201],
+  ])('room at a third site counts only if the clients of %s go there: { %s', async (target, policy, status) => {
+    const world = await open({}, THREE_SITES.replace('policy: nearest', `policy: { failover: ${policy}`))
+    setLoads(world, PEAK)
+    const { statusCode, body } = await world.deploy(target, CAREFUL)
+    expect([statusCode, body.includes(EXCESS)]).toEqual([status, status === 409])
+  })
+})
+
 describe('two servers', () => {
   async function openBoth() {
     const [clock, memory] = [new TestClock(), new SharedMemory()]
@@ -219,6 +347,18 @@ describe('two servers', () => {
       [2, 1],
       [2, 1],
     ])
+  })
+
+  test('of two deploys that together would overload a site, one is admitted', async () => {
+    const { both, pass, memory } = await openBoth()
+    for (const one of both) setLoads(one, { 'app/fra': 1600, 'web/fra': 1600 })
+    memory.isLost = true
+    const replies = Promise.all([both[0].deploy('app/fra', CAREFUL), both[1].deploy('web/fra', CAREFUL)])
+    await Promise.all(both.map(untilDrained))
+    memory.isLost = false
+    await pass(12)
+    expect((await replies).flatMap((one) => one.json().detail ?? [])).toEqual([expect.stringContaining('3200 of 3000')])
+    expect(both.map(({ fleet }) => fleet.overrides.inForce.length)).toEqual([1, 1])
   })
 
   test('a drain that does not reach a server is withdrawn, and none is made while that server is silent', async () => {

@@ -6,11 +6,13 @@ import type { Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import type { LostServers } from '../name-servers/lost-servers.ts'
 import { endOverride, findRefusal, TAKEN_OVER } from '../overrides/clear-overrides.ts'
+import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import type { OverrideMaker } from '../overrides/override-maker.ts'
 import { printOverride } from '../overrides/print-override.ts'
+import type { ClientShares } from '../traffic/client-shares.ts'
 import { reportAbandoned } from './abandoned-drains.ts'
 import { Admission } from './admission.ts'
-import { type DrainedTarget, readTarget } from './drained-target.ts'
+import { expectLoad } from './expected-load.ts'
 import { Observations } from './observations.ts'
 import { surveyOtherServers } from './other-servers.ts'
 import { Renewals } from './renewals.ts'
@@ -20,7 +22,12 @@ import { checkSeconds, readBefore, readHealth } from './target-health.ts'
  * Admits deploys (T7), judges their releases (T10), and reports the drains that they abandon (T11). A deploy is a drain with a mark, so any
  * server can follow it: see docs/decisions/a-deploy-is-a-drain.md.
  */
-export function startDeploys(server: Server, maker: OverrideMaker, lost: LostServers): void {
+export function startDeploys(
+  server: Server,
+  maker: OverrideMaker,
+  lost: LostServers,
+  clientShares: ClientShares,
+): void {
   const { routes, fleet, served } = server
   const renewals = new Renewals(server)
   const admission = new Admission(server, lost, renewals)
@@ -47,7 +54,12 @@ export function startDeploys(server: Server, maker: OverrideMaker, lost: LostSer
   }
 
   routes.add('POST /api/v1/deploys', async (asked, { caller, signal, reply }) => {
-    const { override: drain, ...rest } = maker.draft({ ...asked, action: 'drain' }, caller)
+    const proposed = maker.draft({ ...asked, action: 'drain' }, caller)
+    const load = asked.refuseOverload ? await expectLoad(fleet, clientShares, proposed, signal) : undefined
+    // The what-if thread may have taken a while, and the drain's time must not run meanwhile.
+    const { override: drain, ...rest } = load?.loads.length
+      ? maker.draft({ ...asked, action: 'drain' }, caller)
+      : proposed
     const target = readTarget(fleet, drain.target)
     const leastSeconds = rest.effect.ttlSeconds + checkSeconds(target)
     if (asked.for !== undefined && asked.for <= leastSeconds * 1000)
@@ -56,11 +68,11 @@ export function startDeploys(server: Server, maker: OverrideMaker, lost: LostSer
         `the drain would end too early: caches and checks need ${leastSeconds} s, besides the command`,
       )
     const draft = { ...rest, override: { ...drain, deploy: readBefore(drain, target) } }
-    admission.refuseEarly(draft.override, target)
+    admission.refuseEarly(draft.override, target, load)
     const alone = fleet.hasStores ? {} : { isAlone: true }
     if (asked.dryRun) return { ...(await maker.describe(draft, signal)), ...alone }
     const { override, response } = maker.make(draft, signal)
-    const [body] = await Promise.all([response, admission.confirm(override)])
+    const [body] = await Promise.all([response, admission.confirm(override, load)])
     if (signal.aborted) await endOverride(server, override, 'windrose, because the deploy was cancelled')
     reply.code(201)
     const { servers, lostServers } = admission.serversWith(override)

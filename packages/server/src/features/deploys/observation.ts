@@ -3,7 +3,7 @@ import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
 import { BEAT_MS, type Check, evaluateRule, type Override, TargetState, unmarked } from '@windrose/health'
 import { cellResult, DRAINED, type Endpoint, FLAPPING, isKeptOutCell, Verdict } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
-import { type DrainedTarget, endpointsIn } from './drained-target.ts'
+import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
 
 export type Findings = Pick<DeployCheckBody, 'unproven' | 'excused'>

@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/health'
 import type { Cancel } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { type DrainedTarget, readTarget } from './drained-target.ts'
+import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type Findings, Observation } from './observation.ts'
 
 /** Counts the probes of the targets whose deploys ask for it. Nothing is shared or saved: another server would begin again. */

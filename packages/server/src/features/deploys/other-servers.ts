@@ -5,8 +5,8 @@ import { InfoCode } from '@windrose/nameserver'
 import { isLoopback } from '../../control/access/guard.ts'
 import type { Server } from '../../core/server.ts'
 import { addressesOfHost, groupZones } from '../name-servers/follow-name-servers.ts'
+import type { DrainedTarget } from '../overrides/obstacles/drained-target.ts'
 import { dnsAddresses } from '../status/dashboard-url.ts'
-import type { DrainedTarget } from './drained-target.ts'
 import { listSurveys, type Question, type Survey } from './survey-questions.ts'
 
 type Other = OtherServersBody['servers'][number]

@@ -4,7 +4,7 @@ import { findLeaf, leafClass, type Prefix } from '@windrose/ip'
 import { namesByService, type Served } from '@windrose/snapshot'
 import { type ClientClass, decide, type Family, type HealthTable, type Service, UNPLACED } from '@windrose/steering'
 import { addressesIn } from '../delegation/find-parent.ts'
-import { type DrainedTarget, endpointsIn } from './drained-target.ts'
+import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 
 export interface Question {
   readonly qtype: number

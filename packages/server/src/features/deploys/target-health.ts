@@ -12,7 +12,7 @@ import {
 } from '@windrose/health'
 import { type Endpoint, isAliveCell, isDeadCell, poolFailure, presentState } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
-import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from './drained-target.ts'
+import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
 export function readBefore(drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {

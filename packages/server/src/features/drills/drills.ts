@@ -8,15 +8,15 @@ import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { endOverride } from '../overrides/clear-overrides.ts'
+import { findObstacles } from '../overrides/obstacles/find-obstacles.ts'
 import { warnOfDisk } from '../overrides/override-maker.ts'
 import { logMade, printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
 import { evaluateDrill } from './evaluate-drill.ts'
-import { findTroubles } from './find-troubles.ts'
 
 /**
  * Starts, follows and ends drills. A drill is a drain with an expiry and a mark, and is cleared like any override.
- * `evaluate-drill.ts` decides whether one may begin, and `find-troubles.ts` when it must end.
+ * `evaluate-drill.ts` decides whether one may begin.
  */
 export function startDrills(server: Server, clientShares: ClientShares): void {
   const { host, lifecycle, routes, fleet, served, log } = server
@@ -77,11 +77,11 @@ const WATCH_MS = 500
 function endRiskyDrills(server: Server): void {
   const { fleet } = server
   for (const drill of fleet.overrides.inForce) {
-    if (drill.drill !== true || drill.target.kind !== 'site') continue
-    const [trouble] = findTroubles(fleet, drill.target.site)
+    if (drill.drill !== true) continue
+    const [trouble] = findObstacles(fleet, { target: drill.target }, ['trouble_elsewhere'])
     if (trouble === undefined) continue
     // The reason is part of the name, so that the history of every release shows it.
-    void endOverride(server, drill, `windrose, because ${trouble}`)
+    void endOverride(server, drill, `windrose, because ${trouble.message}`)
   }
 }
 

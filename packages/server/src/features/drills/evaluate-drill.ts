@@ -1,17 +1,13 @@
-import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
-import { stateBeforeLoss } from '@windrose/fleet'
-import { LossPredictor, printOverload } from '@windrose/guarantees'
+import type { ClientsBody, DrillMadeBody } from '@windrose/api'
 import { printList } from '@windrose/text'
 import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
 import { throwIfCallerLeft } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
-import { predictOverride } from '../overrides/override-effect.ts'
+import { findObstacles, type ObstacleKind } from '../overrides/obstacles/find-obstacles.ts'
 import { preview } from '../overrides/preview.ts'
-import { printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
-import { findTroubles } from './find-troubles.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
@@ -41,53 +37,39 @@ export async function evaluateDrill(
   const loads = clients[0]?.loads ?? []
   const services = clients.map(({ service, weighted: { by, moved, moves } }) => ({ service, by, moved, moves }))
   const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: clock.wallMs() } as const
-  const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } }, signal)
+  const target = { kind: 'site', site } as const
+  const broken = await warnOfGuarantees(server, { ...drain, target }, signal)
   await throwIfCallerLeft(signal, clock)
 
   // The prediction may have taken a while: everything from here on reads the present state.
-  const { configuration, geography } = server.served.current.compiled
-  const { measured, ...state } = stateBeforeLoss(fleet, geography.maps)
-  const { stranded, warnings } = predictOverride(
-    [{ target: { kind: 'site', site }, action: 'drain' }],
-    configuration,
-    state,
-  )
-  const loss = { how: 'drain', sites: [configuration.sites.findIndex(({ name }) => name === site)] } as const
-  const { overloads } = new LossPredictor(configuration, { ...state, measured }).predict(loss)
   const endsAt = clock.wallMs() + durationMs
   const overrides = [
     ...fleet.overrides.inForce,
     ...fleet.overrides.planned.filter(({ startsAt }) => startsAt! < endsAt),
   ]
+  const obstacles = findObstacles(fleet, { target, overrides, loads }, KINDS)
+  const messagesOf = (...kinds: ObstacleKind[]): readonly string[] =>
+    obstacles.flatMap(({ kind, message }) => (kinds.includes(kind) ? message : []))
+  const stranded = [...new Set(obstacles.flatMap((one) => (one.kind === 'unserved' ? one.service : [])))]
   const refusals = [
     ...(affected.endpoints.length === 0 ? [`${site} has no endpoints`] : []),
-    ...overrides
-      .filter(({ action }) => action !== 'up')
-      .map(printOverride)
-      .map((one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`),
-    ...findTroubles(fleet, site),
+    ...messagesOf('other_override', 'trouble_elsewhere'),
     ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
-    // `loads` knows where each client goes, but not the load of a site without a capacity.
-    ...(overloads.length > 0 ? overloads : findFullSites(site, loads)).map(printOverload),
+    ...messagesOf('over_limit'),
   ]
   return {
     refusals,
-    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(server, site, loads)],
+    warnings: [
+      ...messagesOf('unserved', 'following', 'shared_overload'),
+      ...broken,
+      ...warnOfUnknownRoom(server, site, loads),
+    ],
     predicted: { services, loads, ttlSeconds },
   }
 }
 
 const SERVICES_PREDICTED = 5
-/** Spill fills a site exactly to its limit. */
-const ROUNDING = 1e-9
-
-function findFullSites(site: string, loads: ClientsBody['loads']): Parameters<typeof printOverload>[0][] {
-  return loads.flatMap(({ site: other, after, limit, unit }) =>
-    other !== site && after !== null && after > limit * (1 + ROUNDING)
-      ? { sites: [other], load: after, limit, unit }
-      : [],
-  )
-}
+const KINDS = ['other_override', 'trouble_elsewhere', 'unserved', 'following', 'over_limit', 'shared_overload'] as const
 
 function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))

@@ -16,8 +16,8 @@ import { awaitServers } from '../../control/await-servers.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
+import { predictOverride } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'
-import { effectOf } from './preview.ts'
 import { describeOverride, logCleared, printOverride } from './print-override.ts'
 
 type Asked = ParsedInput<'DELETE /api/v1/overrides/{target}'>
@@ -35,7 +35,7 @@ export async function clearOverrides(
   const isPassedOver = isEarlierUndrain(server, asked, caller, meant[0]!)
   const cleared = isPassedOver ? [] : meant.filter((_, i) => refusals[i] === undefined)
   if (cleared.length === 0 && !isPassedOver) throw new ApiError(403, refusals[0]!)
-  const { affected, ttlSeconds } = effectOf(server, meant)
+  const { affected, ttlSeconds } = predictOverride(fleet, meant)
   const areKept = cleared
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
     .map((override) => endOverride(server, override, by))

@@ -30,11 +30,13 @@ async function predict(services, { site = 'fra', action = 'drain', cells = {}, l
     sites: Object.keys(SITES).map((name) => ({ site: name, unit: 'queries', limit: 100, load: loads[name] ?? 0 })),
     answers: Object.entries(loads).map(([name, answers]) => ({ service: 'web', site: name, answers })),
   }
-  return predictOverride([{ target: { kind: 'site', site }, action }], configuration, {
-    health,
-    maps: geography.maps,
-    measured,
-  })
+  const fleet = {
+    endpointIndex: { configuration, maps: geography.maps, table: { health } },
+    capacity: { measured: () => measured },
+    overrides: { inForce: [] },
+    verdicts: { unreliable: { pools: [], overloads: [], endpoints: new Map() } },
+  }
+  return predictOverride(fleet, [{ target: { kind: 'site', site }, action }])
 }
 
 test('the TTL is the longest one of the affected services, and 0 if none is affected', async () => {

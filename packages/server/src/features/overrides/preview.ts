@@ -1,5 +1,4 @@
 import type { PreviewBody } from '@windrose/api'
-import { stateBeforeLoss } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { ApiError } from '../../core/api-error.ts'
@@ -17,15 +16,7 @@ export function preview(
   if ('problem' in read) throw new ApiError(400, read.problem)
   if (team !== undefined && read.target.kind === 'site')
     return preview(server, `team:${team}/${read.target.site}`, action)
-  const effect = effectOf(server, [{ target: read.target, action }])
+  const effect = predictOverride(server.fleet, [{ target: read.target, action }])
   const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
   return { target: read.target, effect: { ...effect, warnings } }
-}
-
-export function effectOf(
-  { fleet, served }: Server,
-  overrides: readonly Pick<Override, 'target' | 'action'>[],
-): PreviewBody {
-  const { configuration, geography } = served.current.compiled
-  return predictOverride(overrides, configuration, stateBeforeLoss(fleet, geography.maps))
 }

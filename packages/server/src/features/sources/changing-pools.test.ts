@@ -3,9 +3,9 @@ import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/
 import { cellVerdict, decide, RAMP_SHIFT, UNPLACED, Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { findTroubles } from '../drills/find-troubles.ts'
 import { IncidentInputsReader } from '../incidents/inputs/incident-inputs.ts'
 import { stepIncidents } from '../incidents/step-incidents.ts'
+import { findTroubles } from '../overrides/obstacles/find-troubles.ts'
 
 let clock: TestClock
 let server: ServerFixture

@@ -64,7 +64,8 @@ export async function runJob(world: World, { target, server, token = 'operator',
   }
   try {
     const start = async (): Promise<{ ended: Promise<void> }> => ({ ended: run() })
-    const done = await deploy(pipeline, { target, reason: 'release' }, { name: 'deploy.sh', start }, TIMEOUT_MS)
+    const request = { target, reason: 'release', refuseOverload: true }
+    const done = await deploy(pipeline, request, { name: 'deploy.sh', start }, TIMEOUT_MS)
     return {
       hasRun,
       excused: done.excused,

@@ -32,7 +32,7 @@ interface Situation extends DrainedTarget {
   readonly deploy: Deploying | undefined
 }
 
-interface Deploying {
+export interface Deploying {
   /** Whether the command of another deploy has stopped. */
   readonly isAbandoned: (drain: Override) => boolean
 }

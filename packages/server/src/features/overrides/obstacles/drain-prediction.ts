@@ -1,0 +1,133 @@
+import type { ClientsBody } from '@windrose/api'
+import { teamsIn } from '@windrose/config'
+import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
+import { isHealthy, LossPredictor, type PredictedState, type printOverload, takesLoad } from '@windrose/guarantees'
+import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/health'
+import { DRAINED, type Endpoint } from '@windrose/steering'
+
+export type SiteLoads = ClientsBody['loads']
+type FullSites = Parameters<typeof printOverload>[0]
+type LossPrediction = ReturnType<LossPredictor['predict']>
+
+/**
+ * What the drain of a target would do to clients and load. It keeps the state from before the drain: afterwards the target counts as
+ * idle, and its sessions may be reported twice while they move.
+ */
+export class DrainPrediction {
+  /** Those of which the target carries a part. */
+  readonly sharedOverloads: readonly Overload[]
+  readonly #configuration: EndpointIndex['configuration']
+  readonly #state: PredictedState
+  readonly #target: OverrideTarget
+  readonly #how: 'drain' | 'down'
+  /** The overrides that the state has already. */
+  readonly #applied: ReadonlySet<string>
+  readonly #healthy: readonly Endpoint[]
+  /** The healthy endpoints that neither wait in reserve nor fail by themselves. Only their load can refuse a deploy (T7). */
+  readonly #serving: readonly Endpoint[]
+  #loss: LossPrediction | undefined
+
+  constructor(fleet: Fleet, target: OverrideTarget, how: 'drain' | 'down' = 'drain') {
+    const { configuration, maps } = fleet.endpointIndex
+    const state = stateBeforeLoss(fleet, maps)
+    const cells = state.health.cells.slice()
+    this.#configuration = configuration
+    this.#state = { ...state, health: { ...state.health, cells } }
+    this.#target = target
+    this.#how = how
+    this.#applied = new Set(fleet.overrides.inForce.map(({ id }) => id))
+    this.#healthy = this.#match(target).filter(({ index }) => isHealthy(cells[index]!))
+    const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOf(members[0]!.id)))
+    this.#serving = this.#healthy.filter((one) => !isInReserve(fleet, one) && !failsByItself(fleet, one, failing))
+    const own = new Set(this.#serving.map(({ id }) => poolOf(id)))
+    this.sharedOverloads = fleet.verdicts.unreliable.overloads.filter(({ pools }) => pools.some((one) => own.has(one)))
+  }
+
+  get loss(): LossPrediction {
+    const loss = { how: this.#how, sites: [], rows: rowsOf(this.#healthy) }
+    this.#loss ??= new LossPredictor(this.#configuration, this.#state).predict(loss)
+    return this.#loss
+  }
+
+  /** `loads` knows where each client goes, but not the load of a site without a capacity. */
+  overLimit(loads: SiteLoads): readonly FullSites[] {
+    const target = this.#target
+    const others = loads.filter(({ site }) => target.kind !== 'site' || site !== target.site)
+    return this.loss.overloads.length > 0 ? this.loss.overloads : findFull(others)
+  }
+
+  /** Whether `overCapacity` depends on where each client goes. */
+  get needsLoads(): boolean {
+    return this.#exceedCapacity([]).possibleOverload !== undefined
+  }
+
+  /** The deploys among `overrides` that have begun since the state was read move their load too. */
+  overCapacity(loads: SiteLoads, overrides: readonly Override[]): readonly FullSites[] {
+    const { overloads, possibleOverload } = this.#exceedCapacity(overrides)
+    if (possibleOverload === undefined) return overloads
+    const growing = loads.filter(({ before, after }) => before !== null && after !== null && after > before)
+    const capacities = new Map(this.#configuration.sites.map(({ name, capacity }) => [name, capacity?.value]))
+    return findFull(growing.map((one) => ({ ...one, limit: capacities.get(one.site) ?? Number.POSITIVE_INFINITY })))
+  }
+
+  #exceedCapacity(overrides: readonly Override[]): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
+    const [configuration, state] = [this.#configuration, this.#state]
+    const { loads } = new LossPredictor(configuration, state)
+    const busy = new Set(loads.flatMap(({ service, site, load }) => (load > 0 ? `${service}/${site}` : [])))
+    if (!this.#serving.some(({ id }) => busy.has(poolOf(id)))) return { overloads: [] }
+    // The rest of the target counts as gone already, so that only the excess that its serving endpoints add is found.
+    const rivals = overrides.filter(({ id, deploy }) => deploy !== undefined && !this.#applied.has(id))
+    const gone = [...this.#healthy, ...rivals.flatMap(({ target }) => this.#match(target))]
+    const [rows, cells] = [rowsOf(this.#serving), state.health.cells.slice()]
+    for (const { index } of gone) if (!rows.has(index)) cells[index]! |= DRAINED
+    const predictor = new LossPredictor(configuration, { ...state, health: { ...state.health, cells } })
+    return predictor.exceedCapacity({ how: this.#how, sites: [], rows })
+  }
+
+  #match(target: OverrideTarget): readonly Endpoint[] {
+    const matches = compileTarget(target, teamsIn(this.#configuration))
+    return this.#configuration.endpoints
+      .map(({ endpoint }) => endpoint)
+      .filter(({ id }) => matches(splitEndpointId(id)))
+  }
+}
+
+function isInReserve(
+  { endpointIndex: { configuration, table } }: Fleet,
+  { index, weight, standby }: Endpoint,
+): boolean {
+  if (weight === 0) return true
+  if (!standby) return false
+  const { service, site } = configuration.endpoints[index]!
+  const isRegular = (one: Endpoint): boolean =>
+    !one.standby && one.weight > 0 && takesLoad(table.health.cells[one.index]!)
+  return configuration.services[service]!.pools.some((pool) => pool.site === site && pool.endpoints.some(isRegular))
+}
+
+/** Where pools share, load explains the failures of the pool that took the clients, and those of pools that are `failing` together. */
+function failsByItself(
+  { endpointIndex, verdicts: { unreliable } }: Fleet,
+  endpoint: Endpoint,
+  failing: ReadonlySet<string>,
+): boolean {
+  if (!takesLoad(endpointIndex.table.health.cells[endpoint.index]!)) return true
+  const own = poolOf(endpoint.id)
+  if (!failing.has(own)) return unreliable.endpoints.has(endpoint.id)
+  const overload = unreliable.overloads.find(({ pools }) => pools.includes(own))
+  return (
+    overload === undefined || (overload.taker !== own && !overload.pools.some((one) => one !== own && failing.has(one)))
+  )
+}
+
+function rowsOf(endpoints: readonly Endpoint[]): ReadonlySet<number> {
+  return new Set(endpoints.map(({ index }) => index))
+}
+
+function findFull(loads: SiteLoads): readonly FullSites[] {
+  return loads.flatMap(({ site, after, limit, unit }) =>
+    after !== null && after > limit * (1 + ROUNDING) ? { sites: [site], load: after, limit, unit } : [],
+  )
+}
+
+/** Spill fills a site exactly to its limit. */
+const ROUNDING = 1e-9
