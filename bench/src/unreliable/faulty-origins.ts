@@ -5,29 +5,39 @@ import { join } from 'node:path'
 import { WITH_SBIN } from '../network/own-network.ts'
 import { AGENT_ADDRESS, nft, ORIGIN_PORT } from '../outage/origins.ts'
 import { endProcess } from '../peers/peer.ts'
-import { type Fault, SCENES, type Trial } from './scenes.ts'
+import { CACHES, type Fault, SCENES, SMALL_STANDBYS, shedPercent, type Trial } from './scenes.ts'
 
 /** The web servers of all trials, and the links to them. Packets are lost in the packet filter, which needs root. */
 export class FaultyOrigins {
   readonly #folder: string
   readonly #nginx: ChildProcess
+  /** The percentage that is shed, by address and path. */
+  readonly #shed = new Map<string, number>()
 
   /**
    * One nginx listens on all addresses of the benchmark's own network namespace. A file `ADDRESS-PERCENT` turns errors on.
-   * Requests are logged for the addresses in `counted`.
+   * At a small standby, `ADDRESS/PATH-PERCENT` adds errors for one path. Requests are logged for the addresses in `counted`.
    */
   constructor(folder: string, counted: readonly string[]) {
     this.#folder = folder
     const percents = percentsOf('errors', 'errors everywhere')
+    const errors = percents.map((percent) => `if (-f ${folder}/$server_addr-$drawn${percent}) { return 503 no; }`)
+    const sheds = Array.from({ length: CACHES }, (_, i) => shedPercent((i + 1) / CACHES)).filter(Boolean)
     mkdirSync(folder)
+    for (const { spare } of SMALL_STANDBYS) mkdirSync(join(folder, spare.address))
     writeFileSync(
       join(folder, 'nginx.conf'),
       `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; multi_accept on; }
 http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.log probe if=$counted;
   map $server_addr $counted { ${counted.map((address) => `${address} 1;`).join(' ')} }
   ${percents.map((percent) => `split_clients $request_id $drawn${percent} { ${percent}% ${percent}; * none; }`).join('\n')}
+  ${sheds.map((percent) => `split_clients shed$request_id $shed${percent} { ${percent}% ${percent}; * none; }`).join('\n')}
   server { listen ${ORIGIN_PORT} backlog=4096;
-    ${percents.map((percent) => `if (-f ${folder}/$server_addr-$drawn${percent}) { return 503 no; }`).join('\n')}
+    ${errors.join('\n')}
+    return 200 ok; }
+  server { ${SMALL_STANDBYS.map(({ spare }) => `listen ${spare.address}:${ORIGIN_PORT};`).join(' ')}
+    ${errors.join('\n')}
+    ${sheds.map((percent) => `if (-f ${folder}/$server_addr$uri-$shed${percent}) { return 503 no; }`).join('\n')}
     return 200 ok; } }`,
     )
     this.#nginx = spawn('nginx', ['-p', folder, '-e', 'error.log', '-c', 'nginx.conf'], {
@@ -71,6 +81,16 @@ http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.l
       writeFileSync(file, '')
       if (burstMs !== undefined) setTimeout(() => rmSync(file, { force: true }), burstMs)
     }
+  }
+
+  /** Makes a small standby fail a percentage of the requests for a path. Each balancer probes its own, so it sees only its own load. */
+  shed(address: string, path: string, percent: number): void {
+    const name = join(this.#folder, address, path)
+    const before = this.#shed.get(name) ?? 0
+    if (percent === before) return
+    this.#shed.set(name, percent)
+    if (percent > 0) writeFileSync(`${name}-${percent}`, '')
+    if (before > 0) rmSync(`${name}-${before}`)
   }
 
   /** Reads the log. The function returns the epoch milliseconds of the requests for a path at a counted address. */

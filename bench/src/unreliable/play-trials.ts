@@ -43,7 +43,7 @@ export interface Seen {
   readonly visits: Answers
 }
 
-interface Stage {
+export interface Stage {
   readonly origins: FaultyOrigins
   readonly lookups: Lookups
   /** The length of a lasting fault. */
@@ -121,7 +121,7 @@ async function watchFault(
 }
 
 /** The calls start at fixed times, so a slow one delays no other. */
-async function repeat<T>(
+export async function repeat<T>(
   call: () => Promise<T>,
   firstMs: number,
   everyMs: number,
@@ -138,7 +138,7 @@ async function repeat<T>(
 }
 
 /** Times are rounded, because waking up costs every process more than a query does. */
-function until(at: number): Promise<void> {
+export function until(at: number): Promise<void> {
   return pause(Math.max(0, Math.round(at / TICK_MS) * TICK_MS - performance.now()))
 }
 

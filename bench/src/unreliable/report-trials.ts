@@ -3,7 +3,8 @@ import { WITH_DEFAULTS } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import { countMoves, exposedShare, secondsUntilLeft } from './figures.ts'
 import { type Outcome, type Seen, VISIT_MS } from './play-trials.ts'
-import { SCENES, type Scene } from './scenes.ts'
+import { FIXED, SCENES, type Scene, STANDBY_CAPACITY } from './scenes.ts'
+import { type Cost, WATCHED } from './small-standbys.ts'
 import { PATIENCE_MS } from './user.ts'
 
 /** The titles of the balancers that are compared with each other. */
@@ -14,6 +15,7 @@ const TUNED = gdnsdTitle(3)
 
 export interface Run {
   readonly outcomes: readonly Outcome[]
+  readonly costs: readonly Cost[]
   /** The epoch milliseconds of the probes of an address. */
   readonly probesOf: (address: string, path: string) => readonly number[]
   /** The length of a lasting fault. */
@@ -29,7 +31,9 @@ export interface Run {
 type Figure = (title: string, scene: Scene) => readonly number[]
 
 /** The table of a run, and its goals. */
-export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stallMs, busyShare }: Run): Section {
+export function reportTrials(run: Run): Section {
+  const { costs, probesOf, seconds, intervalS, stallMs, busyShare } = run
+  const all = run.outcomes.map(withFixedAnswer)
   const outcomes = all.filter(({ isSpoiled }) => !isSpoiled)
   const titles = all[0]!.seen.map(({ rival }) => rival.title)
   const trialsOf = (scene: Scene): readonly Outcome[] => outcomes.filter(({ trial }) => trial.scene === scene)
@@ -68,8 +72,15 @@ export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stal
     all.flatMap(({ seen }) => seen.filter(({ rival }) => rival.title === title))
   const answersOf = (title: string): readonly unknown[] =>
     seenOf(title).flatMap(({ looks, visits }) => [...looks, ...visits])
-  const lost = titles.flatMap(answersOf).filter((one) => !one).length
-  const spoiled = all.length - outcomes.length
+  const cachedOf = (title: string): readonly unknown[] =>
+    costs.flatMap((one) => (one.title === title ? one.answers : []))
+  const lost = [...titles.flatMap(answersOf), ...titles.flatMap(cachedOf)].filter((one) => !one).length
+  const spoiledSmall = new Set(costs.flatMap(({ trial, isSpoiled }) => (isSpoiled ? trial : [])))
+  const spoiled = all.length - outcomes.length + spoiledSmall.size
+  const secondsLost: Figure = (title, scene) =>
+    costs
+      .filter((one) => one.title === title && one.trial.scene === scene && !spoiledSmall.has(one.trial))
+      .map((one) => one.secondsLost)
   const rows = (what: string, scenes: readonly Scene[], print: (title: string, scene: Scene) => string): string[][] =>
     scenes.map((scene) => [
       `${what}: ${scene.title}`,
@@ -83,6 +94,8 @@ export function reportTrials({ outcomes: all, probesOf, seconds, intervalS, stal
     text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s,
 except \`${WITH_DEFAULTS}\`. The column \`${OWN}\` has the check that \`init\` writes.
 Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
+The column \`${FIXED}\` shows what happens without steering. A small standby carries ${100 * STANDBY_CAPACITY} % of the load, and sheds the excess.
+Seconds lost are the share of the requests that fail, summed over ${WATCHED * seconds} s.
 [The method](README.md#unreliable-sites) has the settings, and the limits of the figures.
 
 Over the ${PARTIAL.length} partial failures of a whole site, windrose compares with ${TUNED} as follows:
@@ -97,6 +110,12 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
     columns: ['figure', ...titles, 'trials', `${OWN} / \`down_thresh\` 3`],
     rows: [
       ...rows('% of requests that fail', HARMFUL, printFailed),
+      ...SMALL.map((scene) => [
+        `seconds lost with a small standby: ${scene.title}`,
+        ...titles.map((title) => printEstimate(estimate(secondsLost(title, scene)), 1)),
+        String(secondsLost(OWN, scene).length),
+        printEstimate(ratioOfMeans(secondsLost(OWN, scene), secondsLost(TUNED, scene)), 2),
+      ]),
       ...rows('seconds until first left', HARMFUL, (title, scene) => {
         const never = sum(stayed(title, scene))
         return `${printEstimate(estimate(left(title, scene)), 1)}${never > 0 ? ` (${never})` : ''}`
@@ -106,10 +125,10 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
       ...rows('probes a minute from each place', STEADY, (title, scene) =>
         printEstimate(estimate(probes(title, scene)), 1),
       ),
-      ['TTLs of the answers, s', ...titles.map((title) => printTtls(seenOf(title)))],
+      ['TTLs of the answers, s', ...titles.map((title) => (title === FIXED ? '' : printTtls(seenOf(title))))],
     ],
     goals: [
-      { what: `failed requests / ${TUNED}: geometric mean`, value: overall.value, max: 0.6, unit: '×' },
+      { what: `failed requests / ${TUNED}: geometric mean`, value: overall.value, max: 0.5, unit: '×' },
       { what: `failed requests / ${TUNED}: the worst`, value: worst.value, max: 1, unit: '×' },
       ...Object.entries(LEAVING_MAX_S).map(([title, max]) => ({
         what: `leaving a site with ${title}`,
@@ -131,8 +150,19 @@ ${spoiled} trials do not count, because a balancer had left the machine before i
       { what: 'queries without an address', value: lost, max: 0, unit: '' },
       { what: 'trials whose machine was left before its fault', value: spoiled, max: 0, unit: '' },
     ],
-    flaw: flawOfLoad(stallMs, busyShare) ?? titles.map((title) => flawOfAnswers(title, answersOf(title))).find(Boolean),
+    flaw:
+      flawOfLoad(stallMs, busyShare) ??
+      titles
+        .map((title) => flawOfAnswers(title, answersOf(title)) ?? flawOfAnswers(title, cachedOf(title)))
+        .find(Boolean),
   }
+}
+
+/** A fixed answer needs no program. Its users meet the failures that were measured at the faulty machine. */
+function withFixedAnswer(outcome: Outcome): Outcome {
+  const answers = [{ addresses: outcome.trial.addresses, ttl: 0 }]
+  const rival = { title: FIXED, path: '', places: 1, port: 0, resolverPort: 0 }
+  return { ...outcome, seen: [...outcome.seen, { rival, looks: answers, visits: answers }] }
 }
 
 /** The users have the highest priority, so they can keep their pace while the balancers wait for a processor. */
@@ -153,7 +183,8 @@ const LOST_MAX = 0.01
 const BUSY_MAX = 0.97
 const STALL_MAX_MS = 1000
 const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
-const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless')
+const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless' && group !== 'small standby')
+const SMALL = SCENES.filter(({ group }) => group === 'small standby')
 const HARMLESS = SCENES.filter(({ group }) => group === 'harmless')
 /** The scenes whose probes are counted. */
 export const STEADY: readonly Scene[] = HARMLESS.filter(({ burstMs }) => burstMs === undefined)

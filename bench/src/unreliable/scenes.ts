@@ -3,10 +3,13 @@ import type { Failover } from '../outage/rivals.ts'
 /** Something that happens to the first machine of a site. */
 export interface Scene {
   readonly title: string
-  /** Clients should leave a `partial` failure, a `bad machine` and a `dead` site. A move is needless if the scene is `harmless`. */
-  readonly group: 'partial' | 'bad machine' | 'dead' | 'harmless'
-  /** The number of its trials in the first batch, and in the second. */
-  readonly trials: readonly [number, number]
+  /**
+   * Clients should leave a `partial` failure, a `bad machine` and a `dead` site. A move is needless if the scene is `harmless`.
+   * With a `small standby`, it can cost more than staying.
+   */
+  readonly group: 'partial' | 'bad machine' | 'dead' | 'harmless' | 'small standby'
+  /** The number of its trials in each batch. */
+  readonly trials: readonly number[]
   readonly fault?: Fault
   /** The size of the site's pool. Default: 1. */
   readonly machines?: number
@@ -26,6 +29,7 @@ const PARTIAL = { group: 'partial', trials: [8, 12] } as const
 const MACHINE = { group: 'bad machine', trials: [3, 5] } as const
 const STEADY = { group: 'harmless', trials: [6, 0] } as const
 const BURST = { group: 'harmless', trials: [12, 0] } as const
+const SMALL = { group: 'small standby', trials: [0, 0, 8] } as const
 
 export const SCENES: readonly Scene[] = [
   { ...PARTIAL, title: '10 % packet loss', fault: loss(10) },
@@ -43,7 +47,21 @@ export const SCENES: readonly Scene[] = [
   { ...BURST, title: '50 % errors for 10 s', fault: errors(50), burstMs: 10_000 },
   { ...BURST, title: 'silence for 1 s', fault: { kind: 'silence' }, burstMs: 1000 },
   { ...BURST, title: 'refusals for 1 s', fault: { kind: 'refusal' }, burstMs: 1000 },
+  { ...SMALL, title: '40 % errors for 20 s', fault: errors(40), burstMs: 20_000 },
+  { ...SMALL, title: '30 % errors everywhere for 120 s', fault: noise(30), burstMs: 120_000 },
 ]
+
+/** The column for doing nothing: the answer always has the site's machines. */
+export const FIXED = 'fixed answer'
+/** The share of the users that a small standby can serve. */
+export const STANDBY_CAPACITY = 0.6
+/** The users come to a small standby in this many equal groups. */
+export const CACHES = 10
+
+/** The whole percentage of its requests that a small standby fails when it has this share of the users. */
+export function shedPercent(load: number): number {
+  return load <= STANDBY_CAPACITY ? 0 : Math.round(100 * (1 - STANDBY_CAPACITY / load))
+}
 
 /** One repetition of a scene. Trials share no faulty site, because windrose spreads doubts and keeps connections by site. */
 export interface Trial extends Failover {
@@ -52,15 +70,20 @@ export interface Trial extends Failover {
 
 /**
  * Each batch has its own balancers, because a prober's budget for extra probes is not made for hundreds of faults at once. The second
- * one only makes the ratios to gdnsd more exact.
+ * one only makes the ratios to gdnsd more exact. The third has the small standbys.
  */
-export const BATCHES: readonly (readonly Trial[])[] = [1, 2].map((batch) =>
-  SCENES.flatMap((scene) => Array<Scene>(scene.trials[batch - 1]!).fill(scene)).map((scene, i) => {
+export const BATCHES: readonly (readonly Trial[])[] = [1, 2, 3].map((batch) =>
+  SCENES.flatMap((scene) => Array<Scene>(scene.trials[batch - 1] ?? 0).fill(scene)).map((scene, i) => {
     const name = `s${i + 1}`
     const addresses = Array.from({ length: scene.machines ?? 1 }, (_, n) => `127.${batch}.${i + 1}.${n + 1}`)
     // The trials whose fault leaves the spare site alone share one, which saves probes.
-    const own = scene.fault?.kind === 'loss' || scene.fault?.kind === 'errors everywhere' ? i + 1 : 0
+    const own =
+      scene.group === 'small standby' || scene.fault?.kind === 'loss' || scene.fault?.kind === 'errors everywhere'
+        ? i + 1
+        : 0
     const spare = { name: `spare${own}`, address: `127.${batch}.${own}.99` }
     return { name, labels: [name], addresses, spare, scene }
   }),
 )
+
+export const SMALL_STANDBYS: readonly Trial[] = BATCHES[2]!

@@ -10,7 +10,8 @@ import { ZONE } from '../world/world.ts'
 import { FaultyOrigins } from './faulty-origins.ts'
 import { type Batch, playTrials } from './play-trials.ts'
 import { gdnsdTitle, OTHER, OWN, reportTrials, STEADY } from './report-trials.ts'
-import { BATCHES, type Trial } from './scenes.ts'
+import { BATCHES, SMALL_STANDBYS, type Trial } from './scenes.ts'
+import { playSmallStandbys } from './small-standbys.ts'
 import { Lookups } from './user.ts'
 
 /** What share of the users' requests fails while a site half works, and how often users move without need. */
@@ -26,10 +27,10 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
   }
   const startBatch = async (starter: Rivals, trials: readonly Trial[]): Promise<Batch> => {
     const rivals = [await starter.windrose(OWN, '/healthz', { servers: 1 })]
-    // A fleet takes more processor time than all peers together, so the further ones watch only one batch.
-    if (trials === BATCHES[0])
+    // A fleet takes more processor time than all peers together, so the further ones skip the batch that only repeats scenes.
+    if (trials !== BATCHES[1])
       rivals.push(await starter.windrose(WITH_DEFAULTS, '/defaults', { servers: 1, edit: withoutAdvice }))
-    if (against !== undefined && trials === BATCHES[0])
+    if (against !== undefined && trials !== BATCHES[1])
       rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
     const ttlS = await ttlOf(rivals[0]!, trials)
     const powerdns = await starter.powerdns({ intervalS, ttlS })
@@ -52,17 +53,20 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     const ttls = [...ttlsMs].flatMap(([{ title }, ms]) => (title === WITH_DEFAULTS ? [] : ms / 1000))
     if (new Set(ttls).size > 1)
       throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
-    say(`${BATCHES.flat().length} trials begin within two minutes, and last ${soakSeconds} s`)
+    say(`${BATCHES.flat().length} trials begin within minutes, and last up to ${soakSeconds} s`)
     // One thread plays all users, and must not wait behind the dozens of threads of the balancers.
     setPriority(constants.priority.PRIORITY_HIGHEST)
     const delay = monitorEventLoopDelay()
     delay.enable()
     const [busyBefore, from] = [machineTime(), performance.now()]
-    const outcomes = await playTrials(batches, { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs })
+    const stage = { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs }
+    const small = batches.find(({ trials }) => trials === SMALL_STANDBYS)!
+    const roomy = batches.filter((one) => one !== small)
+    const [outcomes, costs] = await Promise.all([playTrials(roomy, stage), playSmallStandbys(small, stage)])
     delay.disable()
     const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
     const [probesOf, stallMs] = [origins.readProbes(), delay.max / 1e6]
-    return reportTrials({ outcomes, probesOf, seconds: soakSeconds, intervalS, stallMs, busyShare })
+    return reportTrials({ outcomes, costs, probesOf, seconds: soakSeconds, intervalS, stallMs, busyShare })
   } finally {
     setPriority(priority)
     lookups.close()
