@@ -130,6 +130,11 @@ export function isDeadCell(cell: number): boolean {
   return cellResult(cell) === Verdict.down && !isPassiveCell(cell)
 }
 
+/** Whether an endpoint is up, and ranks as flapping for only a part of its clients. */
+export function isSheddingCell(cell: number): boolean {
+  return (cell & FLAPPING) !== 0 && cellRamp(cell) > 0
+}
+
 export function isSharingCell(cell: number): boolean {
   return (cell & (Verdict.up | SHARING)) === (Verdict.up | SHARING) && cellRamp(cell) === 0
 }

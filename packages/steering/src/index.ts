@@ -46,6 +46,7 @@ export {
   isKeptOutCell,
   isPassiveCell,
   isSameState,
+  isSheddingCell,
   isSteppingDownCell,
   PASSIVE,
   partlyDrained,

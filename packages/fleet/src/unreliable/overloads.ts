@@ -22,6 +22,10 @@ export interface Overload {
   readonly since: number
 }
 
+export function describeOverload({ taker, left }: Overload): string {
+  return `${taker} failed ${taker === left ? 'with all of its clients' : `when it got the clients of ${left}`}`
+}
+
 /** By the name of the service. */
 export type SavedOverloads = Readonly<Record<string, Overload>>
 

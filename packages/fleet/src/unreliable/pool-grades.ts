@@ -8,6 +8,7 @@ import {
   isDeadCell,
   isHeldCell,
   isKeptOutCell,
+  isSheddingCell,
   presentState,
   type Service,
   sumWeights,
@@ -141,7 +142,8 @@ export class PoolGrades {
   }
 
   takesClients(members: Members): boolean {
-    return members.some((one) => takesLoad(this.#cellOf(one))) && (this.#stateOf(members) ?? 'ok') === 'ok'
+    const hasRoom = (one: Endpoint): boolean => takesLoad(this.#cellOf(one)) && !isSheddingCell(this.#cellOf(one))
+    return members.some(hasRoom) && (this.#stateOf(members) ?? 'ok') === 'ok'
   }
 
   /** For how long resolvers may keep the pool's addresses. */

@@ -6,6 +6,7 @@ import {
   FLAPPING,
   FORCED,
   healthCell,
+  isSheddingCell,
   REJOINED,
   STABILITY_MAX,
   Verdict,
@@ -41,9 +42,9 @@ export function isHealthy(cell: number): boolean {
   return cellResult(cell) === Verdict.up && (cell & DRAINED) === 0
 }
 
-/** Healthy, and not in a pool that clients avoid because it keeps failing. */
+/** Healthy, and not in a pool that all clients avoid because it keeps failing. */
 export function takesLoad(cell: number): boolean {
-  return isHealthy(cell) && (cell & (FLAPPING | REJOINED)) !== FLAPPING
+  return isHealthy(cell) && ((cell & (FLAPPING | REJOINED)) !== FLAPPING || isSheddingCell(cell))
 }
 
 /** Whether an endpoint with this rule is down when all its probes fail. A source's report of readiness is not a check. */

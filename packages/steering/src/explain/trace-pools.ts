@@ -11,6 +11,7 @@ import {
   type HealthTable,
   isAbsentCell,
   isPassiveCell,
+  isSheddingCell,
   Verdict,
 } from '../health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
@@ -129,8 +130,8 @@ export function describeCell(cell: number): string {
 }
 
 function qualify(cell: number): string {
-  const sheds = cellVerdict(cell) === Verdict.flapping && cellOpenPercent(cell) > 0
-  if (cellResult(cell) === Verdict.up) return sheds ? `sheds ${100 - cellOpenPercent(cell)} % of its clients` : ''
+  if (isSheddingCell(cell)) return `sheds ${100 - cellOpenPercent(cell)} % of its clients`
+  if (cellResult(cell) === Verdict.up) return ''
   const isDown = cellResult(cell) === Verdict.down
   if ((cell & DISPUTED) !== 0) return isDown ? 'up from some vantage' : 'stale: was up, no recent data'
   if (!isAbsentCell(cell)) return ''

@@ -38,6 +38,17 @@ test('an overloaded pool sheds half of its clients, for longer after each relaps
   expect([await world.watch(300), (await world.status()).problems]).toEqual([[BOTH, FRA], []])
 })
 
+test('a deploy of a pool that sheds clients is refused, unless the pool goes on failing', async () => {
+  world = await openSickFleet(`policy: nearest, ${PAIR}`)
+  const deploy = () =>
+    world.api.post('/api/v1/deploys', { target: 'web/fra', reason: 'x', refuseOverload: true, dryRun: true })
+  await crowd().pass(60)
+  expect((await deploy()).json().detail).toContain('share an overload: web/fra failed with all of its clients')
+  world.share = (address) => (address === FRA ? 0.2 : world.answer().includes(FRA) ? 0 : 0.5)
+  await world.pass(240)
+  expect([world.answer().join(' '), (await deploy()).json().detail]).toEqual([BOTH, undefined])
+})
+
 test('bursts at two sites in a row page nobody, and move their clients only for some minutes', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
   for (const site of [FRA, IAD]) {

@@ -1,5 +1,6 @@
 import {
   describeFailures,
+  describeOverload,
   type Fleet,
   type FoundNote,
   type FoundProblem,
@@ -122,9 +123,9 @@ function describeEndpoints(
 /** By the name of the pool that was overloaded. */
 function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, string> {
   return new Map(
-    overloads.map(({ taker, left, pools }) => [
-      taker,
-      `pool ${taker} failed ${taker === left ? 'with all of its clients' : `when it got the clients of ${left}`}, so ${printList(pools)} share their clients; ${ADVICE}`,
+    overloads.map((one) => [
+      one.taker,
+      `pool ${describeOverload(one)}, so ${printList(one.pools)} share their clients; ${ADVICE}`,
     ]),
   )
 }

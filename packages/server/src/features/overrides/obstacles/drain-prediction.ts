@@ -3,7 +3,7 @@ import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
 import { isHealthy, LossPredictor, type PredictedState, type printOverload, takesLoad } from '@windrose/guarantees'
 import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/health'
-import { DRAINED, type Endpoint } from '@windrose/steering'
+import { DRAINED, type Endpoint, isSheddingCell } from '@windrose/steering'
 
 export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof printOverload>[0]
@@ -114,6 +114,11 @@ function failsByItself(
   const own = poolOf(endpoint.id)
   if (!failing.has(own)) return unreliable.endpoints.has(endpoint.id)
   const overload = unreliable.overloads.find(({ pools }) => pools.includes(own))
+  // If a pool still fails after it has shed clients, load may not be the cause, and the deploy may be the repair.
+  if (isSheddingCell(endpointIndex.table.health.cells[endpoint.index]!))
+    return unreliable.pools.some(
+      ({ members, isFailing, isEarly }) => isFailing && !isEarly && members.includes(endpoint),
+    )
   return (
     overload === undefined || (overload.taker !== own && !overload.pools.some((one) => one !== own && failing.has(one)))
   )

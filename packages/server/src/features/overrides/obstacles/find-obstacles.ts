@@ -1,5 +1,5 @@
 import { actionWords } from '@windrose/api'
-import type { Fleet } from '@windrose/fleet'
+import { describeOverload, type Fleet } from '@windrose/fleet'
 import { printOverload, printPossibleOverload, printUse, type UnservedClients } from '@windrose/guarantees'
 import type { Override, OverrideTarget } from '@windrose/health'
 import { printList } from '@windrose/text'
@@ -84,8 +84,7 @@ export function findObstacles<Kind extends ObstacleKind>(
     shared_overload: () =>
       describe(
         predict().sharedOverloads,
-        ({ pools, taker, left }) =>
-          `${printList(pools, 5)} share an overload: ${taker} failed when it got the clients of ${left}`,
+        (one) => `${printList(one.pools, 5)} share an overload: ${describeOverload(one)}`,
       ),
     trouble_elsewhere: () => describe(target.kind === 'site' ? findTroubles(fleet, target.site) : [], String),
     other_override: () =>
