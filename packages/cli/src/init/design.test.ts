@@ -170,3 +170,11 @@ test.each([
   const advice = { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, whenUnreliable: 'avoid', vantages: 'all' }
   expect(configuration.checks).toMatchObject([{ ...advice, ...kept }])
 })
+
+test('the check of init keeps its fast failover when it gets a timeout', async () => {
+  const text = printSingleFile(design({ ...BASE, check: 'tcp:443' })).replace('type: tcp', 'type: tcp, timeout: 4s')
+  const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
+  expect(configuration.checks).toMatchObject([
+    { timeoutMs: 4000, intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000 },
+  ])
+})

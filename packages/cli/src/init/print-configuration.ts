@@ -51,8 +51,10 @@ function printSteering({ zone, sites, check }: Design): string {
   const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
     `sites:\n${sites.map(printSite).join('\n')}`,
-    `# For all checks, also those of teams. A check with a timing key of its own inherits no timing key.
+    `# For all checks, also those of teams.
 check_defaults:
+  # A check that sets one of these keys still inherits the others.
+  inherit: per_key
   # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
   interval: 5s
   fast_interval: 1s

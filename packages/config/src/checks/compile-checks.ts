@@ -2,6 +2,7 @@ import {
   CHECK_DEFAULTS,
   type Check,
   type CheckCommon,
+  checkTimeMs,
   DEFAULT_DATABASE_USER,
   DEFAULT_PORTS,
   DNS_DEFAULTS,
@@ -18,14 +19,14 @@ import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
-import type { CheckDefaults } from '../schema/check-defaults.ts'
+import { type CheckDefaults, TIMING_KEYS } from '../schema/check-defaults.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
 import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
-import { inheritDefaults } from './inherit-defaults.ts'
+import { inheritDefaults, withoutOff } from './inherit-defaults.ts'
 import { refuseWrongKeys } from './keys.ts'
 import { refuseBadPattern } from './pattern.ts'
 
@@ -41,7 +42,29 @@ export function compileChecks(compilation: Compilation): Check[] {
       check.type === 'push'
         ? { name, ...PUSH_TIMING }
         : { name, ...compileCommon(compilation, ['checks', name], check) }
-    return compileCheck(compilation, common, check)
+    const compiled = compileCheck(compilation, common, check)
+    warnOfSlowFailover(compilation, compiled, own, defaults)
+    return compiled
+  })
+}
+
+/** Warns of a check that would fail over sooner with `inherit: per_key`. A check with its own `interval` is slow on purpose. */
+function warnOfSlowFailover(compilation: Compilation, check: Check, own: CheckSettings, defaults: CheckDefaults): void {
+  const ownKey = TIMING_KEYS.find((key) => own[key] !== undefined)
+  if (ownKey === undefined || own.interval !== undefined) return
+  const perKey = inheritDefaults(own, { ...defaults, inherit: 'per_key' })
+  const path = ['checks', check.name]
+  // The errors of the check have been reported already.
+  const timing = compileCommon({ ...compilation, problems: [] }, path, perKey)
+  const secondsOf = (one: Check): number => Math.ceil(checkTimeMs(one)[1] / 1000)
+  const [slow, fast] = [secondsOf(check), secondsOf({ ...check, ...timing })]
+  if (slow <= fast) return
+  const lost = TIMING_KEYS.filter((key) => own[key] === undefined && perKey[key] !== undefined)
+  reportAtKey(compilation, {
+    severity: 'warning',
+    path: [...path, ownKey],
+    message: `with this key, the check inherits no timing from check_defaults, and needs up to ${slow} s instead of ${fast} s to find a dead endpoint`,
+    hint: `write "inherit: per_key" in check_defaults, or set these keys in the check: ${lost.join(', ')}`,
   })
 }
 
@@ -52,10 +75,7 @@ function usableDefaults(compilation: Compilation): CheckDefaults {
     problems,
   } = compilation
   const { length } = problems
-  compileCommon(compilation, ['check_defaults'], {
-    ...defaults,
-    keep_connection: defaults.keep_connection || undefined,
-  })
+  compileCommon(compilation, ['check_defaults'], withoutOff(defaults))
   return problems.length === length ? defaults : {}
 }
 

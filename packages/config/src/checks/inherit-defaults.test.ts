@@ -8,6 +8,7 @@ const TIMING = 'interval: 5s, fast_interval: 1s, down_after: 2s'
 const KEEP = 'keep_connection: 10m'
 const GRAY = 'when_unreliable: avoid, vantages: all'
 const ADVICE = `${TIMING}, ${KEEP}, ${GRAY}`
+const PER_KEY = `inherit: per_key, ${ADVICE}`
 
 function filesOf(defaults, check, pool = '192.0.2.1') {
   return {
@@ -24,7 +25,7 @@ zones: { example.org: { records: org.zone, steer: { www: web } } }
 
 async function compiled(...args) {
   const { configuration, problems } = await readWritten(filesOf(...args))
-  expect(problems).toEqual([])
+  expect(problems.filter(({ message }) => !message.includes('inherits no timing'))).toEqual([])
   return configuration
 }
 
@@ -68,6 +69,8 @@ test.each([
   ['keep_connection: 5', 'check_defaults.keep_connection: expected a duration'],
   ['keep_connection: 2h', 'check_defaults.keep_connection: must be at most 1h'],
   ['vantages: [fro]', 'there is no vantage "fro"'],
+  ['inherit: on', 'check_defaults.inherit: '],
+  ['down_after: 2', 'check_defaults.down_after: expected a duration or "off"'],
   ['port: 80', 'unknown key'],
   ['quick_samples: off', 'unknown key'],
 ])('the defaults { %s } are refused once, at their own line', async (defaults, message) => {
@@ -90,11 +93,107 @@ test('a change of the defaults is another revision, is listed, and can make a ch
   expect(compareSettings(before.settings, after.settings)).toEqual([
     'check_defaults.down_after is 9s, was 2s',
     'check_defaults.when_unreliable is note, was avoid',
+    'checks.c.down_after is 9s (inherited), was 2s (inherited)',
+    'checks.c.when_unreliable is note (inherited), was avoid (inherited)',
   ])
   expect(changedServices(before.settings, after.settings)).toBeUndefined()
   expect([...findPredecessors(before.probeTargets, after.probeTargets)]).toEqual([
     [after.probeTargets[0].id, before.probeTargets[0].id],
   ])
+})
+
+test.each([
+  ...['timeout: 4s', 'jitter: 0', 'rise: 1', 'fall: 1'].map((key) => [TIMING, key, `${TIMING}, ${key}`]),
+  [TIMING, 'interval: 30s', 'interval: 30s, fast_interval: 1s, down_after: 2s'],
+  [TIMING, 'interval: 1s', 'interval: 1s, down_after: 2s'],
+  [TIMING, 'timeout: 5s', 'timeout: 5s, fast_interval: 1s, down_after: 2s'],
+  [TIMING, 'fast_interval: 5s', 'fast_interval: 5s, down_after: 2s'],
+  [TIMING, 'tolerant: 2, fall: 5', 'tolerant: 2, fall: 5, interval: 5s, fast_interval: 1s'],
+  [TIMING, 'down_after: off, fast_interval: off, keep_connection: off', 'interval: 5s'],
+  ['down_after: off, fast_interval: off', 'rise: 1', 'rise: 1'],
+  ['timeout: 4s, rise: 2, fall: 4, jitter: 0', 'interval: 4s', 'interval: 4s, rise: 2, fall: 4, jitter: 0'],
+  ['timeout: 4s', 'interval: 5s', 'interval: 5s, timeout: 4s'],
+  ['interval: 1m, timeout: 20s', 'keep_connection: 1m', 'keep_connection: 1m'],
+  ['interval: 5s, keep_connection: 8s', 'timeout: 6s', 'timeout: 6s'],
+])('key by key, the defaults { %s } and the check { %s } give { %s }', async (defaults, own, all) => {
+  const { configuration, problems } = await readWritten(filesOf(`inherit: per_key, ${defaults}`, `type: http, ${own}`))
+  expect(problems).toEqual([])
+  expect(configuration.probeTargets).toStrictEqual((await compiled(undefined, `type: http, ${all}`)).probeTargets)
+})
+
+test('a timeout that fits no interval is refused with the interval of the defaults', async () => {
+  expect(await listProblems(filesOf(PER_KEY, 'type: http, timeout: 10s'))).toContain(
+    'checks.c.timeout: 10s is not below the interval of 5s',
+  )
+})
+
+test('key by key, a longer timeout only makes a check more patient', async () => {
+  const [before, after] = [await compiled(PER_KEY, 'type: http'), await compiled(PER_KEY, 'type: http, timeout: 4s')]
+  expect(findPredecessors(before.probeTargets, after.probeTargets).size).toBe(1)
+})
+
+test.each([ADVICE, `inherit: all_or_none, ${ADVICE}`])(
+  'a check that loses the fast failover of { %s } gets a warning',
+  async (defaults) => {
+    expect((await readWritten(filesOf(defaults, 'type: http, timeout: 4s'))).problems).toMatchObject([
+      {
+        severity: 'warning',
+        position: { line: 2 },
+        message: expect.stringMatching(/^checks.c.timeout: .* check_defaults, .* 45 s instead of 10 s/),
+        hint: expect.stringMatching(/"inherit: per_key".*: interval, down_after, fast_interval$/),
+      },
+    ])
+  },
+)
+
+test.each([
+  [ADVICE, 'type: http'],
+  [ADVICE, 'type: http, timeout: 4s, interval: 10s'],
+  [GRAY, 'type: http, timeout: 4s'],
+  ['interval: 1m', 'type: http, timeout: 4s'],
+  ['down_after: 5m', 'type: http, timeout: 4s'],
+  ['down_after: 2s', 'type: http, fall: 5, tolerant: 2'],
+])('with the defaults { %s }, the check { %s } gets no warning', async (defaults, check) => {
+  expect((await readWritten(filesOf(defaults, check))).problems).toEqual([])
+})
+
+test.each([
+  [
+    'the defaults that a timing key takes away',
+    [ADVICE, 'type: http'],
+    [ADVICE, 'type: http, timeout: 4s'],
+    [
+      'checks.c.timeout is 4s, was not set',
+      'checks.c.interval is not set, was 5s (inherited)',
+      'checks.c.down_after is not set, was 2s (inherited)',
+      'checks.c.fast_interval is not set, was 1s (inherited)',
+    ],
+  ],
+  [
+    'what a check gains by "inherit: per_key", after all edits',
+    [ADVICE, 'type: http, interval: 1s'],
+    [PER_KEY, 'type: http, interval: 1s', '192.0.2.2'],
+    [
+      'services.web.pools.fra is [192.0.2.2], was [192.0.2.1]',
+      'check_defaults.inherit is per_key, was not set',
+      'checks.c.down_after is 2s (inherited), was not set',
+    ],
+  ],
+  [
+    'the inherited values that own keys replace, also an equal one',
+    [PER_KEY, 'type: http'],
+    [PER_KEY, 'type: http, down_after: off, vantages: all'],
+    ['checks.c.down_after is off, was 2s (inherited)', 'checks.c.vantages is all, was all (inherited)'],
+  ],
+  [
+    'what a check gains from the first defaults',
+    [undefined, 'type: http, rise: 1, path: /a'],
+    ['vantages: [fra]', 'type: http, rise: 1, path: /a'],
+    ['check_defaults: { vantages: [fra] } added', 'checks.c.vantages is [fra] (inherited), was not set'],
+  ],
+  ['nothing for another notation of a default', ['interval: 1m', 'type: http'], ['interval: 60s', 'type: http'], []],
+])('a comparison lists %s', async (_, before, after, lines) => {
+  expect(compareSettings((await compiled(...before)).settings, (await compiled(...after)).settings)).toEqual(lines)
 })
 
 describe('teams', () => {
@@ -110,6 +209,20 @@ describe('teams', () => {
       whenUnreliable: 'avoid',
       vantages: 'all',
     })
+  })
+
+  test('a team is warned in its own file until the platform inherits key by key, and the comparison names its check', async () => {
+    const text = `checks: { own: { type: http, timeout: 4s } }\n${SHOP.replace('open', 'own')}`
+    const before = await read(text)
+    const teams = { shop: { files: { 'team.yaml': text } } }
+    const after = await readWithTeams({ platform: platform.replace(ADVICE, PER_KEY), teams })
+    expect(before.problems).toMatchObject([
+      { severity: 'warning', position: { file: expect.stringContaining('team.yaml') } },
+    ])
+    expect(after.problems).toEqual([])
+    expect(compareSettings(before.configuration.settings, after.configuration.settings)).toContain(
+      'checks.own.down_after is 2s (inherited), was not set',
+    )
   })
 
   test("a team's file with defaults is refused", async () => {

@@ -7,27 +7,53 @@ import type { Settings } from '../schema/settings.ts'
 import { closesConnection } from './connection-header.ts'
 import { KEY_TYPES, PROBED } from './keys.ts'
 
-/** A check with the defaults that fit it. Valid defaults never make a check invalid by what they add. */
+type Timing = Pick<CheckSettings, (typeof TIMING_KEYS)[number]>
+
+/** A check with the defaults that fit it. */
 export function inheritDefaults(own: CheckSettings, defaults: CheckDefaults): CheckSettings {
   if (!PROBED.includes(own.type)) return own
-  const { keep_connection: keepMs = 0, when_unreliable, vantages, ...timing } = defaults
-  const check: CheckSettings = {
-    ...(TIMING_KEYS.every((key) => own[key] === undefined) && timing),
-    when_unreliable,
-    vantages,
-    ...own,
-  }
+  const { keep_connection: keepMs = 0, when_unreliable, vantages } = defaults
+  const check: CheckSettings = { ...inheritedTiming(own, defaults), when_unreliable, vantages, ...own }
   const canKeep =
     KEY_TYPES['keep_connection']!.includes(own.type) &&
     keepMs > (check.interval ?? CHECK_DEFAULTS.intervalMs) &&
     (own.redirects ?? 0) === 0 &&
     !closesConnection(own)
+  return withoutOff({ ...check, keep_connection: own.keep_connection ?? (canKeep ? keepMs : 0) })
+}
+
+/** Unsets the keys that are `off`, which the schema reads as 0. */
+export function withoutOff<Keys extends Partial<CheckSettings>>(keys: Keys): Keys {
   return {
-    ...check,
-    down_after: (own.tolerant ?? 1) > 1 ? own.down_after : check.down_after,
-    // The value `off` is 0.
-    keep_connection: (own.keep_connection ?? (canKeep ? keepMs : 0)) || undefined,
+    ...keys,
+    down_after: keys.down_after || undefined,
+    fast_interval: keys.fast_interval || undefined,
+    keep_connection: keys.keep_connection || undefined,
   }
+}
+
+function inheritedTiming(own: CheckSettings, defaults: CheckDefaults): Timing {
+  const isPerKey = defaults.inherit === 'per_key'
+  if (!isPerKey && TIMING_KEYS.some((key) => own[key] !== undefined)) return {}
+  const interval = own.interval ?? (isPerKey ? fittingInterval(own, defaults) : defaults.interval)
+  const ifBelowInterval = (ms: number | undefined): number | undefined =>
+    ms !== undefined && ms < (interval ?? CHECK_DEFAULTS.intervalMs) ? ms : undefined
+  return {
+    interval,
+    timeout: ifBelowInterval(defaults.timeout),
+    fast_interval: ifBelowInterval(defaults.fast_interval),
+    down_after: (own.tolerant ?? 1) > 1 ? undefined : defaults.down_after,
+    jitter: defaults.jitter,
+    rise: defaults.rise,
+    fall: defaults.fall,
+  }
+}
+
+/** If the built-in interval does not fit either, the default stays, so that the error names a value from the user's file. */
+function fittingInterval(own: CheckSettings, { interval }: CheckDefaults): number | undefined {
+  const fits = (ms: number): boolean =>
+    ms > Math.max(own.timeout ?? 0, own.fast_interval ?? 0) && ms < (own.keep_connection || Infinity)
+  return interval !== undefined && !fits(interval) && fits(CHECK_DEFAULTS.intervalMs) ? undefined : interval
 }
 
 type Inheriting = Pick<Configuration, 'inheritingVantages'>

@@ -1,11 +1,12 @@
 import { ownerOf } from '../revision/owners.ts'
 import { type DocumentPath, printPath } from '../yaml/document-path.ts'
+import { Inherited, withInheritedValues } from './inherited-values.ts'
 import type { KeptSettings, SettingsTree } from './keep-settings.ts'
 import { showValue } from './show-value.ts'
 
 /**
  * Lists every setting that differs, by its path, and every named file whose content differs. It knows no key, so it misses none.
- * Values that may be secret are not shown.
+ * Checks are compared with what they inherit. Values that may be secret are not shown.
  */
 export function compareSettings(before: KeptSettings, after: KeptSettings, withMachine = true): readonly string[] {
   const files = [...after.files].flatMap(([name, digest]) =>
@@ -14,8 +15,8 @@ export function compareSettings(before: KeptSettings, after: KeptSettings, withM
   if (Buffer.compare(before.octets, after.octets) === 0) return files
   const [was, is] = [treeOf(before), treeOf(after)]
   const comparison = new Comparison(was.orders, is.orders, withMachine)
-  comparison.compare([], was, is)
-  return [...comparison.lines, ...files]
+  comparison.compare([], withInheritedValues(was, is), withInheritedValues(is, was))
+  return [...comparison.lines, ...files, ...comparison.inheritedLines]
 }
 
 export function treeOf({ octets }: KeptSettings): SettingsTree {
@@ -29,6 +30,8 @@ const NOTHING: Value = { parsed: undefined, written: undefined }
 
 class Comparison {
   readonly lines: string[] = []
+  /** One default can change hundreds of checks. Their lines come last, so that a shortened list still has the edits. */
+  readonly inheritedLines: string[] = []
   readonly #orders: readonly [SettingsTree['orders'], SettingsTree['orders']]
   /** Mappings in these may differ although their values are the same. */
   readonly #reordered: ReadonlySet<string>
@@ -46,10 +49,22 @@ class Comparison {
     const isEqual = isSame(was.parsed, is.parsed)
     if (isEqual && this.#reordered.size === 0) return
     const [one, other] = [formOf(was), formOf(is)]
-    if (one === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
+    if (was.parsed instanceof Inherited || is.parsed instanceof Inherited) this.#compareInherited(path, was, is)
+    else if (one === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
     else if (one === 'list' && other === 'list') this.#compareLists(path, was, is)
     else if (isOnlyItem(was) && isOnlyItem(is)) this.compare(path, onlyItem(was), onlyItem(is))
     else if (!isEqual) this.#compareForms(path, was, is)
+  }
+
+  #compareInherited(path: DocumentPath, was: Value, is: Value): void {
+    if (isSame(was.parsed, is.parsed)) return
+    const [from, to] = [was, is].map(({ parsed, written }) => {
+      const text = show(['check_defaults', path.at(-1)!], { parsed, written }) ?? 'a long list'
+      return parsed instanceof Inherited ? `${text} (inherited)` : text
+    })
+    const isEdited = [was, is].some(({ parsed }) => parsed !== undefined && !(parsed instanceof Inherited))
+    const lines = isEdited ? this.lines : this.inheritedLines
+    lines.push(`${printPath(path)} is ${to}, was ${from}`)
   }
 
   #compareMappings(path: DocumentPath, was: Value, is: Value): void {

@@ -243,15 +243,12 @@ const checkSchema = z.strictObject({
   fall: integerBetween(1, 100)
     .optional()
     .describe(`How many probes in a row must fail to take an endpoint down. Default: \`${CHECK_DEFAULTS.fall}\`.`),
-  down_after: durationBetween(100, 3_600_000)
+  down_after: durationOrOff(100, 3_600_000, '2s')
     .optional()
     .describe(
-      'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. If you set this key, windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. See docs/checks.md#down_after. Default: none.',
+      'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. If you set this key, windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. `off` turns off the value of `check_defaults`. See docs/checks.md#down_after. Default: none.',
     ),
-  keep_connection: z
-    .union([durationBetween(1000, 3_600_000), z.literal('off').transform(() => 0)], {
-      error: 'expected a duration or "off"\nfor example 10m',
-    })
+  keep_connection: durationOrOff(1000, 3_600_000, '10m')
     .optional()
     .describe(
       'How long probes may reuse one connection. Reuse saves TLS handshakes. `keep_connection` must be longer than `interval`. You cannot combine this key with `redirects`. `off` turns off the value of `check_defaults`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
@@ -289,10 +286,10 @@ const checkSchema = z.strictObject({
   initial_delay: durationBetween(0, 3_600_000)
     .optional()
     .describe('How long a server or agent waits before its first probe of an endpoint. Default: none.'),
-  fast_interval: durationBetween(100, 86_400_000)
+  fast_interval: durationOrOff(100, 86_400_000, '1s')
     .optional()
     .describe(
-      'The time between probes while an endpoint seems to be going down or coming back. This interval applies after a healthy endpoint has failed a probe. It also applies after an endpoint that is down has passed a probe. `fast_interval` must be shorter than `interval`. Default: the value of `interval`.',
+      'The time between probes while an endpoint seems to be going down or coming back. This interval applies after a healthy endpoint has failed a probe. It also applies after an endpoint that is down has passed a probe. `fast_interval` must be shorter than `interval`. `off` turns off the value of `check_defaults`. Default: the value of `interval`.',
     ),
   max_concurrent: integerBetween(1, 100_000)
     .optional()
@@ -351,4 +348,11 @@ function numeralSchema<const Words extends readonly string[]>(words: Words): z.Z
       error: `expected ${words.join(' or ')}`,
     })
     .transform((value) => words.find((word) => Number(word) === Number(value)) ?? words[0]!) as z.ZodType<Words[number]>
+}
+
+/** The value `off` becomes 0. With it, a check does without a key of `check_defaults`. */
+function durationOrOff(minMs: number, maxMs: number, example: string): z.ZodType<number> {
+  return z.union([durationBetween(minMs, maxMs), z.literal('off').transform(() => 0)], {
+    error: `expected a duration or "off"\nfor example ${example}`,
+  })
 }

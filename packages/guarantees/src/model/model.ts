@@ -184,7 +184,8 @@ export const MODEL: readonly Row[] = [
         'expect_matches proxy_protocol transport qname qtype recursion_desired service user password must_not_exist ' +
         'database command env ttl interval timeout jitter rise fall down_after keep_connection tolerant initial_delay fast_interval ' +
         'when_unreliable quick_samples max_concurrent max_rate source_address degraded_when degraded_when.slower_than degraded_when.status',
-      check_defaults: 'interval timeout jitter rise fall down_after fast_interval keep_connection when_unreliable',
+      check_defaults:
+        'inherit interval timeout jitter rise fall down_after fast_interval keep_connection when_unreliable',
       'checks.*.auth': 'user password token',
       'checks.*.expect':
         'status body body_matches body_limit headers headers.*.matches headers.*.present rcodes answers',
