@@ -78,6 +78,8 @@ export class Stage {
   spawn(line: string): Running {
     const env = {
       WINDROSE_API: this.fill('http://127.0.0.1:{{control}}'),
+      // A tour can replace a program that would contact other machines, such as ssh.
+      PATH: `${join(this.folder, 'bin')}:${process.env['PATH']}`,
       // The default state directory.
       STATE_DIRECTORY: join(this.folder, 'scratch'),
       CLOCK_SHIFT_MS: `${this.#shiftMs}`,
