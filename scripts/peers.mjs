@@ -99,7 +99,7 @@ export const CONDA_PEERS = {
 }
 
 /** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
-export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c', 'bcc11872', '7faabb54', '937e9205']
+export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c', 'bcc11872', '7faabb54', '937e9205', '749c1a34']
 
 /**
  * Installs the missing ones of these peers. Without root, or off Debian, says what is missing and ends with 1.

@@ -22,6 +22,7 @@ describe.each([
   ['b7b9a8c8', 'without keys', false],
   ['b7b9a8c8', 'with keys', true],
   ['bcc11872', 'with keys', true],
+  ['749c1a34', 'with keys', true],
 ])('a fleet of %s and this release, %s', (release, _, isSigned) => {
   const knowsSharesAndSources = release !== 'b7b9a8c8'
   const folder = mkdtempSync(join(tmpdir(), 'windrose-two-releases-'))
