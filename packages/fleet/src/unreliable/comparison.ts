@@ -50,11 +50,10 @@ export class Comparison {
     const isSettled = elapsedMs(move.at, now) >= evidence.settleMs
     const cost = this.#measure(move, isSettled, evidence)
     const costOf = (shed: Shed): number => backoffAt(move, shed, now)?.cost ?? 0
-    if (move.to < Shed.all) this.#addLeaving(costOf(further) / (1 - move.to), evidence)
-    else if (isSettled) this.#addLeaving(0, evidence)
-    // A substitute goes on failing for a while after some clients were told to leave it.
+    // Either side goes on failing for a while after clients were told to leave it. That is no reason for a second step.
+    if (move.to === Shed.all ? isSettled : move.to < move.from || elapsedMs(move.at, now) >= STEP_MS)
+      this.#addLeaving(move.to === Shed.all ? 0 : costOf(further) / (1 - move.to), evidence)
     if (isSettled || move.to > move.from) this.#addReturning(costOf(nearer), evidence)
-    this.#suspicion = evidence.suspicion
 
     const isWorse = evidence.suspicion > Suspicion.none && own.isFailing && isMostlyFull(this.#leaving, own)
     if (isWorse && move.to < Shed.all && evidence.mayLeave()) return moveTo(further, move, cost, now)
@@ -86,6 +85,7 @@ export class Comparison {
   #addLeaving(cost: number, { own, substitute, suspicion, isSubstituteSuspect }: Evidence): void {
     // A score is such a sum too, without the substitute. So its verdict is enough if nothing speaks against the move.
     const isProven = suspicion > this.#suspicion && cost < MARGIN && !isSubstituteSuspect
+    this.#suspicion = suspicion
     for (const [vantage, { count, failures }] of own.byVantage) {
       const theirs = CLEARLY * (substitute.byVantage.get(vantage)?.share ?? 1)
       add(
@@ -182,6 +182,7 @@ const FULL = 2.5
 const SUM_MAX = 3.5
 /** In the cost of a state, the present share weighs as much as a stay of this length. */
 const PRESENT_MS = 10_000
+const STEP_MS = 8000
 const WATCH_MS = 45_000
 const RECENT_MS = 600_000
 const BACKOFF_MS = 300_000
