@@ -55,11 +55,11 @@ export {
 } from './problems/survival.ts'
 export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
 export { ProbeTally } from './samples/probe-tally.ts'
+export { ScoreVotes } from './samples/score-votes.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
 export type { UnreliablePool } from './unreliable/episodes.ts'
 export { describeOverload, type Overload } from './unreliable/overloads.ts'
-export { ScoreVotes } from './unreliable/score-votes.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
 export type { IndexedEndpoint } from './verdicts/endpoint-index.ts'
 export { type EndpointIndex, indexEndpoints, reindexChanged, stateOn } from './verdicts/endpoint-index.ts'
@@ -76,6 +76,7 @@ export {
   isInMaintenance,
   isKeptOut,
 } from './verdicts/records/endpoint-record.ts'
+export { backoffAt, type Move, Shed } from './verdicts/records/move.ts'
 export { type FamilyRecord, isEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
 export { poolOf } from './verdicts/records/records.ts'
 export { isNeverUp } from './verdicts/records/update-pool.ts'

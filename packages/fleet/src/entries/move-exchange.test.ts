@@ -9,7 +9,7 @@ function open(own = []) {
   let options = undefined as never
   const share = (_, given) => {
     options = given
-    return { publish: (body) => published.push(body) }
+    return { of: () => ({}), publish: (body) => published.push(body) }
   }
   const records = { movesRevision: own.length, moves: () => own }
   const exchange = new MoveExchange({ share }, records, { hear: (moves) => heard.push(Object.fromEntries(moves)) })

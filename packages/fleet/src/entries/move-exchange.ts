@@ -35,6 +35,7 @@ export class MoveExchange {
 
   /** Call it after each update of the verdicts. */
   step({ endpoints }: EndpointIndex): void {
+    for (const key of this.#heard.keys()) if (this.#part.of(key) === undefined) this.#heard.delete(key)
     // Another server may have got a revision or the list of a source sooner.
     if (endpoints !== this.#endpoints) for (const moves of this.#heard.values()) this.#pools.hear(moves)
     this.#endpoints = endpoints

@@ -1,7 +1,7 @@
 import { PASSES_FOR_A_FAILURE } from '@windrose/health'
 import { groupBy } from '@windrose/system'
-import type { ScoreVotes } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { ScoreVotes } from './score-votes.ts'
 
 interface Count {
   probes: number

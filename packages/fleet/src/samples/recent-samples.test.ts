@@ -14,7 +14,7 @@ function readAfter(...reports) {
   const states = new Uint8Array(index.targets.length).fill(TargetState.up)
   for (const [i, report] of reports.entries())
     samples.update(index, [{ vantage: 'a', states, unreliable: [], ...report }], i * check.intervalMs)
-  const { byVantage, isFailing } = samples.read(index, [endpoint])
+  const { byVantage, isFailing } = samples.read(index, [endpoint], () => false)
   return { ...byVantage.get('a'), isFailing }
 }
 const counts = (...count) => ({ sampled: { [id]: count } })
@@ -46,4 +46,32 @@ test('whatever a process sends as its counts, the share is between 0 and 1', () 
       return share >= 0 && share <= 1 + 1e-9
     }),
   )
+})
+
+/** So many of three vantages have just seen the target fail. */
+function failingAt(vantages) {
+  const samples = new RecentSamples()
+  const states = new Uint8Array(index.targets.length).fill(TargetState.up)
+  const reports = [0, 1, 2].map((i) => ({ key: `${i}`, vantage: `${i}`, states, unreliable: [] }))
+  samples.update(index, reports, 0)
+  samples.update(
+    index,
+    reports.map((one, i) => ({ ...one, ...(i < vantages && counts(1, 1)) })),
+    1000,
+  )
+  return samples
+}
+
+test('neither one bad link nor a small part of the weight makes endpoints count as failing', () => {
+  const heavy = { ...index.configuration.endpoints[1].endpoint, weight: 9 }
+  const fails = (vantages, ...more) => failingAt(vantages).read(index, [endpoint, ...more], () => false).isFailing
+  expect([fails(2), fails(1), fails(3, heavy)]).toEqual([true, false, false])
+})
+
+test('a failing check does not count if the endpoint is clean by its other checks', () => {
+  const both = { ...index, endpoints: [{ counting: [0, 1] }] }
+  expect([false, true].map((isClean) => failingAt(3).read(both, [endpoint], () => isClean).isFailing)).toEqual([
+    true,
+    false,
+  ])
 })

@@ -9,8 +9,8 @@ import {
 } from '@windrose/health'
 import { type Endpoint, sumWeights } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
-import { listVerdicts, type ScoreReport } from '../unreliable/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import { listVerdicts, type ScoreReport } from './score-votes.ts'
 
 /** What one vantage has seen of an average endpoint of some. */
 export interface Samples {
@@ -26,8 +26,10 @@ export interface Reading {
   readonly byVantage: ReadonlyMap<string, Samples>
   /** The mean of all vantages. */
   readonly share: number
-  /** A probe has failed in the last half minute, or the last interval if that is longer. */
+  /** Most vantages have seen failures in the last half minute, or the last interval if that is longer. */
   readonly isFailing: boolean
+  /** There are no endpoints. Those that nobody probes have no vantages either, but count as working. */
+  readonly isEmpty: boolean
 }
 
 /** One target at one process. */
@@ -54,23 +56,26 @@ export class RecentSamples {
     this.#series = new Map(reports.map((report) => [report.key, this.#follow(index, report)]))
   }
 
-  /** Endpoints count by their weights, and each by its worst check. */
-  read(index: EndpointIndex, endpoints: readonly Endpoint[]): Reading {
+  /** Endpoints count by their weights, and each by its worst check. One that `isClean` by its rule does not depend on that check. */
+  read(index: EndpointIndex, endpoints: readonly Endpoint[], isClean: (row: number) => boolean): Reading {
     const byVantage = new Map<string, Samples>()
-    let isFailing = false
+    let failing = 0
     for (const [vantage, reports] of this.#vantages) {
       const seen = endpoints.flatMap((endpoint) => {
-        const all = reports.flatMap((report) => this.#seriesOf(index, endpoint, report))
-        isFailing ||= all.some(({ failedAt }) => failedAt !== LONG_AGO)
-        return all.length === 0 ? [] : { endpoint, worst: all.reduce((a, b) => (b.share > a.share ? b : a)) }
+        const all = reports.flatMap((one) => this.#seriesOf(index, endpoint, one)).sort((a, b) => b.share - a.share)
+        const series = all.length > reports.length && isClean(endpoint.index) ? all.at(-1) : all[0]
+        return series === undefined ? [] : { endpoint, series }
       })
       const weight = sumWeights(seen.map(({ endpoint }) => endpoint))
-      const mean = (field: keyof Samples): number =>
-        seen.reduce((sum, { endpoint, worst }) => sum + endpoint.weight * worst[field], 0) / weight
-      if (weight > 0) byVantage.set(vantage, { count: mean('count'), failures: mean('failures'), share: mean('share') })
+      if (weight === 0) continue
+      const mean = (of: (series: Series) => number): number =>
+        seen.reduce((sum, { endpoint, series }) => sum + endpoint.weight * of(series), 0) / weight
+      const [count, failures] = [mean((one) => one.count), mean((one) => one.failures)]
+      byVantage.set(vantage, { count, failures, share: mean((one) => one.share) })
+      if (mean(({ failedAt }) => Number(failedAt !== LONG_AGO)) >= FAILING_WEIGHT) failing++
     }
     const share = [...byVantage.values()].reduce((sum, one) => sum + one.share / byVantage.size, 0)
-    return { byVantage, share, isFailing }
+    return { byVantage, share, isFailing: 2 * failing > byVantage.size, isEmpty: endpoints.length === 0 }
   }
 
   #seriesOf({ endpoints, targets }: EndpointIndex, { index }: Endpoint, report: ScoreReport): readonly Series[] {
@@ -128,6 +133,8 @@ const VERDICT: SampleCount = [8, 3]
 /** In intervals: how far a share reaches back. */
 const WINDOW = 1.5
 const LATELY_MS = 30_000
+/** In a large pool, some endpoint always has a stray failure. */
+const FAILING_WEIGHT = 0.3
 const PASSING: Series = {
   count: 0,
   failures: 0,

@@ -20,7 +20,7 @@ import {
 import { STABILITY_MAX } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
-import type { ScoreReport } from '../unreliable/score-votes.ts'
+import type { ScoreReport } from '../samples/score-votes.ts'
 import { endpointCell, rampLengthMs } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'

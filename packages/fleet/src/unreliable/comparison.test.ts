@@ -9,7 +9,7 @@ function reading(shares) {
   const all = Array.isArray(shares) ? shares : [shares, shares, shares]
   const share = all.reduce((sum, one) => sum + one / all.length, 0)
   const byVantage = new Map(all.map((one, i) => [`${i}`, { count: 1, failures: one, share: one }]))
-  return { byVantage, share, isFailing: share > 0 }
+  return { byVantage, share, isFailing: share > 0, isEmpty: shares === NOBODY }
 }
 
 /** `play` gives each second the shares of the place and its substitute, by the part that is shed. It returns `second:shed` of each move. */
@@ -38,6 +38,8 @@ const SCORED = { suspicion: Suspicion.confirmed, hasRecovered: false }
 test.each([
   ['its substitute works', [0.3, 0]],
   ['one vantage has a bad link to its substitute', [0.3, [0.4, 0, 0]]],
+  ['only one vantage probes its substitute', [0.3, [0]]],
+  ['nobody probes its substitute', [0.3, []]],
   ['its substitute has stray failures', [0.3, 0.02]],
 ])('clients leave a place at its verdict if %s', (_, shares) => {
   expect(open()(600, shares)).toEqual(['0:1'])
@@ -47,6 +49,7 @@ test.each([
   ['its substitute fails nearly as much', [0.3, 0.2], {}],
   ['it has no substitute', [0.3, NOBODY], {}],
   ['its score is older than its last failure', [0, 0], SCORED],
+  ['its score is old, and it has only stray failures', [0.02, 0], SCORED],
   ['the scores do not suspect it', [0.3, 0], { suspicion: Suspicion.none }],
   ['it cannot be spared', [0.3, 0], { mayLeave: () => false }],
   ['only one vantage still sees it fail', [[0.5, 0, 0], 0], { isSubstituteSuspect: true }],
@@ -112,4 +115,14 @@ test('shed clients return if their new substitute must not serve beside their po
     [],
     ['0:0'],
   ])
+})
+
+test('clients return from a failing substitute that only one vantage probes', () => {
+  expect(sheds(open()(60, (shed) => [0.2, [0.5 * shed]]))).toEqual([1, 0])
+})
+
+test('a late confirmation does not end the backoff of a relapse', () => {
+  const play = open()
+  expect(sheds([...play(20, [0.3, 0]), ...play(20, [0, 0]), ...play(15, [0.3, 0])])).toEqual([1, 0, 1])
+  expect([...play(2, [0.3, 0], SCORED), ...play(200, [0, 0])]).toEqual([])
 })

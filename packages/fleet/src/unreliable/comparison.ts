@@ -1,6 +1,6 @@
 import { addMs, elapsedMs, type LivedTime, PASSES_FOR_A_FAILURE } from '@windrose/health'
 import type { Reading } from '../samples/recent-samples.ts'
-import { type Backoff, type Move, Shed } from '../verdicts/records/move.ts'
+import { backoffAt, type Move, Shed } from '../verdicts/records/move.ts'
 
 /**
  * Outlier ejection for a place, which is a pool or one machine of a pool (C13). A place can pass enough probes to stay up, and still
@@ -36,10 +36,9 @@ export class Comparison {
     if (last.serial !== this.#serial) this.#restart(last)
     const [nearer, fallback] = [steps.findLast((one) => one < last.to) ?? Shed.none, this.#fallback]
     this.#fallback = taker.share > MARGIN && last.to > last.from && isWatched(last, evidence) ? nearer : undefined
-    const hasTaker = taker.byVantage.size > 0
-    if (!hasTaker && lost !== last.lost && fallback !== undefined) return moveTo(fallback, last, 1, now)
+    if (taker.isEmpty && lost !== last.lost && fallback !== undefined) return moveTo(fallback, last, 1, now)
     // The shed clients now get a pool that must not serve beside this one.
-    if (hasTaker && !steps.includes(last.to)) return recall(last, now)
+    if (!taker.isEmpty && !steps.includes(last.to)) return recall(last, now)
     return this.#compare(last, nearer, evidence)
   }
 
@@ -49,20 +48,29 @@ export class Comparison {
     const further = stepFurther(move, evidence)
     const isSettled = elapsedMs(move.at, now) >= evidence.settleMs
     const cost = this.#measure(move, isSettled, evidence)
-    const costOf = (shed: Shed): number => backoffAt(move, shed, now)?.cost ?? 0
-    // Either side goes on failing for a while after clients were told to leave it. That is no reason for a second step.
-    if (move.to === Shed.all ? isSettled : move.to < move.from || elapsedMs(move.at, now) >= STEP_MS)
-      this.#addLeaving(move.to === Shed.all ? 0 : costOf(further) / (1 - move.to), evidence)
-    if (isSettled || move.to > move.from) this.#addReturning(costOf(nearer), evidence)
+    this.#addSamples(move, { further, nearer }, evidence)
 
     const isWorse = evidence.suspicion > Suspicion.none && own.isFailing && isMostlyFull(this.#leaving, own)
     if (isWorse && move.to < Shed.all && evidence.mayLeave()) return moveTo(further, move, cost, now)
     if (move.to === Shed.none) return last
-    if (isMostlyFull(this.#returning, own)) return moveTo(nearer, move, cost, now)
+    if (isMostlyFull(this.#returning, evidence.taker)) return moveTo(nearer, move, cost, now)
     if (backoffAt(move, Shed.none, now) === undefined)
       return isSettled && evidence.hasRecovered ? { ...recall(move, now), isRecovery: true } : last
     // A fault that shows without clients is no overload. Probes will show its end, so the return needs no backoff.
-    return isWorse && move.to === Shed.all ? { ...move, serial: move.serial + 1, backoffs: [] } : last
+    const backoffs = move.backoffs.filter(({ shed }) => shed !== Shed.none)
+    return isWorse && move.to === Shed.all ? { ...move, serial: move.serial + 1, backoffs } : last
+  }
+
+  /** Either side goes on failing for a while after clients were told to leave it. That is no reason for a second step. */
+  #addSamples(move: Move, { further, nearer }: Record<'further' | 'nearer', Shed>, evidence: Evidence): void {
+    const { settleMs, now } = evidence
+    const [ageMs, hasLeft] = [elapsedMs(move.at, now), move.to > move.from]
+    const costOf = (shed: Shed): number => backoffAt(move, shed, now)?.cost ?? 0
+    if (hasLeft || ageMs >= settleMs) this.#addReturning(costOf(nearer), evidence)
+    if (hasLeft && ageMs < (move.to === Shed.all ? settleMs : STEP_MS)) return
+    const hasVerdict = this.#takeVerdict(evidence)
+    if (move.to === Shed.all) this.#addLeaving(0, false, evidence)
+    else this.#addLeaving(costOf(further) / (1 - move.to), hasVerdict, evidence)
   }
 
   #restart({ serial }: Move): void {
@@ -82,23 +90,24 @@ export class Comparison {
     return (this.#stay.lostMs + share * PRESENT_MS) / (this.#stay.ms + PRESENT_MS)
   }
 
-  #addLeaving(cost: number, { own, substitute, suspicion, isSubstituteSuspect }: Evidence): void {
-    // A score is such a sum too, without the substitute. So its verdict is enough if nothing speaks against the move.
-    const isProven = suspicion > this.#suspicion && cost < MARGIN && !isSubstituteSuspect
-    this.#suspicion = suspicion
+  /** A score is a cumulative sum too, without the substitute. So each new verdict is proof enough once, while the place fails. */
+  #takeVerdict({ own, suspicion }: Evidence): boolean {
+    const isNew = suspicion > this.#suspicion && own.isFailing && own.share > MARGIN
+    if (isNew || suspicion < this.#suspicion) this.#suspicion = suspicion
+    return isNew
+  }
+
+  #addLeaving(cost: number, hasVerdict: boolean, { own, substitute, isSubstituteSuspect }: Evidence): void {
     for (const [vantage, { count, failures }] of own.byVantage) {
-      const theirs = CLEARLY * (substitute.byVantage.get(vantage)?.share ?? 1)
-      add(
-        this.#leaving,
-        vantage,
-        isProven && theirs <= own.share ? SUM_MAX : failures - count * (MARGIN + theirs + cost),
-      )
+      const theirs = CLEARLY * shareAt(substitute, vantage)
+      const isProven = hasVerdict && cost < MARGIN && !isSubstituteSuspect && theirs <= own.share
+      add(this.#leaving, vantage, isProven ? SUM_MAX : failures - count * (MARGIN + theirs + cost))
     }
   }
 
   #addReturning(cost: number, { own, taker, isTakerBusy }: Evidence): void {
     for (const [vantage, { count, failures }] of taker.byVantage) {
-      const atHome = Math.max(cost + MARGIN / 2, own.byVantage.get(vantage)?.share ?? 1)
+      const atHome = Math.max(cost + MARGIN / 2, shareAt(own, vantage))
       add(this.#returning, vantage, (isTakerBusy ? 2 : 1) * failures - count * atHome)
     }
   }
@@ -136,10 +145,6 @@ export function isWatched({ at }: Move, { settleMs, now }: Pick<Evidence, 'settl
   return elapsedMs(at, now) < settleMs + WATCH_MS
 }
 
-export function backoffAt({ backoffs }: Move, shed: Shed, now: LivedTime): Backoff | undefined {
-  return backoffs.find((one) => one.shed === shed && now < one.until)
-}
-
 /** Gives a place all its clients back, without a verdict on the last move. */
 export function recall(move: Move, now: LivedTime): Move {
   return { ...move, serial: move.serial + 1, from: move.to, to: Shed.none, at: now, isRecovery: false }
@@ -163,6 +168,11 @@ function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
   const until = addMs(now, Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 3 ** (strikes - 1)))
   const others = last.backoffs.filter(({ shed }) => shed !== last.to)
   return { ...move, backoffs: [...others, { shed: last.to, cost, strikes, until }] }
+}
+
+/** The two sides may have different vantages, as private addresses do. */
+function shareAt({ byVantage, share, isEmpty }: Reading, vantage: string): number {
+  return isEmpty ? 1 : (byVantage.get(vantage)?.share ?? share)
 }
 
 function add(sums: Map<string, number>, vantage: string, points: number): void {

@@ -1,10 +1,10 @@
 import { addMs, elapsedMs, type LivedTime, NO_END, PROBES_TO_CLEAN, PROCESS_START, SILENCE_MS } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import { ProbeTally } from '../samples/probe-tally.ts'
+import type { ScoreVotes } from '../samples/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { type EndpointRecord, isKeptOut } from '../verdicts/records/endpoint-record.ts'
 import type { Records } from '../verdicts/records/records.ts'
-import type { ScoreVotes } from './score-votes.ts'
 
 /**
  * Probers know nothing of drains, so an endpoint may collect failures while an operator works on it. Such a score is excused until

@@ -1,12 +1,12 @@
 import { elapsedMs, isForgotten, remember, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { type Grade, meanPercent } from '../samples/score-votes.ts'
 import { Shed } from '../verdicts/records/move.ts'
 import { type Episode, isOpen, STEADY } from '../verdicts/records/pool-record.ts'
 import { Suspicion } from './comparison.ts'
 import type { GradeOf, Look } from './look.ts'
 import { NewTargets } from './new-targets.ts'
 import type { Members } from './pool-grades.ts'
-import { type Grade, meanPercent } from './score-votes.ts'
 
 /** What people are told of a pool that the scores find unreliable. */
 export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'percent'>> {

@@ -1,12 +1,12 @@
 import { type LivedTime, leavesOf } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Reading, RecentSamples } from '../samples/recent-samples.ts'
+import { type Grade, type ScoreReport, ScoreVotes } from '../samples/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Records } from '../verdicts/records/records.ts'
 import { ClientMoves } from './client-moves.ts'
 import type { DrainExcuses } from './drain-excuses.ts'
 import { PoolGrades } from './pool-grades.ts'
-import { type Grade, type ScoreReport, ScoreVotes } from './score-votes.ts'
 
 /**
  * The grade of an endpoint by the votes, without what a drain excuses and what checks on trial find. With `avoiding`, only checks with
@@ -62,7 +62,7 @@ export function openLook({ index, records, reports, global, excuses, samples, no
     votes,
     grades: new PoolGrades(index, votes),
     moves: new ClientMoves(index),
-    read: (endpoints) => samples.read(index, endpoints),
+    read: (endpoints) => samples.read(index, endpoints, (row) => votes.gradeOf(row) === 'clean'),
     early: gradeBy(votes),
     confirmed: gradeBy(new ScoreVotes(index, reports, global, 'confirmed')),
     avoids: ({ index: row }) => leavesOf(index.endpoints[row]!.rule).some(({ check }) => isAvoiding(check)),

@@ -82,9 +82,11 @@ export class Outliers {
     // Nothing takes a manual failover back, so it needs more proof.
     const { manualFailback } = index.configuration.endpoints[members[0]!.index]!
     const isCertain = suspicion === Suspicion.confirmed && substitutes.every((one) => grades.isClean(answeredBy([one])))
-    const lost = grades
-      .siblings(members)
-      .filter((one) => grades.isLost(one) || records.moveOf(keyOf(one[0]!))!.to === Shed.all)
+    // The pool itself counts too, so that a deploy or a manual failback ends its backoff.
+    const isEjected = (one: Members): boolean => one !== members && records.moveOf(keyOf(one[0]!))!.to === Shed.all
+    const lost = [members, ...grades.siblings(members)].filter(
+      (one) => grades.isLost(one) || grades.isHeld(one) || isEjected(one),
+    )
     const taking = grades.isHeld(members) ? [] : answeredBy(takers)
     this.#compare(keyOf(members[0]!), judged.length > 0 ? judged : members, taking, {
       suspicion,

@@ -1,10 +1,10 @@
 import { FAMILIES } from '@windrose/guarantees'
 import type { Endpoint, Family } from '@windrose/steering'
 import { episodeOf, familyOf } from '../verdicts/records/endpoint-record.ts'
-import { isShedding, Shed } from '../verdicts/records/move.ts'
+import { backoffAt, isShedding, Shed } from '../verdicts/records/move.ts'
 import { isOpen } from '../verdicts/records/pool-record.ts'
 import { poolOf } from '../verdicts/records/records.ts'
-import { backoffAt, MARGIN, recall } from './comparison.ts'
+import { MARGIN, recall } from './comparison.ts'
 import type { Look } from './look.ts'
 import { keyOf, type Members } from './pool-grades.ts'
 

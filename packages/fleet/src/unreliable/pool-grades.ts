@@ -14,10 +14,10 @@ import {
   sumWeights,
   Verdict,
 } from '@windrose/steering'
+import type { Grade, ScoreVotes } from '../samples/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { familyOf } from '../verdicts/records/endpoint-record.ts'
 import { poolOf } from '../verdicts/records/records.ts'
-import type { Grade, ScoreVotes } from './score-votes.ts'
 
 /** The endpoints of one pool and family. There is at least one. */
 export type Members = readonly Endpoint[]

@@ -15,7 +15,7 @@ export interface Move {
   /** The clients have returned because their place has recovered, and not because its substitute fails. */
   readonly isRecovery: boolean
   readonly backoffs: readonly Backoff[]
-  /** The other pools that were out, or the number of a machine's neighbours that were. The backoffs hold only while that stays so. */
+  /** The pools of the service that were out, or the number of a machine's neighbours that were. The backoffs hold only while that stays so. */
   readonly lost: string
 }
 
@@ -42,6 +42,10 @@ export const NO_MOVE: Move = {
 /** Until when a place is ejected. Its ramp begins then, so clients that flee from a substitute need not wait for one. */
 export function ejectedUntil({ from, to, at, isRecovery }: Move): LivedTime {
   return to === Shed.all ? NO_END : isRecovery && from === Shed.all ? at : LONG_AGO
+}
+
+export function backoffAt({ backoffs }: Move, shed: Shed, now: LivedTime): Backoff | undefined {
+  return backoffs.find((one) => one.shed === shed && now < one.until)
 }
 
 export function isShedding({ to }: Move): boolean {

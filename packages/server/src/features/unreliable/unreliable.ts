@@ -1,17 +1,20 @@
 import {
+  backoffAt,
   describeFailures,
   describeOverload,
   type Fleet,
   type FoundNote,
   type FoundProblem,
+  type Move,
   type Overload,
   poolOf,
+  Shed,
   type UnreliablePool,
 } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS, elapsedMs } from '@windrose/health'
 import type { Service } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
+import { groupBy, LastResult } from '@windrose/system'
 import { printList } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
@@ -156,13 +159,27 @@ function aboutPool(subject: string, message: string): Pick<FoundProblem, 'subjec
 }
 
 function describeUnreliable(fleet: Fleet): ReadonlyMap<string, string> {
-  const messages = new Map(describeEndpoints(fleet, false))
+  const messages = new Map([...describeEndpoints(fleet, false), ...describeBackoffs(fleet)])
   for (const pool of listPools(fleet)) {
     if (isLeft(pool) && !pool.isEarly) messages.delete(pool.name)
     else messages.set(pool.name, describePool(pool))
   }
   return messages
 }
+
+/** An ejected pool may have recovered long before it gets its clients back. */
+function describeBackoffs({ verdicts: { records }, clock }: Fleet): readonly (readonly [string, string])[] {
+  return MOVES.of(records, [records.movesRevision], () => [...records.moves()]).flatMap(([place, move]) => {
+    const backoff = move.to === Shed.all ? backoffAt(move, Shed.none, clock.now()) : undefined
+    if (backoff === undefined || records.find(place) !== undefined) return []
+    const [name, minutes] = [place.split(' ')[0]!, Math.ceil(elapsedMs(clock.now(), backoff.until) / 60_000)]
+    return [
+      [name, `pool ${name} failed again when its clients returned, so they get other pools for another ${minutes} min`],
+    ]
+  })
+}
+
+const MOVES = new LastResult<readonly (readonly [string, Move])[]>()
 
 function toNotes(messages: ReadonlyMap<string, string>): readonly FoundNote[] {
   return [...messages].map(([name, message]) => ({

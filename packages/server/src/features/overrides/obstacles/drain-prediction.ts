@@ -116,9 +116,7 @@ function failsByItself(
   const overload = unreliable.overloads.find(({ pools }) => pools.includes(own))
   // If a pool still fails after it has shed clients, load may not be the cause, and the deploy may be the repair.
   if (isSheddingCell(endpointIndex.table.health.cells[endpoint.index]!))
-    return unreliable.pools.some(
-      ({ members, isFailing, isEarly }) => isFailing && !isEarly && members.includes(endpoint),
-    )
+    return unreliable.pools.some(({ members, isFailing }) => isFailing && members.includes(endpoint))
   return (
     overload === undefined || (overload.taker !== own && !overload.pools.some((one) => one !== own && failing.has(one)))
   )
