@@ -126,3 +126,7 @@ test('a late confirmation does not end the backoff of a relapse', () => {
   expect(sheds([...play(20, [0.3, 0]), ...play(20, [0, 0]), ...play(15, [0.3, 0])])).toEqual([1, 0, 1])
   expect([...play(2, [0.3, 0], SCORED), ...play(200, [0, 0])]).toEqual([])
 })
+
+test('clients stay at a failing substitute only after their place has twice failed more with them', () => {
+  expect(sheds(open()(600, (shed) => [0.6 * (1 - shed), 0.15 * shed], SCORED))).toEqual([1, 0, 1, 0, 1])
+})

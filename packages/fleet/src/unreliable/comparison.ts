@@ -65,12 +65,13 @@ export class Comparison {
   #addSamples(move: Move, { further, nearer }: Record<'further' | 'nearer', Shed>, evidence: Evidence): void {
     const { settleMs, now } = evidence
     const [ageMs, hasLeft] = [elapsedMs(move.at, now), move.to > move.from]
-    const costOf = (shed: Shed): number => backoffAt(move, shed, now)?.cost ?? 0
-    if (hasLeft || ageMs >= settleMs) this.#addReturning(costOf(nearer), evidence)
+    const [away, home] = [backoffAt(move, further, now), backoffAt(move, nearer, now)]
+    // One relapse may be a second burst, which must not keep the clients at a failing substitute.
+    if (hasLeft || ageMs >= settleMs) this.#addReturning(home && home.strikes > 1 ? home.cost : 0, evidence)
     if (hasLeft && ageMs < (move.to === Shed.all ? settleMs : STEP_MS)) return
     const hasVerdict = this.#takeVerdict(evidence)
     if (move.to === Shed.all) this.#addLeaving(0, false, evidence)
-    else this.#addLeaving(costOf(further) / (1 - move.to), hasVerdict, evidence)
+    else this.#addLeaving((away?.cost ?? 0) / (1 - move.to), hasVerdict, evidence)
   }
 
   #restart({ serial }: Move): void {

@@ -44,7 +44,13 @@ export function ask(
   return answer && { rcode: answer.rcode, addresses: answer.addresses }
 }
 
-/** The same for a cache. An answer without records has the TTL 0. */
+/** The answers to several networks at the first site. They differ while a pool sheds a part of its clients. */
+export function askNetworks(world: World, server: ServerMachine, label: string): readonly (readonly string[])[] {
+  const answers = [0, 1, 2, 3].map((subnet) => askWithTtl(world, server, label, world.layout.sites[0]!, 'ipv4', subnet))
+  return answers.flatMap((one) => (one === undefined ? [] : [one.addresses]))
+}
+
+/** The same as `ask`, for a cache. An answer without records has the TTL 0. */
 export function askWithTtl(
   world: World,
   server: ServerMachine,

@@ -21,14 +21,7 @@ import type { Server } from '../../core/server.ts'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
 export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
-  let problems: readonly FoundProblem[] = []
-  const report = (): void => {
-    problems = listProblems(
-      fleet,
-      new Set(problems.flatMap(({ subject, level }) => (level === 'error' ? subject : []))),
-    )
-    fleet.problems.set('pool_unreliable', problems)
-  }
+  const report = (): void => fleet.problems.set('pool_unreliable', listProblems(fleet))
   report()
   host.clock.every(BEAT_MS, report)
   const { unreliable } = fleet.verdicts
@@ -136,21 +129,21 @@ function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, 
 const ADVICE = 'if this is overload, set "capacity" for the sites'
 
 /** A pool may recover as soon as it shares, and people must hear of the overload all the same. */
-function listProblems(fleet: Fleet, paged: ReadonlySet<string>): readonly FoundProblem[] {
+function listProblems(fleet: Fleet): readonly FoundProblem[] {
   const lasting = fleet.verdicts.unreliable.overloads.filter(({ isLasting }) => isLasting)
   const shared = describeOverloads(lasting)
   const told = new Set(lasting.flatMap(({ pools }) => pools))
   return [
     ...[...shared].map(([name, message]) => ({ ...aboutPool(name, message), level: 'warn' as const })),
-    ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool, paged.has(pool.name)))),
+    ...listPools(fleet).flatMap((pool) => (told.has(pool.name) ? [] : problemOf(pool))),
   ]
 }
 
-/** If the clients have left, the incident of the site pages. A fault that has ended begins no page (C13). */
-function problemOf(pool: NamedPool, wasPaged: boolean): readonly FoundProblem[] {
+/** If the clients have left, the incident of the site pages. A fault that has ended sends no page (C13). */
+function problemOf(pool: NamedPool): readonly FoundProblem[] {
   if (pool.reaction === 'noted' || pool.isEarly) return []
-  const isSymptom = isLeft(pool) || !(pool.isFailing || wasPaged)
-  return [{ ...aboutPool(pool.name, describePool(pool)), level: isSymptom ? 'warn' : 'error', isSymptom }]
+  const isSymptom = isLeft(pool) || !pool.isFailing
+  return [{ ...aboutPool(pool.name, describePool(pool)), level: isLeft(pool) ? 'warn' : 'error', isSymptom }]
 }
 
 function aboutPool(subject: string, message: string): Pick<FoundProblem, 'subject' | 'service' | 'about' | 'message'> {

@@ -95,10 +95,10 @@ const FAILURES: readonly GrayFailure[] = [
   { effect: 'loss', share: 0.4 },
 ]
 
-/** C8: two services fail most of their requests for ten seconds. The second has `failback: manual`. */
+/** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`. */
 export function burstHistory(seed: number): History {
   const history = initFleet(seed, 60_000)
-  for (const isManual of [false, true]) {
+  for (const isManual of [false, false, true, true, true]) {
     const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
     const service = addInitService(history, { policy, sizes: [1, 1] })
     history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share: 0.6 }, WARM_MS, 10_000))

@@ -1,5 +1,5 @@
 import { brokenBy } from '../../ruling.ts'
-import { ask } from '../../world/user.ts'
+import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { namesService, noticesOf } from '../notices/notice.ts'
 import { type Crowd, SURGE_AT } from './crowd.ts'
@@ -22,7 +22,7 @@ export function judgeSharing(world: World, { name, crowd }: InitService & { read
 /** C11, for the tiers of `failover`, and for a spare that fails without clients. */
 export function judgeApart(world: World, { name, pools }: InitService): void {
   for (const server of world.servers) {
-    const { addresses = [] } = ask(world, server, name) ?? {}
+    const addresses = [...new Set(askNetworks(world, server, name).flat())]
     const isMixed = pools.filter((pool) => pool.some((one) => addresses.includes(one))).length > 1
     world.rule('C11 apart', brokenBy(isMixed && `${server.name} answers ${name} with [${addresses.join(' ')}]`))
   }

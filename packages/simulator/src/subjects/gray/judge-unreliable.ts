@@ -2,7 +2,7 @@ import { type StatusBody, statusHeadline } from '@windrose/api'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
-import { ask } from '../../world/user.ts'
+import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { statusOf } from '../health/truth.ts'
 import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
@@ -42,7 +42,9 @@ export class UnreliableJudge {
     if (now < WARM_MS) return
     // EH3: a server that starts has not yet heard the others.
     const servers = world.servers.filter(({ process }) => process!.isAlive && now - process!.startedAt >= HEARD_MS)
-    for (const server of servers) this.#judgeAnswer(world, server)
+    for (const server of servers)
+      for (const addresses of askNetworks(world, server, this.#service.name))
+        this.#judgeAnswer(world, server, addresses)
     if (now % STATUS_MS !== 0) return
     const isUnreliable = this.#isUnreliable(world)
     for (const server of servers) {
@@ -76,11 +78,10 @@ export class UnreliableJudge {
     return (own.to === now && now >= own.knownAt + forMs) || undefined
   }
 
-  #judgeAnswer(world: World, server: ServerMachine): void {
+  #judgeAnswer(world: World, server: ServerMachine, addresses: readonly string[]): void {
     const { name, pools, avoids } = this.#service
     const { now } = world.timeline
     const [own, ...others] = this.#stretches
-    const { addresses } = ask(world, server, name)!
     const isAway = !addresses.some((one) => pools[0]!.includes(one))
     const gives = `${server.name} answers ${name} with [${addresses.join(' ')}], although`
     const isUnreliable = this.#isUnreliable(world)

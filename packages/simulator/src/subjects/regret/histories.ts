@@ -40,7 +40,7 @@ function judgeScenes(
 export function writtenRegret(seed: number): History {
   const small = REGRET_SCENES['a burst, small standby']!
   const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
-  const scenes = [{ ...small, forMs: 330_000 }, { ...small, capacities: [2, 0.5], faults: () => [0.2] }, ...others]
+  const scenes = [{ ...small, forMs: 330_000 }, { ...small, capacities: [2, 0.45], faults: () => [0.2] }, ...others]
   return judgeScenes(seed, scenes, { regretMax: 12, replacedAtMs: 250_000 })
 }
 

@@ -1,6 +1,6 @@
 import { brokenBy } from '../../ruling.ts'
 import { siteOf } from '../../world/layout.ts'
-import { askWithTtl } from '../../world/user.ts'
+import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { type Crowd, SURGE_AT } from '../gray/crowd.ts'
 import type { InitService } from '../gray/init-fleet.ts'
@@ -58,13 +58,8 @@ export class RegretJudge {
   }
 
   #doAgree(world: World): boolean {
-    return SUBNETS.every((subnet) => {
-      const answers = world.servers.flatMap(
-        (one) =>
-          askWithTtl(world, one, this.#service.name, world.layout.sites[0]!, 'ipv4', subnet)?.addresses.join() ?? [],
-      )
-      return new Set(answers).size <= 1
-    })
+    const answers = world.servers.map((one) => askNetworks(world, one, this.#service.name).join(' '))
+    return new Set(answers.filter((one) => one !== '')).size <= 1
   }
 }
 
@@ -79,4 +74,3 @@ function isNewsOf(notice: Notice, name: string): boolean {
 const LATE_MS = 60_000
 const COMPARE_MS = 2000
 const SPLIT_MS = 12_000
-const SUBNETS = [0, 1, 2, 3]
