@@ -94,7 +94,7 @@ class SimulatedFleet {
     this.steps.push(`${this.world.timeline.now / 1000}s ${step}`)
   }
 
-  async wait(ms = SETTLE_MS) {
+  async wait(ms = SETTLE_MS + (JSON.stringify(this.settings).includes('"failback":"manual"') ? PENDING_MS : 0)) {
     const { timeline, breaches } = this.world
     for (let left = ms; left > 0; left -= 1000) {
       await timeline.runUntil(timeline.now + Math.min(left, 1000))
@@ -211,4 +211,6 @@ class SimulatedFleet {
 export const FAMILIES = ['ipv4', 'ipv6']
 const CLOUD_HOST = 240
 const CNAMES_MAX = 4
+/** A manual failover waits for another round of probes, and for a beat (EC14). */
+const PENDING_MS = 5000
 const START_MS = 12_000

@@ -57,6 +57,7 @@ export {
   checkTimeMs,
   detectionMs,
   hasRoles,
+  probeRoundMs,
   renewalWaitMs,
   riseAfterCutMs,
   riseTimeMs,

@@ -9,6 +9,7 @@ import { play } from './play.ts'
 import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
 import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
+import { printFailoverTimes } from './subjects/blinks/failover-times.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 import { TRIGGERS } from './triggers.ts'
 import { printLayout } from './world/layout.ts'
@@ -27,6 +28,7 @@ was judged and excused. Exits with 1 if one breaks.
                      of sites that half work: gray, bursts, overloads, regret or firewalls;
                      of the share of requests that fail: shares;
                      of deploys on a bad day: deploys;
+                     of manual failback when all tiers fail together: blinks, or database (one blink of 6 s);
                      of alerts that end while a pool stays down: standby
   --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)
   --history NAME     the written history that triggers a planted fault; planted-faults.json has the names
@@ -37,6 +39,7 @@ was judged and excused. Exits with 1 if one breaks.
                      rollouts and teams have further ones, and --history chooses those of one history
   --traffic          instead, measure what a server of a large fleet reads from a store
   --lossy            instead, count false verdicts on a network that loses packets, with down_after and without
+  --failovers        instead, measure how long clients get a dead primary, with automatic and manual failback
   --flapping         instead, count the moves of clients whose pool fails for 5 s in each minute of an hour
   --gray A,B         instead, measure moves, failed shares and pages when sites half work: all, or some of
                      ${Object.keys(GRAY_FIGURES).join(', ')}
@@ -55,6 +58,7 @@ interface Search {
   readonly shrinks: boolean
   readonly isTraced: boolean
   readonly measuresTraffic: boolean
+  readonly timesFailovers: boolean
   readonly isLossy: boolean
   readonly countsMoves: boolean
   readonly grayFigures: readonly string[] | undefined
@@ -78,6 +82,7 @@ function readArguments(): Search {
       'no-shrink': flag,
       trace: flag,
       traffic: flag,
+      failovers: flag,
       lossy: flag,
       flapping: flag,
       help: flag,
@@ -123,6 +128,7 @@ function readArguments(): Search {
     shrinks: !values['no-shrink'] && !values['keep-going'] && !values.trace && values.steps === undefined,
     isTraced: values.trace,
     measuresTraffic: values.traffic,
+    timesFailovers: values.failovers,
     isLossy: values.lossy,
     countsMoves: values.flapping,
     grayFigures,
@@ -205,5 +211,6 @@ try {
 if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
 else if (asked.grayFigures !== undefined) await printGrayFigures(asked)
 else if (asked.countsMoves) console.log(await printMoves(asked.seed))
+else if (asked.timesFailovers) for await (const line of printFailoverTimes(asked.seed)) console.log(line)
 else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await printFalseVerdicts(trial))
 else process.exitCode = (await search(asked)) > 0 ? 1 : 0

@@ -1,6 +1,7 @@
 import type { History } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
+import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
@@ -24,6 +25,8 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   firewalls: firewallHistory,
   shares: shareHistory,
   roles: (seed) => rolesHistory(seed),
+  blinks: (seed) => blinkHistory(seed),
+  database: (seed) => blinkHistory(seed, DATABASE_BLINK),
   deploys: (seed) => badDay(seed),
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

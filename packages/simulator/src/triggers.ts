@@ -1,6 +1,7 @@
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
+import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
 import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
@@ -177,6 +178,9 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
         { pools: [[{ failure: { effect: 'errors', share: 1, from: 'ord' } }]], isQuiet: true },
       ]),
     ),
+  'database-blinks': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1 }),
+  'only-standby-recovers': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, aloneMs: 35_000 }),
+  'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),
   'shared-hiccup': () =>
     shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),
 }

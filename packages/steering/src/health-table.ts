@@ -15,7 +15,7 @@ import { type RampStep, rampPercent } from './pools/ramp.ts'
  *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
  *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
- *              failback has made the drain
+ *              failback has made the drain; one less if the endpoint is dead, and its failover is pending
  *
  * Verdict and stability share one word (an idea of gdnsd).
  */
@@ -39,6 +39,8 @@ export interface HealthTable {
   readonly vantages: readonly string[]
   /** Only while deciding for a cohort: partial drains of at least this percentage read as full drains. */
   readonly drainedFrom?: number
+  /** Only to find out where a pending failover would lead: no cell keeps its clients. */
+  readonly failsOverAtOnce?: boolean
 }
 
 export const Verdict = { unknown: 0, up: 1, down: 2, flapping: 3 } as const
@@ -69,6 +71,8 @@ export const BY_TEAM: number = 1 << 24
 const PARTIAL_SHIFT = 25
 /** Drained by manual failback. */
 export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
+/** Of a dead endpoint without an override: its pool has manual failback, and loses no clients to a later tier yet. */
+export const KEEPS_CLIENTS: number = 0x7e << PARTIAL_SHIFT
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
 export const STABILITY_MAX = 0xffff
@@ -143,6 +147,15 @@ export function isHeldCell(cell: number): boolean {
   return (cell & HELD) === HELD
 }
 
+export function keepsClients(cell: number): boolean {
+  return (cell & HELD) === KEEPS_CLIENTS
+}
+
+/** Whether a cell can have the flag KEEPS_CLIENTS. */
+export function mayKeepClients(cell: number): boolean {
+  return isDeadCell(cell) && (cell & (DRAINED | FORCED)) === 0 && cellDrainedPercent(cell) === 0
+}
+
 /** Whether an operator keeps all clients off the endpoint, by a drain or by forcing it down. */
 export function isKeptOutCell(cell: number): boolean {
   return (cell & DRAINED) !== 0 ? !isHeldCell(cell) : (cell & FORCED) !== 0 && cellResult(cell) === Verdict.down
@@ -156,7 +169,7 @@ export function cellDrainedPercent(cell: number): number {
 
 /** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
 export function partlyDrained(cell: number, percent: number): number {
-  return (cell | (percent << PARTIAL_SHIFT)) >>> 0
+  return ((keepsClients(cell) ? cell & ~KEEPS_CLIENTS : cell) | (percent << PARTIAL_SHIFT)) >>> 0
 }
 
 export function cellRamp(cell: number): RampStep {

@@ -48,6 +48,8 @@ export {
   isSameState,
   isSheddingCell,
   isSteppingDownCell,
+  KEEPS_CLIENTS,
+  mayKeepClients,
   PASSIVE,
   partlyDrained,
   RAMP_SHIFT,

@@ -74,6 +74,7 @@ const SAVED_FLEET = z.object({
     .optional()
     .catch(undefined),
   absent: TEXTS.optional(),
+  keeping: TEXTS.optional(),
   prober: z
     .object({
       seenUp: TEXTS,

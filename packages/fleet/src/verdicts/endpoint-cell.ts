@@ -22,6 +22,7 @@ import {
   FORCED,
   HELD,
   healthCell,
+  KEEPS_CLIENTS,
   PASSIVE,
   partlyDrained,
   RAMP_SHIFT,
@@ -48,6 +49,8 @@ export interface CellSource {
   readonly isUnconfirmed: boolean
   /** No machine seems to be at its address. */
   readonly isAbsent: boolean
+  /** Its pool has failed, but keeps its clients until then. */
+  readonly failsOverAt?: LivedTime | undefined
   /** `state` is down only because it is passive. */
   readonly isPassive?: boolean
   /** If it has turned from up to passive: until when its successor may be unseen. */
@@ -133,7 +136,15 @@ function withPool({ flags, changesInMs }: Standing, source: CellSource): Standin
 function whileNotUp(source: CellSource, result: Verdict): Standing {
   const flags = (result === Verdict.down && source.isSeenUp ? DISPUTED : 0) | (source.isAbsent ? ABSENT : 0)
   const flapsMs = elapsedMs(source.now, flapsUntil(source))
-  return flapsMs > 0 ? { flags: flags | FLAPPING, changesInMs: flapsMs } : { ...SETTLED, flags }
+  const standing = flapsMs > 0 ? { flags: flags | FLAPPING, changesInMs: flapsMs } : { ...SETTLED, flags }
+  return result === Verdict.down ? untilFailover(standing, source) : standing
+}
+
+/** The TTL ends with the wait, so that caches do not add their time to it. */
+function untilFailover(standing: Standing, { failsOverAt, override, now }: CellSource): Standing {
+  if (failsOverAt === undefined || override !== undefined) return standing
+  const leftMs = Math.max(PLANNED_MS, elapsedMs(now, failsOverAt))
+  return { flags: standing.flags | KEEPS_CLIENTS, changesInMs: Math.min(standing.changesInMs, leftMs) }
 }
 
 function flapsUntil({ memory, isCut, isUnready }: CellSource): LivedTime {

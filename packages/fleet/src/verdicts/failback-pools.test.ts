@@ -20,7 +20,7 @@ test.each([
     'fra',
     [],
   ],
-  ['all sites fail, and a standby returns first', 'down down down, down up down', 'iad', ['fra']],
+  ['all sites fail, and a standby returns first', 'down down down, down up down, down up down', 'iad', ['fra']],
   ['the last standby fails for a moment while it serves', 'down down up, up up up, up up down', 'sin', ['fra', 'iad']],
   ['the primary restarts under a drain', 'drain, down up up, up up up, undrain', 'fra', []],
   ['a drain ends just before the primary is up', 'drain, down up up, undrain', 'fra', []],

@@ -3,6 +3,7 @@ import {
   cellResult,
   DISPUTED,
   decide,
+  type Endpoint,
   type Family,
   type HealthTable,
   type Pool,
@@ -55,21 +56,36 @@ function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
 }
 
 /** Whether some clients that prefer the pool at `position` get endpoints of a later tier that are up. */
-function isPassedOver(
+function isPassedOver(service: Service, position: number, family: Family, endpointIndex: EndpointIndex): boolean {
+  const { cells } = endpointIndex.table.health
+  return answersFor(service, position, family, endpointIndex).some(
+    ({ answered, later }) =>
+      later.length === answered.length && later.some(({ index }) => cellResult(cells[index]!) === Verdict.up),
+  )
+}
+
+/**
+ * What each kind of client gets that prefers the pool at `position`, and the part of it that is from later tiers. `on_all_down` is
+ * left out, because a last resort is no tier. So are the clients for which the pool is in the last tier.
+ */
+export function answersFor(
   service: Service,
   position: number,
   family: Family,
   { maps, table: { health } }: EndpointIndex,
-): boolean {
-  return kindsOf(service, maps).some((kind) => {
+): readonly { readonly answered: readonly Endpoint[]; readonly later: readonly Endpoint[] }[] {
+  const tiered: Service = {
+    ...service,
+    onAllDown: 'serve_all',
+    pools: service.pools.filter((one) => !one.isLastResort),
+  }
+  return kindsOf(service, maps).flatMap((kind) => {
     const client = { ...kind, view: 0, sites: [service.pools[position]!.site] }
-    const later = leafPools({ ...service, pools: poolsAfter(service, client, position) })
-    const rows = new Set(later.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
-    const answered = decide(service, family, client, health).variants.flatMap(({ endpoints }) => endpoints)
-    return (
-      answered.every(({ index }) => rows.has(index)) &&
-      answered.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up)
-    )
+    const pools = leafPools({ ...service, pools: poolsAfter(tiered, client, position) })
+    if (pools.length === 0) return []
+    const rows = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
+    const answered = decide(tiered, family, client, health).variants.flatMap(({ endpoints }) => endpoints)
+    return { answered, later: answered.filter(({ index }) => rows.has(index)) }
   })
 }
 

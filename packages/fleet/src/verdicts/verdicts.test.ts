@@ -43,14 +43,16 @@ test('the epoch does not move because two clocks are read a millisecond apart', 
   expect(epochOf(server)).toBe(before)
 })
 
-test('the loss of two sites moves the epoch once, although it also changes shares and drains two pools', async () => {
+test('the failover from two sites moves the epoch once, although it also drains two pools', async () => {
   const server = new TestServer('ns1', [], { sites: ['fra', 'iad', 'ams', 'sin'], capacity: 50, manualFailback: true })
   server.see('up', 'up', 'up', 'up')
   await server.answer(100, 120)
   const { keeps, takes } = server.fleet.endpointIndex.table.shares
   const shares = (): string => `${keeps} ${takes}`
-  const [before, full] = [epochOf(server), shares()]
+  const full = shares()
   server.see('down', 'down', 'up', 'up')
+  const before = epochOf(server)
+  server.stepAfter(1500)
   expect(shares()).not.toBe(full)
   expect(server.fleet.overrides.inForce).toHaveLength(2)
   expect(epochOf(server)).toBe(before + 1)
@@ -170,8 +172,9 @@ test('a site whose thousands of endpoints fail one after the other, or whose poo
   expect(waiting).toHaveLength(1)
   step.mockClear()
   server.see(...sites.map((_, i) => (i === 599 ? ('up' as const) : ('down' as const))))
+  server.stepAfter(1500)
   expect(server.fleet.overrides.inForce).toHaveLength(599)
-  expect(step).toHaveBeenCalledTimes(1)
+  expect(step).toHaveBeenCalledTimes(2)
 })
 
 test('an endpoint keeps its verdict when its site is renamed, and a reload reports no change', () => {

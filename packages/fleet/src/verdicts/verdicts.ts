@@ -30,6 +30,7 @@ import { findHeld, putOnTrial } from './held-verdicts.ts'
 import { findKeptOut, repairMs } from './kept-out.ts'
 import { endWarmUp, followNewcomers, type Placed } from './newcomers.ts'
 import { findRemarked, isPassiveOn, settledStateOn } from './passive-votes.ts'
+import { PendingFailovers } from './pending-failovers.ts'
 import { ChangedPools } from './records/changed-pools.ts'
 import {
   type EndpointRecord,
@@ -56,6 +57,7 @@ export class Verdicts {
   readonly failures: FirstFailures = new FirstFailures()
   readonly unreliable: UnreliablePools
   readonly #pools: ChangedPools
+  readonly #failovers: PendingFailovers
   readonly #absent = new AbsentEndpoints()
   readonly #unvoted = new UnvotedEndpoints()
   /** By row: when to write an endpoint again although its results are the same. */
@@ -65,6 +67,7 @@ export class Verdicts {
 
   constructor({ configuration }: EndpointIndex, saved: RestoredVerdicts, now: LivedTime) {
     this.records = loadRecords(configuration, saved, now)
+    this.#failovers = new PendingFailovers(this.records)
     this.#pools = new ChangedPools(this.records)
     this.unreliable = new UnreliablePools(this.records, saved.unreliable?.overloads ?? {}, now)
   }
@@ -97,6 +100,7 @@ export class Verdicts {
       const hasTurned = wasInMaintenance !== isInMaintenance(record)
       if (!written.isNew && !hasTurned) return
       for (const service of configured.servedBy) moved.add(service)
+      this.#failovers.noteChange(configured)
       const isDown = [GLOBAL, ...vantages].some((view) => memoryIn(record, view).verdict === TargetState.down)
       this.#pools.watchFalls(record.pool, configured, isDown)
       // The TTL of a failing endpoint shrinks every second, which is no reason to read a large pool again.
@@ -106,10 +110,11 @@ export class Verdicts {
       if (change !== undefined) changes.push(change)
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
-    // These three depend on the new results of other endpoints.
+    // These four depend on the new results of other endpoints.
     for (const endpoint of this.#absent.look(endpointIndex, this.records.rows, situation)) write(endpoint)
     for (const endpoint of this.#pools.step(endpointIndex, situation))
       if (this.#dueAt[endpoint.index] !== NO_END) write(endpoint)
+    for (const endpoint of this.#failovers.look(endpointIndex, situation)) write(endpoint)
     for (const endpoint of this.unreliable.look(endpointIndex, situation)) {
       write(endpoint)
       // Incidents follow the epochs, and a confirmation changes no cell.
@@ -155,6 +160,7 @@ export class Verdicts {
     if (this.#hasTrial) putOnTrial(endpointIndex, before.endpoints, former, records.rows)
     this.#before = undefined
     this.#unvoted.stale.clear()
+    this.#failovers.reset()
     this.#pools.reset()
     this.unreliable.reset()
   }

@@ -151,6 +151,7 @@ export const MODEL: readonly Row[] = [
   {
     treatment: 'not proven',
     keys: { 'services.*.policy.failover': 'failback' },
+    state: { health: 'failsOverAtOnce', cell: 'KEEPS_CLIENTS' },
     doubt: (proof) =>
       proof.tree.some(({ index }) => proof.configuration.joinRules[index]?.manualFailback) &&
       doubtReturns(proof, '"failback: manual"'),

@@ -6,6 +6,11 @@ import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS, RENEWALS_PER_SECOND } from '.
  * are the longer times for which a server waits before it draws a conclusion from a missing result.
  */
 
+/** The longest time from one result of a target to the next. */
+export function probeRoundMs({ intervalMs, jitter, timeoutMs }: Check): number {
+  return intervalMs * (1 + jitter) + timeoutMs
+}
+
 /** The longest time until a target that works again is up. */
 export function riseTimeMs({ intervalMs, fastIntervalMs = intervalMs, timeoutMs, rise, jitter }: Check): number {
   return intervalMs * (1 + jitter) + (rise - 1) * fastIntervalMs + timeoutMs

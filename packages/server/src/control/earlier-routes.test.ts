@@ -1,13 +1,17 @@
 import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi, type TestApi } from '../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 
 let server: ServerFixture
 let api: TestApi
+let clock: TestClock
 
 beforeEach(async () => {
+  clock = new TestClock()
   server = await openFixture(
     CONFIG.replace('failover: [fra, iad]', 'failover: { tiers: [fra, iad], failback: manual }'),
+    { clock },
   )
   api = await openApi(server)
 })
@@ -18,8 +22,10 @@ afterEach(async () => {
 
 async function failAndRecover() {
   await server.report('192.0.2.2', Verdict.up)
-  for (const verdict of [Verdict.up, Verdict.down, Verdict.up])
+  for (const verdict of [Verdict.up, Verdict.down, Verdict.up]) {
     for (const address of ['192.0.2.1', '2001:db8::1']) await server.report(address, verdict)
+    if (verdict === Verdict.down) await clock.advance(40_000)
+  }
 }
 
 test('POST /api/v1/explain answers like GET, and says that it is deprecated', async () => {

@@ -1,4 +1,4 @@
-import type { Basis, Decision } from '../decision.ts'
+import { type Basis, type Decision, isAllDown } from '../decision.ts'
 import type { Tier } from '../policies/tier.ts'
 import type { NestedDecision, PoolState } from '../pools/pool-state.ts'
 import type { ByHealth } from '../pools/sort-by-health.ts'
@@ -11,6 +11,8 @@ export interface Choice extends Members {
   readonly tier: number
   /** How far down the list of bases it was found; -1 for none. */
   readonly level: number
+  /** The basis of a later tier that would serve, if the failover to it were not pending. */
+  readonly pending?: Basis
 }
 
 /** What one tier serves on a given basis. */
@@ -43,8 +45,23 @@ export interface Members {
  *
  * Pools that manual failback holds come after other drained ones, and the last tier first. That one took over from the others,
  * and its clients must not fall back to them.
+ *
+ * A tier whose manual failover is pending loses no clients to a later one, whatever its basis (H14).
  */
 export function chooseEndpoints(tiers: readonly Tier[]): Choice {
+  const best = chooseBest(tiers)
+  for (let tier = 0; tier < best.tier; tier++)
+    if (tiers[tier]!.some(({ isPending }) => isPending))
+      return { ...chooseBest([tiers[tier]!]), tier, pending: best.basis }
+  return best
+}
+
+/** Whether `on_all_down` applies. */
+export function hasOnlyDead({ basis, pending = basis }: Choice): boolean {
+  return isAllDown(pending)
+}
+
+function chooseBest(tiers: readonly Tier[]): Choice {
   for (const [number, level] of LEVELS.entries()) {
     for (const [index, tier] of level.isHeld ? [...tiers.entries()].reverse() : tiers.entries()) {
       const serving = serveLevel(level, tier)

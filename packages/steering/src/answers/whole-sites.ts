@@ -23,6 +23,7 @@ export function chooseSites(tiers: readonly Tier[], ipv6: readonly PoolState[]):
   const levels = ipv6.every(isOk) ? ALL_WELL : levelsOf(tiers, ipv6)
   const best = Math.min(...levels.values())
   const failing = new Set([...levels].flatMap(([position, level]) => (level > best ? position : [])))
+  for (const { position, isPending } of ipv6) if (isPending) failing.delete(position)
   if (failing.size === 0 || choice.tier < 0) return { choice, tiers, failing }
   const kept = tiers.map((tier) => tier.filter(({ position }) => !failing.has(position)))
   const { endpoints, nested } = serveAlike(choice, kept[choice.tier]!)

@@ -52,6 +52,7 @@ export function listLeftOut(
 }
 
 const NOT_NEEDED: Reason = { stage: 'tier', reason: 'used only when all else is down' }
+const PENDING: Reason = { stage: 'tier', reason: 'it is in a later tier, and the failover is pending' }
 const NO_WEIGHT: Reason = { stage: 'eligible', reason: 'weight 0' }
 
 /** The endpoints of a pool, and of the services nested in it. */
@@ -110,6 +111,7 @@ class Reasons {
   #ofPlace(state: PoolState, member: Endpoint | Service, endpoint: Endpoint): Reason | undefined {
     const tier = this.#tierOf.get(state.position)
     if (tier === undefined) return { stage: 'tier', reason: this.#outside() }
+    if (this.#findings.choice.pending !== undefined && tier > this.#findings.choice.tier) return PENDING
     if (!this.#eligible[tier]!.has(member)) return undefined
     const { choice, plan, backup, spill, outcome, failing, lead, standIn } = this.#findings
     if (standIn !== undefined) return { stage: 'tier', reason: `down: ${standIn.name} answers instead`, state: 'down' }

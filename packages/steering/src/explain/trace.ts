@@ -1,12 +1,12 @@
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
-import { type Choice, isAmongHeld, isAmongTeamDrains } from '../answers/choice.ts'
+import { type Choice, hasOnlyDead, isAmongHeld, isAmongTeamDrains } from '../answers/choice.ts'
 import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
 import { shuffledShares } from '../answers/shuffled-shares.ts'
 import type { Lifetime } from '../answers/ttl.ts'
 import type { ClientClass } from '../client-map.ts'
-import { ANSWERS_MAX, type Decision, isAllDown, type TraceLine, type Variant } from '../decision.ts'
+import { ANSWERS_MAX, type Decision, type TraceLine, type Variant } from '../decision.ts'
 import type { HealthTable } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
@@ -136,7 +136,7 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
     lines.push(...passed.map((tier, i) => `tier ${i + 1} is skipped: ${listConditions(tier)}`))
     lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${explainChoice(choice)}`)
     if (isAmongTeamDrains(choice)) lines.push("a team's drain gives way before the platform's")
-    if (isAllDown(choice.basis) && service.onAllDown !== 'serve_all') {
+    if (hasOnlyDead(choice) && service.onAllDown !== 'serve_all') {
       lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
     }
     if (lead !== undefined) lines.push(explainFollowing(lead, findings))
@@ -153,11 +153,13 @@ function explainFollowing({ plan, choice }: Findings, { pools }: Findings): stri
 }
 
 function explainChoice(choice: Choice): string {
+  if (choice.pending !== undefined) return PENDING
   if (isAmongHeld(choice)) return HELD
   return choice.basis === 'drained' && isAmongTeamDrains(choice) ? BY_TEAM : BASES[choice.basis]
 }
 
 const BY_TEAM = 'nothing else is healthy; it is the first with healthy endpoints that only a team has drained'
+const PENDING = 'it has failed, but with manual failback it keeps its clients until probes show that it fails alone'
 const HELD = 'nothing else is healthy; of the best pools that wait for a manual failback, it is the last'
 
 const BASES: Readonly<Record<Choice['basis'], string>> = {

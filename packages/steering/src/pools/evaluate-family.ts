@@ -1,11 +1,11 @@
-import { type Choice, chooseEndpoints, serveUp } from '../answers/choice.ts'
+import { type Choice, chooseEndpoints, hasOnlyDead, serveUp } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { fillUp } from '../answers/fill-up.ts'
 import { mixByClient, mixByDraw } from '../answers/mix.ts'
 import { isMoved, type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { limitLifetime, listWithIpv6 } from '../answers/ttl.ts'
 import { chooseSites } from '../answers/whole-sites.ts'
-import { type Decision, isAllDown } from '../decision.ts'
+import type { Decision } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Tier } from '../policies/tier.ts'
@@ -40,7 +40,7 @@ export function evaluateFamily(
     ipv6.length === 0
       ? { tiers: plan.tiers, choice: chooseEndpoints(plan.tiers), failing: NONE_FAILING }
       : chooseSites(plan.tiers, ipv6)
-  const isRefused = isAllDown(choice.basis) && service.onAllDown !== 'serve_all'
+  const isRefused = hasOnlyDead(choice) && service.onAllDown !== 'serve_all'
   const byClient = plan.draw === 'consistent' || choice.nested.some(({ decision }) => decision.buckets !== undefined)
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
   const standIn = findStandIn(service, plan, choice)
@@ -78,7 +78,7 @@ export function evaluateFamily(
  * family do not.
  */
 function findStandIn({ pools }: Service, plan: Tiers, choice: Choice): Service | undefined {
-  const isDown = isAllDown(choice.basis) || isForcedDown(plan, choice)
+  const isDown = hasOnlyDead(choice) || isForcedDown(plan, choice)
   if (!isDown || plan.areas.some(({ fence }) => fence)) return undefined
   return pools.find(({ isLastResort }) => isLastResort)?.nested?.service
 }

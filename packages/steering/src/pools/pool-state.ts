@@ -142,6 +142,7 @@ function wellPool(service: string, pool: Pool, position: number): WellPool {
       forcedDown: NOBODY,
       reserve: 0,
       isHeld: false,
+      isPending: false,
       nested: undefined,
     }
     const inService = { ...NOTHING, up: candidates }
@@ -186,6 +187,7 @@ export function emptyState(pool: Pool, position: number, nested?: NestedDecision
     forcedDown: [],
     reserve: 0,
     isHeld: false,
+    isPending: false,
     healthy: 0,
     condition: CONDITIONS[nested?.decision.basis ?? 'none'],
     nested,

@@ -65,3 +65,26 @@ test.each([
 ])('the trace of %j names the rank', (pools, line) => {
   expect(decided(pools).trace.map(({ text }) => text)).toContainEqual(line)
 })
+
+test.each([
+  ['keeps its clients from a later tier', { p: ['D k'], q: ['U'] }, {}, 'p1'],
+  ['serves what is left of it', { p: ['D k', 'D k', 'U'], q: ['U'] }, {}, 'p3'],
+  ['takes no clients from an earlier tier', { p: ['U'], q: ['D k'], r: ['U'] }, {}, 'p1'],
+  ['sends no clients back to a held pool', { p: ['=U'], q: ['D k'], r: ['U'] }, {}, 'q1'],
+  ['is no case for on_all_down while a later tier is up', { p: ['D k'], q: ['U'] }, { onAllDown: 'nodata' }, 'p1'],
+  ['follows on_all_down when all is down', { p: ['D k'], q: ['D'] }, { onAllDown: 'nodata' }, ''],
+  [
+    'keeps IPv4 if only its IPv6 is down',
+    { p: ['U', 'D v6 k'], q: ['U', 'U v6'] },
+    { missingFamily: 'same_site' },
+    'p1',
+  ],
+])('a pool whose failover is pending %s', (_, pools, changes, labels) => {
+  expect(served(decided(pools, changes)).join(' ')).toBe(labels)
+})
+
+test('the explanation says why a healthy tier does not serve yet', () => {
+  const { trace, leftOut } = decided({ p: ['D k'], q: ['U'] })
+  expect(trace.map(({ text }) => text).join()).toContain('keeps its clients until probes show that it fails alone')
+  expect(leftOut).toMatchObject([{ reason: 'it is in a later tier, and the failover is pending' }])
+})

@@ -11,6 +11,7 @@ import {
   isAbsentCell,
   isHeldCell,
   isPassiveCell,
+  keepsClients,
   REJOINED,
   Verdict,
   WARMING,
@@ -73,6 +74,8 @@ export interface Sorted {
   readonly reserve: number
   /** Manual failback has drained the pool. */
   readonly isHeld: boolean
+  /** The pool has failed, but its manual failover is pending. */
+  readonly isPending: boolean
 }
 
 /** How to read the cells of a pool. */
@@ -96,6 +99,7 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
   const forcedDown: Endpoint[] = []
   let reserve = 0
   let isHeld = false
+  let isPending = false
   for (const endpoint of candidates) {
     const cell = cellAt(health, view, endpoint.index) & ~ignored
     if ((cell & FORCED) !== 0 && cellResult(cell) === Verdict.down) {
@@ -109,11 +113,12 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
     if (isReserve && !usesReserve) reserve += endpoint.weight
     if (place === 'inService') considered.push(endpoint)
     isHeld ||= isHeldCell(cell)
+    isPending ||= keepsClients(cell) && health.failsOverAtOnce !== true
     sorted[place] = withEndpoint(sorted[place], isReserve && usesReserve ? 'up' : rank, endpoint)
     if (place === 'drained' && (cell & BY_TEAM) !== 0)
       sorted.drainedByTeam = withEndpoint(sorted.drainedByTeam, rank, endpoint)
   }
-  return { considered, ...sorted, forcedDown, reserve, isHeld }
+  return { considered, ...sorted, forcedDown, reserve, isHeld, isPending }
 }
 
 /** This runs on an answering thread for every class of clients: empty lists are shared, the others grow in place. */

@@ -12,6 +12,7 @@ import {
   HELD,
   type HealthTable,
   healthCell,
+  KEEPS_CLIENTS,
   PASSIVE,
   RAMP_SHIFT,
   REJOINED,
@@ -38,6 +39,7 @@ export interface Fixture {
  *   F       flapping, up now       U g2  of group 2
  *   L       flapping, down now     U r1  came back, first step of its ramp
  *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
+ *   D k     down, but it keeps its clients: its manual failover is pending
  *   N       never up               X     down and unreachable                 ~^U   drained by a team
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
@@ -134,6 +136,7 @@ function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 
     (marks.includes('~') ? DRAINED : 0) |
     (marks.includes('^') ? BY_TEAM : 0) |
     (marks.includes('=') ? HELD : 0) |
+    (/ k\b/.test(rest!) ? KEEPS_CLIENTS : 0) |
     (/ j\b/.test(rest!) ? REJOINED : 0) |
     ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE }[letter] ?? 0) |
     ramp

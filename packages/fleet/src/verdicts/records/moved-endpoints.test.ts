@@ -36,6 +36,7 @@ test('a site that is renamed while it is drained and down awaits no failback', a
   const target = { kind: 'site', site: 'fra' }
   await server.fleet.override({ id: 'work', target, action: 'drain', reason: '', author: 'ci', createdAt: EPOCH })
   server.see('down')
+  await server.pass(2)
   reload({ muc: [1], iad: [2] })
   await server.pass(30)
   server.see('up')

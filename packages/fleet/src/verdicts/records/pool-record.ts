@@ -42,6 +42,16 @@ export interface PoolRecord extends Record<Family, FamilyRecord> {
   isInMaintenance: boolean
 }
 
+/** A pool with manual failback has failed, but keeps its clients. `../pending-failovers.ts` writes this. */
+export interface PendingFailover {
+  readonly at: LivedTime
+  /** Probes put it off no further, because a tier that half works is still better than a dead one. */
+  readonly latestAt: LivedTime
+}
+
+/** No later tier is better. */
+export const UNSCHEDULED: PendingFailover = { at: NO_END, latestAt: NO_END }
+
 /** The addresses of one family in a pool. The families fail separately. */
 export interface FamilyRecord {
   /**
@@ -56,6 +66,9 @@ export interface FamilyRecord {
    */
   readonly state: 'empty' | 'starting' | 'open' | 'ok' | PoolFailure
   readonly since: LivedTime
+  /** Until when its state was ok. */
+  readonly okUntil: LivedTime
+  readonly failover: PendingFailover | undefined
   /** Until when it had an address that was up. LONG_AGO if this process has never seen one. */
   readonly servedUntil: LivedTime
   /** It stopped serving because an operator forced a working address down. */
@@ -103,6 +116,8 @@ export const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 export const UNSEEN_FAMILY: FamilyRecord = {
   state: 'open',
   since: PROCESS_START,
+  okUntil: LONG_AGO,
+  failover: undefined,
   servedUntil: LONG_AGO,
   wasForcedDown: false,
   best: 'not up',

@@ -12,6 +12,7 @@ const NOTHING = {
   verdicts: {},
   newcomers: {},
   absent: [],
+  keeping: [],
   pools: {},
   unreliable: { pools: {}, excused: {}, moves: {} },
 }
@@ -23,6 +24,7 @@ function everything(site) {
     verdicts: { '': { [id]: memory }, eu: { [id]: flapping(7000) } },
     newcomers: { [id]: 2 },
     absent: [id],
+    keeping: [id],
     pools: { [pool]: { ipv4: memory, 'ipv4 eu': flapping(9000), ipv6: flapping(0, TargetState.down) } },
     unreliable: {
       pools: { [`${pool} ipv4`]: { memory, reaction: 'avoided', percent: 30, isEarly: true } },

@@ -12,7 +12,7 @@ import {
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
 import { type Move, NO_MOVE, onClock, Shed } from './move.ts'
-import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, returnsAt } from './pool-record.ts'
+import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, returnsAt, UNSCHEDULED } from './pool-record.ts'
 import { poolOf, Records } from './records.ts'
 
 /**
@@ -25,6 +25,8 @@ export interface SavedRecords {
   /** `warmBefore`, by id. */
   readonly newcomers: Record<string, number>
   readonly absent: string[]
+  /** The ids of the endpoints whose pool has a pending `failover`. After a restart, its wait begins again. */
+  readonly keeping: string[]
   /** `falls` by `service/site`, then by `family` or `family view`. */
   readonly pools: Record<string, Record<string, SavedMemory>>
   readonly unreliable: {
@@ -46,7 +48,7 @@ export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: Saved
 export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
   const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, onClock(move, -now)]))
   const unreliable = { pools: {}, excused: {}, moves }
-  const saved: SavedRecords = { verdicts: {}, newcomers: {}, absent: [], pools: {}, unreliable }
+  const saved: SavedRecords = { verdicts: {}, newcomers: {}, absent: [], keeping: [], pools: {}, unreliable }
   let count = 0
   for (const [id, verdicts] of records.removed) {
     saveVerdicts(id, verdicts, saved, now)
@@ -71,10 +73,11 @@ function saveVerdicts(id: string, { memory, views }: RememberedVerdicts, saved: 
 }
 
 function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTime): void {
-  const { id, warmBefore, absence, scoreExcusedUntil } = record
+  const { id, pool, family, warmBefore, absence, scoreExcusedUntil } = record
   const { excused } = saved.unreliable
   saveVerdicts(id, record, saved, now)
   if (warmBefore !== undefined) saved.newcomers[id] = warmBefore
+  if (pool[family].failover !== undefined) saved.keeping.push(id)
   if (absence === 'sure') saved.absent.push(id)
   if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
 }
@@ -100,6 +103,7 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
     verdicts = {},
     newcomers = {},
     absent = [],
+    keeping = [],
     unreliable,
     pools = poolsOfVerdicts(verdicts[GLOBAL] ?? {}),
   } = saved
@@ -113,6 +117,8 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
   }
   const set = (id: string, fields: Partial<EndpointRecord>): unknown => Object.assign(records.find(id) ?? {}, fields)
   for (const [id, warmBefore] of Object.entries(newcomers)) set(id, { warmBefore })
+  for (const { pool, family } of keeping.flatMap((id) => records.find(id) ?? []))
+    pool[family] = { ...pool[family], failover: UNSCHEDULED }
   for (const id of absent) set(id, { absence: 'sure' })
   for (const [id, leftMs] of Object.entries(unreliable?.excused ?? {}))
     set(id, { scoreExcusedUntil: addMs(now, leftMs) })

@@ -50,7 +50,6 @@ test.each([
   ['app/fra', 'app/iad down', 'app/iad is forced down'],
   ['app/fra', 'app/fra/10.0.1.2 up', 'app/fra is forced up (sre: why)'],
   ['app/fra', '10.0.2.1 down, app/iad up', 'app/iad/10.0.2.1 is down'],
-  ['db/iad', '10.0.1.4 down, 10.0.1.4 up', 'db/fra awaits "windrose failback"'],
   ['web/fra', '2001:db8::1 up', 'clients of web over IPv6 cannot leave: web/iad/2001:db8::2 has no check result'],
   ['app/iad', '10.0.2.1 down, app/iad up, app/fra down', 'app/fra is forced down'],
   ['app/fra', '10.0.1.1 down, 10.0.1.2 down, 10.0.2.1 down', 'app/iad/10.0.2.1 is down'],
@@ -69,7 +68,6 @@ test.each([
   ['fra', ''],
   ['app/fra/10.0.1.1', '10.0.2.1 down'],
   ['app/iad', '10.0.2.1 down'],
-  ['db/fra', '10.0.1.4 down, 10.0.1.4 up'],
   ['app/fra', 'app up, app/fra drain'],
   ['db/fra', '10.0.1.4 down, 10.0.2.4 down'],
   ['tax/sin', '10.0.3.1 down'],
@@ -78,6 +76,16 @@ test.each([
   const { play, deploy, look } = await open()
   await play(steps)
   expect(await look(await deploy(target))).toMatchObject({ isInForce: true, staying: [], override: { deploy: true } })
+})
+
+test('after a manual failover, a deploy is admitted only for the pool that awaits failback', async () => {
+  const clock = new TestClock()
+  const { play, deploy } = await open({ clock })
+  await play('10.0.1.4 down')
+  await clock.advance(40_000)
+  await play('10.0.1.4 up')
+  expect((await deploy('db/iad')).json().detail).toContain('db/fra awaits "windrose failback"')
+  expect((await deploy('db/fra')).statusCode).toBe(201)
 })
 
 test('a deploy is refused if a fence keeps some clients at its site', async () => {

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { drainAfterFall } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
 import { openTeams, SHOP, type TeamsFixture } from '../../testing/teams.ts'
 
@@ -44,12 +45,8 @@ test('the hold of a pool belongs to the owner of the service', async () => {
   await fixture.apply({
     shop: SHOP.replace('policy: failover', 'policy: { failover: { tiers: [fra, iad], failback: manual } }'),
   })
-  for (const [i, verdict] of [
-    [1, 'up'],
-    [2, 'up'],
-    [1, 'down'],
-  ])
-    await fixture.server.report(`198.51.100.${i}`, Verdict[verdict])
+  const { fleet } = fixture.server
+  await fleet.override(drainAfterFall({ service: 'shop', site: 'fra' }, fleet.overrides.set, Date.now()))
   const [hold] = fixture.server.fleet.overrides.inForce
   await set('ci', 'shop/fra')
   // This is how the undrain of 0.4.0 asks.

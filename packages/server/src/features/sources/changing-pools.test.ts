@@ -120,6 +120,7 @@ test('with manual failback, a pool whose first endpoint is not ready has not fai
   await report(Verdict.up, 1)
   expect(answered()).toEqual([1])
   await report(Verdict.down, 1)
+  await pass(40)
   expect(server.fleet.overrides.inForce).toHaveLength(1)
 })
 
@@ -304,4 +305,16 @@ describe('SRV targets of later priorities', () => {
     await pass(2)
     expect([answered(), server.sources.registry.get(KEY)!.standby!.length]).toEqual([[2, 3], 2])
   })
+})
+
+test('with manual failback, a pool is not held because a last resort has answered', async () => {
+  const sorry = `sorry: { policy: all, pools: { iad: [${address(98)}] } }`
+  const db = `db: { policy: { failover: { failback: manual } }, on_all_down: sorry, checks: [tcp], pools: { fra: [${address(1)}], iad: [${address(2)}] } }`
+  await open(configOf('[]').replace('services:\n', `services:\n  ${sorry}\n  ${db}\n`))
+  for (const verdict of [Verdict.up, Verdict.down]) {
+    await report(verdict, 1, 2)
+    await pass(40)
+  }
+  expect(server.fleet.verdicts.records.pools.get('db/fra').failure).toBe('down')
+  expect(server.fleet.overrides.inForce).toEqual([])
 })

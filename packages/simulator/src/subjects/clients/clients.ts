@@ -14,9 +14,9 @@ import { Harms } from './harms.ts'
 import {
   allDownJudge,
   failbackJudge,
-  judgeLiving,
   judgeStranded,
   lastResortJudge,
+  livingJudge,
   noReturnJudge,
 } from './judge-answers.ts'
 import { HoldJudge } from './judge-holds.ts'
@@ -87,7 +87,7 @@ function addJudges(history: History, service: Service, truth: Truth): void {
   const holds = new HoldJudge(service)
   const silent = new Set<string>()
   const newJudges = (): readonly SampleJudge[] => [
-    judgeLiving,
+    livingJudge(),
     judgeStranded,
     allDownJudge(truth.votes, (address) => silent.has(address)),
     noReturnJudge((address) => silent.has(address)),

@@ -6,17 +6,32 @@ import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 import type { Votes } from './votes.ts'
 
 /** C1, and C6 for a disk that hangs. */
-export function judgeLiving(sample: Sample): void {
-  const { world, server, client, answer, facts } = sample
+export function livingJudge(): SampleJudge {
+  let brokenSince: number | undefined
+  return (sample) => {
+    const { world, server, client, answer } = sample
+    const [ruling, { now }] = [judgeLiving(sample), world.timeline]
+    brokenSince = typeof ruling === 'object' ? (brokenSince ?? now) : undefined
+    if (ruling === undefined) return
+    const mayWait = client.service.policy === 'manual' && client.service.check !== 'pushed' && answer.length > 0
+    const isPending = mayWait && brokenSince !== undefined && now - brokenSince < PENDING_MS
+    world.rule(world.network.has('hung', server.name) ? 'C6 disk' : 'C1', isPending ? 'EC14' : ruling)
+  }
+}
+
+/** The longest wait of a manual failover, with all that can put it off. */
+const PENDING_MS = 49_000
+
+function judgeLiving(sample: Sample): Ruling | undefined {
+  const { world, client, answer, facts } = sample
   const healthy = findHealthy(sample)
   // An endpoint whose lease has ended is a matter for C5.
   const lives = (one: string): boolean =>
     world.network.isUp(one) && !isOut(facts(one)) && !isUnconfirmed(facts(one)) && facts(one).listing !== 'lapsed'
-  if (healthy === undefined && !client.addresses.some(lives)) return
+  if (healthy === undefined && !client.addresses.some(lives)) return undefined
   // An endpoint in doubt is waited for, but the others of the answer are judged meanwhile.
   const isOpen = healthy === undefined || (answer.length > 0 && answer.every((one) => facts(one).result === undefined))
-  const promise = world.network.has('hung', server.name) ? 'C6 disk' : 'C1'
-  world.rule(promise, isOpen ? 'EC1' : judgeBeside(sample, healthy))
+  return isOpen ? 'EC1' : judgeBeside(sample, healthy)
 }
 
 function judgeBeside({ client, answer, facts, breaks }: Sample, healthy: string): Ruling {

@@ -49,7 +49,8 @@ function stateOf(sample: Sample): State {
   if (findHealthy(sample) !== undefined) return 'served'
   // EC6: an empty answer for IPv6 may follow the site of IPv4.
   if (answer.length === 0 && family === 'ipv6' && service.missingFamily === 'same_site') return 'lacking'
-  const getsNone = answer.map(facts).every(isDead)
+  // EC14: while a manual failover is pending, a dead answer does not show that all other addresses are dead.
+  const getsNone = answer.map(facts).every(isDead) && (service.policy !== 'manual' || answer.length === 0)
   if (!getsNone && !addresses.map(facts).every(isOut)) {
     return addresses.map(facts).every((fact) => isOut(fact) || isUnconfirmed(fact)) ? 'unconfirmed' : 'open'
   }

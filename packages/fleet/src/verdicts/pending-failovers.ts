@@ -1,0 +1,163 @@
+import { FAMILIES } from '@windrose/guarantees'
+import {
+  addMs,
+  BEAT_MS,
+  type Check,
+  earlierOf,
+  hasRoles,
+  NO_END,
+  probeRoundMs,
+  riseTimeMs,
+  TargetState,
+  turnMs,
+} from '@windrose/health'
+import {
+  DISPUTED,
+  DRAINED,
+  type Endpoint,
+  type Family,
+  isCandidate,
+  isDeadCell,
+  mayKeepClients,
+  type Service,
+} from '@windrose/steering'
+import { maxOf } from '@windrose/system'
+import type { Situation } from '../table/write-table.ts'
+import { type EndpointIndex, stateOn } from './endpoint-index.ts'
+import { answersFor } from './failback-pools.ts'
+import { ejectedUntil } from './records/move.ts'
+import { type FamilyRecord, failureOf, type PendingFailover, UNSCHEDULED } from './records/pool-record.ts'
+import type { Records } from './records/records.ts'
+
+/**
+ * With `failback: manual`, a failed pool keeps its clients until it is clear that it fails alone (H14).
+ *
+ * Tiers that share a fault are probed at different moments, so their verdicts fall and rise seconds apart. One answer with the standby
+ * in these seconds would be a failover that only an operator can undo. So the failover is pending until a later tier has been better
+ * for a whole round of probes. A probe that passes at the pool, or fails at that tier, begins another round. Then the later tier
+ * serves, and `ManualFailback` holds the pool.
+ */
+export class PendingFailovers {
+  readonly #records: Records
+  /** The services that have changed, or have a pending failover. */
+  readonly #watched = new Set<number>()
+
+  constructor(records: Records) {
+    this.#records = records
+  }
+
+  /** Prepares for another configuration. */
+  reset(): void {
+    this.#watched.clear()
+  }
+
+  /** Call it for an endpoint with a new cell. */
+  noteChange({ endpoint, service, manualFailback }: EndpointIndex['configuration']['endpoints'][number]): void {
+    const { pool, family } = this.#records.of(endpoint)
+    if (manualFailback || pool[family].failover !== undefined) this.#watched.add(service)
+  }
+
+  /** Call it after the records of the pools were updated. Returns the endpoints whose cells must be written again. */
+  look(endpointIndex: EndpointIndex, situation: Situation): readonly Endpoint[] {
+    const services = [...this.#watched].map((index) => endpointIndex.configuration.services[index]!)
+    this.#watched.clear()
+    return services.flatMap((service) =>
+      service.pools.flatMap((_, position) =>
+        FAMILIES.flatMap((family) => this.#update({ service, position, family, endpointIndex, situation })),
+      ),
+    )
+  }
+
+  #update(look: Look): readonly Endpoint[] {
+    const { service, position, family } = look
+    const { nested, siteName, endpoints } = service.pools[position]!
+    if (nested !== undefined) return []
+    const record = this.#records.poolAt(service, siteName)!
+    const failover = failureOf(record[family]) && this.#next(record[family], look)
+    if (failover !== undefined) this.#watched.add(service.index)
+    if (failover?.at === record[family].failover?.at) return []
+    record[family] = { ...record[family], failover }
+    return endpoints
+  }
+
+  #next(own: FamilyRecord, look: Look): PendingFailover | undefined {
+    const { service, position, family, endpointIndex, situation } = look
+    const [{ now }, { health }] = [situation, endpointIndex.table]
+    const dead = findDead(look)
+    const checks = probedChecks(dead, endpointIndex)
+    // A cluster with roles has chosen its active machine itself.
+    if (checks.length === 0 || checks.some(hasRoles)) return undefined
+    const hadClients = own.failover !== undefined || (own.okUntil === now && ejectedUntil(own.move) <= now)
+    if (!isInLine(look, hadClients)) return undefined
+
+    const table = { ...endpointIndex.table, health: { ...health, failsOverAtOnce: true } }
+    const better = answersFor(service, position, family, { ...endpointIndex, table }).flatMap(({ later }) => later)
+    if (better.length === 0) return UNSCHEDULED
+    if (!hadClients) return undefined
+    // A dead tier is better only than a silent one (C2), and it may just be slower to fall silent too.
+    if (better.every(({ index }) => isDeadCell(health.cells[index]!) && (health.cells[index]! & DISPUTED) === 0))
+      return dead.some((one) => this.#records.of(one).absence === 'provisional') ? UNSCHEDULED : undefined
+
+    const both = [...checks, ...probedChecks(better, endpointIndex)]
+    const roundEndsAt = addMs(now, maxOf(both.map(probeRoundMs)))
+    const { at, latestAt } = own.failover ?? UNSCHEDULED
+    if (at === NO_END) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, maxOf(both.map(turnMs))) }
+    const hasJustRisen = better.some((one) => this.#records.of(one).memory.turnedAt === now)
+    const endsAt = hasJustRisen || mayTurn(dead, better, look) ? earlierOf(roundEndsAt, latestAt) : at
+    // Other vantages report a verdict at once, but a first success only later. So their verdicts get the time to rise.
+    const riseMs = isSeenHere(dead, look)
+      ? 0
+      : BEAT_MS + maxOf(checks.map((one) => riseTimeMs(one) - probeRoundMs(one)))
+    return now < addMs(endsAt, riseMs) ? { at: endsAt, latestAt } : undefined
+  }
+}
+
+/** Whether the latest probes contradict the verdicts. */
+function mayTurn(dead: readonly Endpoint[], better: readonly Endpoint[], look: Look): boolean {
+  const [{ endpoints }, { states, failureOf }] = [look.endpointIndex, look.situation]
+  return (
+    dead.some(({ index }) => endpoints[index]!.counting.some((i) => failureOf(i)?.isRecovering)) ||
+    better.some(({ index }) => stateOn(endpoints[index]!, states[0]!) === TargetState.failing)
+  )
+}
+
+/** Whether this server's own probes find all these endpoints down. Only its own details have times. */
+function isSeenHere(dead: readonly Endpoint[], { endpointIndex: { endpoints }, situation }: Look): boolean {
+  return dead.every(({ index }) =>
+    endpoints[index]!.counting.some((i) => situation.failureOf(i)?.failedAt !== undefined),
+  )
+}
+
+/** The addresses of one family in one pool, at one step. */
+interface Look {
+  readonly service: Service
+  readonly position: number
+  readonly family: Family
+  readonly endpointIndex: EndpointIndex
+  readonly situation: Situation
+}
+
+/** The endpoints that could keep their clients. */
+function findDead({ service, position, family, endpointIndex: { configuration, table } }: Look): readonly Endpoint[] {
+  return service.pools[position]!.endpoints.filter(
+    (one) =>
+      isCandidate(one, family) &&
+      configuration.endpoints[one.index]!.manualFailback &&
+      mayKeepClients(table.health.cells[one.index]!),
+  )
+}
+
+/** False for an idle standby. A pool that `hadClients` does not lose them to a later tier yet, nor for good to a drained pool. */
+function isInLine({ service, position, family, endpointIndex }: Look, hadClients: boolean): boolean {
+  const own = new Set(service.pools[position]!.endpoints.map(({ index }) => index))
+  const isDrained = ({ index }: Endpoint): boolean => (endpointIndex.table.health.cells[index]! & DRAINED) !== 0
+  return answersFor(service, position, family, endpointIndex).some(
+    ({ answered, later }) =>
+      answered.some(({ index }) => own.has(index)) || (hadClients && (later.length > 0 || answered.some(isDrained))),
+  )
+}
+
+function probedChecks(some: readonly Endpoint[], { endpoints, targets }: EndpointIndex): readonly Check[] {
+  const checks = some.flatMap(({ index }) => endpoints[index]!.counting.map((i) => targets[i]!.check))
+  return [...new Set(checks)].filter(({ type }) => type !== 'push')
+}

@@ -1,0 +1,73 @@
+import { Draw } from '../../draw.ts'
+import { beginHistory, type History, printTime, WARM_MS } from '../../history.ts'
+import { type Layout, layoutOf } from '../../world/layout.ts'
+import type { Condition } from '../../world/origins.ts'
+import { addInitService } from '../gray/init-fleet.ts'
+import { failoverJudge } from './judge-failovers.ts'
+
+/** What happens to some services with manual failback and the check that `init` writes. */
+export interface Scene {
+  /** Each has a server. */
+  readonly vantages: number
+  readonly condition: Condition
+  /** The lengths of the failures that all tiers share. */
+  readonly blinksMs: readonly number[]
+  readonly gapMs?: number
+  /** The primary fails with the first blink, and recovers only this long after the last. */
+  readonly aloneMs?: number
+  /** The number of endpoints in each tier. */
+  readonly sizes?: readonly number[]
+}
+
+/** The database that both sites share is away for 6 s. */
+export const DATABASE_BLINK: Scene = { vantages: 3, condition: 'erring', blinksMs: [6000] }
+
+export function drawScene(seed: number): Scene {
+  const draw = new Draw(seed).fork('scene')
+  const blinks = draw.pick([0, 1, 1, 1, 2, 3])
+  return {
+    vantages: draw.pick([1, 2, 3]),
+    condition: draw.pick(['erring', 'restarting', 'overloaded', 'off']),
+    blinksMs: Array.from({ length: blinks }, () => draw.between(1000, draw.pick([6000, 12_000, 60_000]))),
+    gapMs: draw.between(1000, draw.pick([10_000, 40_000])),
+    aloneMs: blinks === 0 || draw.chance(0.25) ? draw.between(3000, 50_000) : 0,
+    sizes: draw.pick([
+      [1, 1],
+      [1, 1],
+      [3, 2],
+      [1, 1, 1],
+    ]),
+  }
+}
+
+/** H14. The services differ in the moments at which their tiers are probed. */
+export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): History {
+  const { vantages, condition, blinksMs, gapMs = 0, aloneMs = 0, sizes = [1, 1] } = scene
+  const beginsAt = 2 * WARM_MS + new Draw(seed).between(0, 10_000)
+  const startOf = (blink: number): number => blinksMs.slice(0, blink).reduce((at, ms) => at + ms + gapMs, beginsAt)
+  const sharedUntil = Math.max(beginsAt, startOf(blinksMs.length) - gapMs)
+  const history = beginHistory(seed, fleetOf(vantages), sharedUntil + aloneMs - WARM_MS)
+  const policy = [{ failover: { failback: 'manual' } }]
+  const services = Array.from({ length: SERVICES }, () => addInitService(history, { policy, sizes }))
+  const fail = (what: string, tiers: number, atMs: number, forMs: number): unknown =>
+    history.steps.push({
+      atMs,
+      text: `${what} are ${condition} for ${printTime(forMs)}`,
+      run: ({ network }) => {
+        for (const address of services.flatMap(({ pools }) => pools.slice(0, tiers).flat()))
+          network.origins.set(address, condition, forMs)
+      },
+    })
+  for (const [i, forMs] of blinksMs.entries()) fail('all tiers', sizes.length, startOf(i), forMs)
+  if (aloneMs > 0) fail('the primaries', 1, beginsAt, sharedUntil + aloneMs - beginsAt)
+  history.judges.push(...services.map(failoverJudge))
+  return history
+}
+
+const SERVICES = 7
+
+/** Three sites, of which the last ones have a server. */
+export function fleetOf(vantages: number): Layout {
+  const sites = ['ams', 'ord', 'sin']
+  return { ...layoutOf(sites.slice(-vantages), { stores: ['cloud'], isSigned: false }), sites, hasDownAfter: true }
+}
