@@ -181,6 +181,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'database-blinks': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1 }),
   'only-standby-recovers': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, aloneMs: 35_000 }),
   'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),
+  'all-tiers-die': () => shopHistory({ policy: 'manual' }, 50_000, () => [spell([AMS, ORD], 'erring', 1, 45)]),
   'shared-hiccup': () =>
     shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),
 }
