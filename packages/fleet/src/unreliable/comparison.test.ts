@@ -61,9 +61,9 @@ test('clients go to a suspect substitute only after further probes have shown th
   expect(open({ isSubstituteSuspect: true })(60, [0.3, 0])).toEqual(['11:1'])
 })
 
-test('clients return from a small standby within seconds, and try it again after 5, 15, 45 and 60 minutes', () => {
+test('clients return from a small standby within seconds, and try it again soon, then after 5, 15, 45 and 60 minutes', () => {
   const moves = open()(130 * 60, (shed) => [0.2, 0.5 * shed])
-  expect(minutes(moves)).toEqual([0, 0, 5, 5, 20, 21, 66, 66, 126, 127])
+  expect(minutes(moves)).toEqual([0, 0, 0, 0, 6, 6, 21, 21, 67, 67, 127, 127])
 })
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
   ['another pool is lost, so they would go elsewhere', [0.2, 0], { lost: 'iad' }],
 ])('clients leave during a backoff if %s', (_, shares, more) => {
   const play = open()
-  expect(sheds(play(60, (shed) => [0.2, 0.5 * shed]))).toEqual([1, 0])
+  expect(sheds(play(90, (shed) => [0.2, 0.5 * shed]))).toEqual([1, 0, 1, 0])
   expect(sheds(play(30, shares, more))).toEqual([1])
 })
 
@@ -98,7 +98,7 @@ test('if half of the clients are too many for the substitute, a quarter stays th
 })
 
 test.each([
-  ['collapses under the clients', ['0:0'], 10, 0.5],
+  ['collapses under the clients', ['0:0', '26:1'], 10, 0.5],
   ['is drained', [], 10, 0],
   ['dies long after the move', [], 100, 0.5],
 ])('if the only substitute %s, the moves are %j', (_, moves, seconds, share) => {
@@ -118,7 +118,7 @@ test('shed clients return if their new substitute must not serve beside their po
 })
 
 test('clients return from a failing substitute that only one vantage probes', () => {
-  expect(sheds(open()(60, (shed) => [0.2, [0.5 * shed]]))).toEqual([1, 0])
+  expect(sheds(open()(30, (shed) => [0.2, [0.5 * shed]]))).toEqual([1, 0])
 })
 
 test('a late confirmation does not end the backoff of a relapse', () => {

@@ -16,7 +16,7 @@ import { backoffAt, type Move, Shed } from '../verdicts/records/move.ts'
  * From any state, a place whose score has recovered is serving again. Only pools that may serve beside their substitute shed.
  *
  * Each vantage keeps two cumulative sums of failed probes, one for leaving and one for returning. Clients move when most vantages have
- * a full one. A move that is soon taken back starts a backoff: that state is not tried again for 5, 15, 45, then 60 minutes, unless the
+ * a full one. A move that is soon taken back starts a backoff: that state is not tried again for a time that grows to an hour, unless the
  * present one fails more than it did. See docs/decisions/a-move-must-help.md.
  */
 export class Comparison {
@@ -166,7 +166,9 @@ function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
   const move = { ...recall(last, now), to }
   if (!isRecent(last, now) || to > last.to === last.to > last.from) return move
   const strikes = 1 + (backoffAt(last, last.to, addMs(now, -BACKOFF_MAX_MS))?.strikes ?? 0)
-  const until = addMs(now, Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 3 ** (strikes - 1)))
+  // A substitute that has failed once may only have restarted, so it soon gets a second chance.
+  const round = strikes - (to < last.to ? 2 : 1)
+  const until = addMs(now, round < 0 ? RETRY_MS : Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 3 ** round))
   const others = last.backoffs.filter(({ shed }) => shed !== last.to)
   return { ...move, backoffs: [...others, { shed: last.to, cost, strikes, until }] }
 }
@@ -196,6 +198,7 @@ const PRESENT_MS = 10_000
 const STEP_MS = 8000
 const WATCH_MS = 45_000
 const RECENT_MS = 600_000
+const RETRY_MS = 20_000
 const BACKOFF_MS = 300_000
 /** A backoff is also remembered for so long after its end. */
 const BACKOFF_MAX_MS = 3_600_000

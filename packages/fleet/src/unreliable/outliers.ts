@@ -115,9 +115,10 @@ export class Outliers {
     const [own, settleMs] = [read(place), Math.max(SETTLE_MIN_MS, grades.ttlMs(place) / 2)]
     const move = comparison.step(last, { ...known, own, settleMs, now })
     if (move !== last) records.setMove(key, move)
-    // Quick samples can trip a rate limit. So a move gets them only for a short time, and only while clients are seen to fail.
-    const share = Math.max(move.to < Shed.all ? own.share : 0, move.to > Shed.none ? known.taker.share : 0)
-    if (share > MARGIN / 2 && isWatched(move, { settleMs, now })) this.sampled.add(place).add(taking)
+    // Quick samples can trip a rate limit. So they last only a short time, and a substitute gets none unless it fails by itself.
+    if (!isWatched(move, { settleMs, now })) return
+    if (move.to < Shed.all && own.share > MARGIN / 2) this.sampled.add(place)
+    if (move.to > Shed.none && known.taker.share > MARGIN / 2) this.sampled.add(place).add(taking)
   }
 }
 

@@ -81,9 +81,10 @@ test('an unreliable pool is preferred to dead ones', async () => {
   expect([await pass(), fleet.verdicts.unreliable.pools[0].isNeeded]).toEqual(['fra', true])
 })
 
-test('clients return if the pool that took them fails far more, and may move again after five minutes', async () => {
+test('clients return if the pool that took them fails far more, and after the second time stay for five minutes', async () => {
   const { score, pass, reactions } = await open({ sites: ['fra', 'iad'] })
-  expect([await score(15), await score(15, 60), await score(15, CLEAN)]).toEqual(['iad', 'fra', 'fra'])
+  expect([await score(15), await score(15, 60), await score(15), await pass(60)]).toEqual(['iad', 'fra', 'fra', 'iad'])
+  expect([await score(15, 60), await score(15)]).toEqual(['fra', 'fra'])
   expect([await pass(260), reactions(), await pass(80)]).toEqual(['fra', ['followed'], 'iad'])
 })
 
@@ -93,8 +94,11 @@ test.each([
 ])('a new server leaves the clients %s, as the others do', async (_, percents, site) => {
   const sites = ['fra', 'iad']
   const { memory, servers, score, pass } = await open({ sites })
-  await score(percents[0])
-  await score(...percents)
+  for (let i = 0; i < 2; i++) {
+    await score(percents[0])
+    await pass(60)
+    await score(...percents)
+  }
   servers.push(new TestServer('d', [memory], { ...SETTINGS, sites }))
   servers[3].see('up', 'up')
   expect(await pass(4)).toBe(site)

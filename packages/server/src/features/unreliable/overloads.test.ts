@@ -59,6 +59,17 @@ test('a note tells for how long clients stay away after a relapse, and a drain o
   expect(await crowd({ needs: 1 }).watch(20)).toEqual([IAD, FRA])
 })
 
+test('a substitute that works gets no quick samples, which could trip its rate limit', async () => {
+  world = await openSickFleet(`policy: nearest, ${PAIR}`)
+  let probes = 0
+  world.share = (address) => {
+    probes += Number(address === IAD)
+    return address === FRA ? 0.3 : 0
+  }
+  expect(await world.watch(100)).toEqual([FRA, BOTH, IAD])
+  expect(probes).toBeLessThanOrEqual(3 * 21)
+})
+
 test('bursts at two sites in a row page nobody, and move their clients only for some minutes', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
   for (const site of [FRA, IAD]) {
@@ -129,7 +140,7 @@ test.each([
   ],
 ])('%s do not share, and the clients return to the first pool', async (_, web, edit = undefined) => {
   world = await openSickFleet(web, edit)
-  expect(await crowd({ faults: { [FRA]: 0.2 } }).watch(300)).toEqual([FRA, IAD, FRA])
+  expect(await crowd({ faults: { [FRA]: 0.2 } }).watch(330)).toEqual([FRA, IAD, FRA, IAD, FRA])
   const [{ message }] = (await world.status()).problems.filter(({ kind }) => kind === 'pool_unreliable')
   expect(message).toContain('the failures followed them when they last moved; if this is overload, set "capacity"')
 })
