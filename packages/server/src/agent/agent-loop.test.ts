@@ -62,6 +62,7 @@ class Fleet {
         counted: () => undefined,
         passive: () => new Set(),
         early: () => undefined,
+        sampled: () => undefined,
         isCut: this.isCut,
         revision: this.revision,
         stats: () => ({ skipped: { still_running: this.skipped } }) as unknown as ProberStats,

@@ -48,6 +48,7 @@ class Prober {
   isCut = false
   counted(): undefined {}
   early(): undefined {}
+  sampled(): undefined {}
   passive = () => NO_PASSIVE
   takeTurn(): void {}
   takeDoubts(): readonly string[] {
