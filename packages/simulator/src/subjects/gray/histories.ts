@@ -8,7 +8,7 @@ import { SETTLE_ALL_MS } from '../health/truth.ts'
 import { SURGE_AT } from './crowd.ts'
 import { addInitService, grayStep, type InitKeys, initFleet } from './init-fleet.ts'
 import { judgeBurst } from './judge-burst.ts'
-import { judgeApart, judgeSharing, ROUNDS_MS } from './judge-overload.ts'
+import { judgeApart, judgeLesserFault, judgeSharing, ROUNDS_MS } from './judge-overload.ts'
 import { type GrayService, UnreliableJudge } from './judge-unreliable.ts'
 import { judgeVantages } from './judge-vantages.ts'
 import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from './surges.ts'
@@ -107,7 +107,7 @@ export function burstHistory(seed: number): History {
   return { ...history, endMs: WARM_MS + history.busyMs }
 }
 
-/** C11: one crowd that its pools can share, and two that they must not. A `chosen` one is played only until they first share. */
+/** C11: one crowd that its pools can share, and three that they must not. A `chosen` one is played only until they first share. */
 export function overloadHistory(seed: number, chosen?: Scene): History {
   const draw = new Draw(seed)
   const scene = chosen ?? draw.pick<Scene>([...Object.values(SURGES), fire(1.7)])
@@ -117,7 +117,10 @@ export function overloadHistory(seed: number, chosen?: Scene): History {
     policy: 'failover',
   })
   const spare = addSurge(history, COINCIDENCES['the spare fails 50 %, then the first site 15 %']!)
+  const faults = (ms: number): readonly number[] => [0.4, ms < 60_000 ? 0 : 0.15]
+  const lesser = addSurge(history, { sites: 2, demand: [0.5], faults }, { policy: 'failover' })
   history.judges.push((world) => {
+    judgeLesserFault(world, lesser)
     judgeSharing(world, shared)
     for (const service of [tiers, spare]) judgeApart(world, service)
   })
