@@ -31,12 +31,12 @@ export function judgeApart(world: World, { name, pools }: InitService): void {
 /** C11, for a first pool that fails 40 % whatever its load. Its clients must stay at the spare, although that fails 15 %. */
 export function judgeLesserFault(world: World, { name, crowd }: InitService & { readonly crowd: Crowd }): void {
   if (world.timeline.now - SURGE_AT !== ROUNDS_MS[0]) return
-  const hasReturned = crowd.failedShare(ROUNDS_MS[0] - WINDOW_MS) > 0.25
+  const hasReturned = crowd.failedShare(WINDOW_MS) > 0.17
   world.rule('C11 apart', brokenBy(hasReturned && `clients of ${name} are back at a pool that fails without them`))
 }
 
-/** By then the clients have left their pool, overloaded the next one, and settled: for the first time, and after the trial. */
-export const ROUNDS_MS: readonly [number, number] = [210_000, 900_000]
+/** By then the clients have settled after their first return to the overloaded pool, and after their second (EC11). */
+export const ROUNDS_MS: readonly [number, number] = [330_000, 900_000]
 const WINDOW_MS = 60_000
 /** Without sharing, at least a sixth fails. */
 const FAILED_MAX = 0.08
