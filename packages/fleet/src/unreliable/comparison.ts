@@ -1,6 +1,6 @@
 import { addMs, elapsedMs, type LivedTime, PASSES_FOR_A_FAILURE } from '@windrose/health'
 import type { Reading } from '../samples/recent-samples.ts'
-import { backoffAt, type Move, Shed } from '../verdicts/records/move.ts'
+import { type Backoff, backoffAt, type Move, Shed } from '../verdicts/records/move.ts'
 
 /**
  * Outlier ejection for a place, which is a pool or one machine of a pool (C13). A place can pass enough probes to stay up, and still
@@ -156,21 +156,25 @@ function stepFurther(move: Move, { steps, suspicion, now }: Evidence): Shed {
   const isRelapse = move.isRecovery && isRecent(move, now)
   const aim = isRelapse ? move.from : suspicion === Suspicion.confirmed ? Shed.all : Shed.half
   const further = steps.filter((one) => one > move.to)
-  const barred = further.findIndex(
-    (one) => one > aim || (backoffAt(move, one, addMs(now, -BACKOFF_MAX_MS))?.cost ?? 0) > MARGIN,
-  )
+  const barred = further.findIndex((one) => one > aim || (rememberedBackoff(move, one, now)?.cost ?? 0) > MARGIN)
   return barred < 0 ? Shed.all : further[Math.max(0, barred - 1)]!
 }
 
 function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
   const move = { ...recall(last, now), to }
-  if (!isRecent(last, now) || to > last.to === last.to > last.from) return move
-  const strikes = 1 + (backoffAt(last, last.to, addMs(now, -BACKOFF_MAX_MS))?.strikes ?? 0)
+  const [leaves, hadLeft] = [to > last.to, last.to > last.from]
+  if (!isRecent(last, now) || leaves === hadLeft) return move
+  const strikes = 1 + (rememberedBackoff(last, last.to, now)?.strikes ?? 0)
   // A substitute that has failed once may only have restarted, so it soon gets a second chance.
   const round = strikes - (to < last.to ? 2 : 1)
   const until = addMs(now, round < 0 ? RETRY_MS : Math.min(BACKOFF_MAX_MS, BACKOFF_MS * 3 ** round))
   const others = last.backoffs.filter(({ shed }) => shed !== last.to)
   return { ...move, backoffs: [...others, { shed: last.to, cost, strikes, until }] }
+}
+
+/** A backoff is remembered for an hour after its end, so that the next one is longer. */
+function rememberedBackoff(move: Move, shed: Shed, now: LivedTime): Backoff | undefined {
+  return backoffAt(move, shed, addMs(now, -BACKOFF_MAX_MS))
 }
 
 /** The two sides may have different vantages, as private addresses do. */
@@ -200,5 +204,4 @@ const WATCH_MS = 45_000
 const RECENT_MS = 600_000
 const RETRY_MS = 20_000
 const BACKOFF_MS = 300_000
-/** A backoff is also remembered for so long after its end. */
 const BACKOFF_MAX_MS = 3_600_000

@@ -11,7 +11,7 @@ import { isMost, keyOf, type Members } from './pool-grades.ts'
 
 /** Compares the suspect machines and pools of one look with their substitutes, and writes the moves into their records. */
 export class Outliers {
-  /** The endpoints of which all vantages should take quick samples. */
+  /** The endpoints that need quick samples from all vantages. */
   readonly sampled: Set<Members> = new Set()
   readonly #look: Look
   readonly #comparisons = new Map<string, Comparison>()
@@ -51,14 +51,13 @@ export class Outliers {
     const common = { substitute: read(better), taker: read(rest), isSubstituteSuspect: better.some(isBad) }
     for (const one of compared) {
       const isConfirmed = confirmed(one, 'avoiding') === 'unreliable'
-      const others = away.filter((other) => other !== one)
       this.#compare(one.id, [one], rest, {
         ...common,
         suspicion: isBad(one) ? (isConfirmed ? Suspicion.confirmed : Suspicion.early) : Suspicion.none,
         hasRecovered: ['clean', 'reliable'].includes(early(one, 'avoiding')),
         lost: `${members.length - serving.length}`,
         isTakerBusy: true,
-        mayLeave: () => !isMost(serving, isBad) && grades.canSpare([...others, one]),
+        mayLeave: () => !isMost(serving, isBad) && grades.canSpare([...away.filter((other) => other !== one), one]),
         steps: WHOLE,
       })
       if (records.of(one).move.to === Shed.all && !away.includes(one)) away.push(one)

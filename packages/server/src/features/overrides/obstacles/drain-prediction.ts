@@ -14,7 +14,7 @@ type LossPrediction = ReturnType<LossPredictor['predict']>
  * idle, and its sessions may be reported twice while they move.
  */
 export class DrainPrediction {
-  /** Those of which the target carries a part. */
+  /** The overloads that the target helps to carry. */
   readonly sharedOverloads: readonly Overload[]
   readonly #configuration: EndpointIndex['configuration']
   readonly #state: PredictedState
