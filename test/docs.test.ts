@@ -157,21 +157,18 @@ test('the figures of the README are those of the benchmarks', () => {
           .slice(2, -1)
           .map((cell) => cell.trim().split(' ')[0]),
       )
-  // The README must show this figure as soon as it is published.
-  const standby = ['seconds lost with a small standby: 40 % errors for 20 s'].filter((title) =>
-    read('bench/UNRELIABLE-SITES.md').includes(title),
-  )
+  const standby = 'seconds lost with a small standby: 40 % errors for 20 s'
   const unreliable = [
     'seconds until first left: dead',
     '% of requests that fail: 40 % packet loss',
     '% of requests that fail: 20 % errors',
-    ...standby,
+    standby,
     'needless moves: 2 % errors everywhere',
     'needless moves: 50 % errors for 10 s',
   ].map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)[0])
   const [titles] = rowsFrom('bench/UNRELIABLE-SITES.md', 'figure')
-  for (const [row] of standby.map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)))
-    expect(read('README.md')).toContain(`(${row[titles.indexOf('fixed')]} without steering)`)
+  const [small] = rowsFrom('bench/UNRELIABLE-SITES.md', standby)
+  expect(read('README.md')).toContain(`(${small[titles.indexOf('fixed')]} without steering)`)
   const gdnsd = titles.indexOf('gdnsd,')
   const own = [titles.indexOf('windrose'), titles.indexOf('windrose,')]
   const columns = [...own, gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
