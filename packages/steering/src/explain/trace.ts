@@ -208,8 +208,7 @@ function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
 
 function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findings): TraceLine[] {
   const order = outcome.variants.length === 0 ? [] : orderByTieBreak(name, choice.endpoints)
-  const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
-  const ramps: TraceLine[] = back.length === 0 ? [] : [{ stage: 'order', text: `ramping up: ${listTexts(back)}` }]
+  const ramps = traceRamps(ramping)
   if (order.length === 0) {
     const nested = choice.nested.map(({ service, weight }) => `${service.name} (weight ${weight})`)
     return [
@@ -226,6 +225,16 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
         : 'picked at random by weight'
       : `by the client's bucket of ${printNumber(outcome.buckets?.length ?? BUCKETS)}, filled by weight`
   return [{ stage: 'order', text: `by hash: ${names}; ${how}` }, ...ramps]
+}
+
+function traceRamps(ramping: readonly Ramping[]): TraceLine[] {
+  return [false, true].flatMap((isShedding) => {
+    const parts = ramping
+      .filter((one) => one.isShedding === isShedding)
+      .map(({ endpoint, percent }) => `${endpoint.label} ${isShedding ? 'keeps' : 'for'} ${percent} % of the clients`)
+    const text = `${isShedding ? 'shedding' : 'ramping up'}: ${listTexts(parts)}`
+    return parts.length === 0 ? [] : { stage: 'order', text }
+  })
 }
 
 function traceAnswers(service: Service, { choice, outcome, filled }: Findings): TraceLine[] {

@@ -95,6 +95,11 @@ test('the trace shows for which share of the clients an endpoint is back', () =>
   expect(trace.map(({ text }) => text)).toContain('ramping up: a1 for 25 % of the clients')
 })
 
+test('the trace does not call a pool that sheds clients "ramping up"', () => {
+  const texts = ask({ a: ['F r3'], b: ['U'] }, POLICIES['nearest']!).trace.map(({ text }) => text)
+  expect(texts.filter((text) => /^(shedding|ramping)/.test(text))).toEqual(['shedding: a1 keeps 75 % of the clients'])
+})
+
 describe('an endpoint that a source adds', () => {
   const percents = (pools: Record<string, string[]>, minHealthy = 1) => {
     const { service, health } = fixture(pools, { steps: [{ kind: 'nearest' }, { kind: 'weighted' }], answers: 1 })

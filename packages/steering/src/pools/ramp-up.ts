@@ -2,7 +2,7 @@ import { mixByClient } from '../answers/mix.ts'
 import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellOpenPercent } from '../health-table.ts'
+import { cellAt, cellOpenPercent, isSheddingCell } from '../health-table.ts'
 import type { Endpoint } from '../service.ts'
 import type { Ramping } from './ramp.ts'
 
@@ -65,8 +65,9 @@ function findRamping(
 ): readonly Ramping[] {
   const found: Ramping[] = []
   const check = (endpoint: Endpoint): void => {
-    const percent = cellOpenPercent(cellAt(health, client.view, endpoint.index))
-    if (percent < 100 && percent > ramped) found.push({ endpoint, percent })
+    const cell = cellAt(health, client.view, endpoint.index)
+    const percent = cellOpenPercent(cell)
+    if (percent < 100 && percent > ramped) found.push({ endpoint, percent, isShedding: isSheddingCell(cell) })
   }
   for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) check(endpoint)
   for (const endpoint of witnesses) check(endpoint)

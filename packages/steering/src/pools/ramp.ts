@@ -20,4 +20,6 @@ export function rampPercent(step: RampStep): number {
 export interface Ramping {
   readonly endpoint: Endpoint
   readonly percent: number
+  /** Its pool is giving up clients, not taking them back. */
+  readonly isShedding: boolean
 }
