@@ -25,6 +25,11 @@ export class ClientMoves {
     this.#index = index
   }
 
+  /** Whether no client would get a pool even if it worked, as with a standby that is not needed. */
+  isIdle(pool: Members): boolean {
+    return !this.#ask(pool, [pool], WELL).some((keys) => gets(keys, pool))
+  }
+
   /** Whether some clients get the pool `taker`, while it works, only because the pool `left` is out. An idle pool gives and takes none. */
   hasTakenClients(taker: Members, left: Members): boolean {
     const isDrained = taker.every(({ index }) => isKeptOutCell(this.#index.table.health.cells[index]!))

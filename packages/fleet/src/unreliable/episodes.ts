@@ -17,6 +17,8 @@ export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'per
   /** A pool that would get its clients, and is not clean. */
   readonly waitsFor: Members | undefined
   readonly isForcedUp: boolean
+  /** No client gets it, although it is not avoided. */
+  readonly isIdle: boolean
   /** Regular probes have not confirmed it yet. */
   readonly isEarly: boolean
   readonly isSharing: boolean
@@ -64,7 +66,7 @@ export function reportEpisode(
   isSharing: boolean,
   look: Look,
 ): UnreliablePool | undefined {
-  const { records, grades, read, now } = look
+  const { records, grades, moves, read, now } = look
   const { pool, family } = records.of(members[0]!)
   const { episode, move } = pool[family]
   if (episode === undefined) return undefined
@@ -82,6 +84,7 @@ export function reportEpisode(
     isNeeded: grades.alternatives(members).some((pools) => (move.to > 0 ? pools.length === 0 : pools.every(isSuspect))),
     waitsFor: move.to > 0 ? undefined : takers.find((one) => !grades.isClean(grades.serving(one))),
     isForcedUp: grades.isPinned(serving),
+    isIdle: move.to === Shed.none && moves.isIdle(members),
     isEarly: episode.isEarly === true,
     isSharing,
     isFailing: read(serving).isFailing,

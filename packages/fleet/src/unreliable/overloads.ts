@@ -23,7 +23,7 @@ export interface Overload {
 }
 
 export function describeOverload({ taker, left }: Overload): string {
-  return `${taker} failed ${taker === left ? 'with all of its clients' : `when it got the clients of ${left}`}`
+  return `${taker} ${taker === left ? 'had errors under its full load' : `failed when it got the clients of ${left}`}`
 }
 
 /** By the name of the service. */

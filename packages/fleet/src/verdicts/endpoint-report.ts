@@ -231,8 +231,8 @@ function latencyOf(
   return counting.map((position) => detailOf(position)?.latencyMs).find((ms) => ms !== undefined)
 }
 
-/** The share comes from a few dozen probes, so it is rounded. */
+/** The share comes from a few dozen probes, so it is rounded. It outlasts the failures by minutes. */
 export function describeFailures(percent: number): string {
   if (percent < 5) return 'many of its probes lose packets, but under 5 % fail'
-  return `about ${5 * Math.round(percent / 5)} % of its probes fail`
+  return `about ${5 * Math.round(percent / 5)} % of its probes failed recently`
 }

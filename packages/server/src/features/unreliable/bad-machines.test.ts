@@ -19,7 +19,7 @@ test('a bad machine of a pair leaves the answers with a ticket, and returns afte
   expect(endpoints[0].reason).toMatch(/; left out of the answers$/)
   expect([problems, world.told()]).toEqual([[], ['endpoint_unreliable ticket down']])
   expect(notes.find(({ kind }) => kind === 'endpoint_unreliable').message).toMatch(
-    /^endpoint web\/fra\/192.0.2.11 is unreliable: about \d+ % of its probes fail; clients get the rest of the pool$/,
+    /^endpoint web\/fra\/192.0.2.11 is unreliable: about \d+ % of its probes failed recently; clients get the rest of the pool$/,
   )
   const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
   expect(unreliable.moves).toMatchObject({ [`web/fra/${A}`]: { to: 1 } })

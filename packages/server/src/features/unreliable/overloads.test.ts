@@ -26,7 +26,7 @@ test('an overloaded pool sheds half of its clients, for longer after each relaps
   world = await openSickFleet(`policy: nearest, ${THREE}`)
   expect(await crowd().watch(300)).toEqual([FRA, BOTH, FRA, BOTH])
   expect([world.answer([1, 0, 2]), world.answer([2, 0, 1]), world.told()]).toEqual([[IAD], [SIN], []])
-  const text = 'pool web/fra failed with all of its clients, so web/fra and web/iad share their clients'
+  const text = 'pool web/fra had errors under its full load, so web/fra and web/iad share their clients'
   expect(await noteOf('clients_shared')).toContain(text)
   expect(await world.watch(300)).toEqual([BOTH, FRA, BOTH])
   const page = world.notices.find(({ kind }) => kind === 'pool_unreliable')
@@ -43,7 +43,7 @@ test('a deploy of a pool that sheds clients is refused, unless the pool goes on 
   const deploy = () =>
     world.api.post('/api/v1/deploys', { target: 'web/fra', reason: 'x', refuseOverload: true, dryRun: true })
   await crowd().pass(60)
-  expect((await deploy()).json().detail).toContain('share an overload: web/fra failed with all of its clients')
+  expect((await deploy()).json().detail).toContain('share an overload: web/fra had errors under its full load')
   world.share = (address) => (address === FRA ? 0.2 : world.answer().includes(FRA) ? 0 : 0.5)
   await world.pass(240)
   expect([world.answer().join(' '), (await deploy()).json().detail]).toEqual([BOTH, undefined])

@@ -50,7 +50,7 @@ function answer() {
 }
 const told = () => notices.map(({ kind, status }) => `${kind} ${status}`)
 const get = async (path) => (await api.get(`/api/v1/${path}`)).json()
-const SHARE = 'unreliable: about 25 % of its probes fail'
+const SHARE = 'unreliable: about 25 % of its probes failed recently'
 
 test('without the key, an unreliable pool has a note, a metric and a mark, and keeps its clients', async () => {
   await open(NOTED)
@@ -76,7 +76,7 @@ test('with the key, clients move with one page, and return within five minutes o
   sicken(FRA)
   await pass(150)
   expect([answer(), told()]).toEqual([IAD, ['site_down down']])
-  expect(notices[0].text).toContain('site fra is unreliable for web: about 25 % of its probes fail')
+  expect(notices[0].text).toContain('site fra is unreliable for web: about 25 % of its probes failed recently')
   expect((await get('services')).services[0].sites.map(({ isAvoided }) => isAvoided)).toEqual([true, undefined])
   const { problems, incidents } = await get('status')
   expect(problems).toMatchObject([{ kind: 'pool_unreliable', level: 'warn', subject: 'web/fra' }])
@@ -88,7 +88,7 @@ test('with the key, clients move with one page, and return within five minutes o
   sicken()
   await pass(290)
   expect([answer(), told()]).toEqual([FRA, ['site_down down', 'site_down up']])
-  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain('about 25 % of its probes fail')
+  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain('about 25 % of its probes failed recently')
   expect(await get('status')).toMatchObject({ problems: [], notes: [] })
 })
 
@@ -110,7 +110,9 @@ test('if all pools are unreliable, clients stay, and the page says why', async (
   await pass(170)
   expect([answer(), new Set(told())]).toEqual([FRA, new Set(['pool_unreliable down'])])
   expect(notices[0].text).toContain(`${SHARE}; its clients stay, because they have no reliable pool`)
-  expect(statusHeadline({ ...(await get('status')), ready: true }).heading).toBe('Users of web may get errors.')
+  const status = await get('status')
+  expect(statusHeadline({ ...status, ready: true }).heading).toBe('Users of web may get errors.')
+  expect(status.problems.find(({ subject }) => subject === 'web/iad').message).toMatch(/; it has no clients now$/)
 })
 
 test('IPv6 clients of an unreliable pool are not said to stay if they leave with the IPv4 clients', async () => {

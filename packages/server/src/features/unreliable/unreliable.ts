@@ -76,6 +76,7 @@ function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): reado
 function whyClientsStay(pool: UnreliablePool): string | undefined {
   const { reaction, isNeeded, isForcedUp, waitsFor, isSharing, shed } = pool
   if (reaction === 'noted') return undefined
+  if (pool.isIdle) return 'it has no clients now'
   if (isForcedUp) return 'its clients stay, because it is forced up'
   if (reaction !== 'avoided' && (isSharing || shed > 0)) return `it shares its clients with other pools; ${ADVICE}`
   if (reaction === 'followed')
