@@ -130,3 +130,19 @@ test('a late confirmation does not end the backoff of a relapse', () => {
 test('clients stay at a failing substitute only after their place has twice failed more with them', () => {
   expect(sheds(open()(600, (shed) => [0.6 * (1 - shed), 0.15 * shed], SCORED))).toEqual([1, 0, 1, 0, 1])
 })
+
+test('clients leave a failing substitute within minutes, if the relapses of their place were only bursts', () => {
+  const play = open(SCORED)
+  expect(sheds(play(120, (shed) => [0.5 * (1 - shed), 0.3 * shed]))).toEqual([1, 0, 1, 0, 1])
+  expect(minutes(play(3600, (shed) => [0, 0.3 * shed]))).toEqual([3])
+})
+
+test.each([
+  [0.3, 9],
+  [0.1, 2],
+])('if the substitute fails %d, clients try a place that fails much more %d times in an hour', (share, tries) => {
+  const play = open(SCORED)
+  const sharesAt = (shed) => [0.7 * (1 - shed), share * shed]
+  play(240, sharesAt)
+  expect(sheds(play(3600, sharesAt)).filter((shed) => shed === 0)).toHaveLength(tries)
+})

@@ -66,8 +66,7 @@ export class Comparison {
     const { settleMs, now } = evidence
     const [ageMs, hasLeft] = [elapsedMs(move.at, now), move.to > move.from]
     const [away, home] = [backoffAt(move, further, now), backoffAt(move, nearer, now)]
-    // One relapse may be a second burst, which must not keep the clients at a failing substitute.
-    if (hasLeft || ageMs >= settleMs) this.#addReturning(home && home.strikes > 1 ? home.cost : 0, evidence)
+    if (hasLeft || ageMs >= settleMs) this.#addReturning(costOfReturn(home, ageMs), evidence)
     if (hasLeft && ageMs < (move.to === Shed.all ? settleMs : STEP_MS)) return
     const hasVerdict = this.#takeVerdict(evidence)
     if (move.to === Shed.all) this.#addLeaving(0, false, evidence)
@@ -172,6 +171,14 @@ function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
   return { ...move, backoffs: [...others, { shed: last.to, cost, strikes, until }] }
 }
 
+/**
+ * A relapse may be only another burst, which must not keep the clients at a failing substitute. So its cost counts from the second
+ * one, and fades. The worse the substitute does, the sooner the clients try their own place again.
+ */
+function costOfReturn(backoff: Backoff | undefined, awayMs: number): number {
+  return backoff !== undefined && backoff.strikes > 1 ? backoff.cost / (1 + awayMs / HALVED_MS) : 0
+}
+
 /** A backoff is remembered for an hour after its end, so that the next one is longer. */
 function rememberedBackoff(move: Move, shed: Shed, now: LivedTime): Backoff | undefined {
   return backoffAt(move, shed, addMs(now, -BACKOFF_MAX_MS))
@@ -199,6 +206,8 @@ const FULL = 2.5
 const SUM_MAX = 3.5
 /** In the cost of a state, the present share weighs as much as a stay of this length. */
 const PRESENT_MS = 10_000
+/** A try takes about half a minute. So tries in vain add at most a sixth of what the relapse had cost meanwhile. */
+const HALVED_MS = 180_000
 const STEP_MS = 8000
 const WATCH_MS = 45_000
 const RECENT_MS = 600_000

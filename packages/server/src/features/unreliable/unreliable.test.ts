@@ -88,7 +88,9 @@ test('with the key, clients move with one page, and return within five minutes o
   sicken()
   await pass(290)
   expect([answer(), told()]).toEqual([FRA, ['site_down down', 'site_down up']])
-  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain('about 25 % of its probes failed recently')
+  expect(JSON.stringify(await get(`incidents/${incidents[0].id}`))).toContain(
+    'about 25 % of its probes failed recently',
+  )
   expect(await get('status')).toMatchObject({ problems: [], notes: [] })
 })
 
