@@ -98,16 +98,19 @@ export class PendingFailovers {
     if (better.every(({ index }) => isDeadCell(health.cells[index]!) && (health.cells[index]! & DISPUTED) === 0))
       return dead.some((one) => this.#records.of(one).absence === 'provisional') ? UNSCHEDULED : undefined
 
-    const both = [...checks, ...probedChecks(better, endpointIndex)]
-    const roundEndsAt = addMs(now, maxOf(both.map(probeRoundMs)))
+    const failed = findPacingChecks(dead, look)
+    // A standby that is seldom probed must not keep the clients at a dead pool for minutes.
+    const checkMs = maxOf(failed.map(turnMs))
+    const theirsMs = Math.min(checkMs, maxOf(findPacingChecks(better, look).map(probeRoundMs)))
+    const roundEndsAt = addMs(now, maxOf([theirsMs, ...failed.map(probeRoundMs)]))
     const { at, latestAt } = own.failover ?? UNSCHEDULED
-    if (at === NO_END) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, maxOf(both.map(turnMs))) }
+    if (at === NO_END) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, checkMs) }
     const hasJustRisen = better.some((one) => this.#records.of(one).memory.turnedAt === now)
     const endsAt = hasJustRisen || mayTurn(dead, better, look) ? earlierOf(roundEndsAt, latestAt) : at
     // Other vantages report a verdict at once, but a first success only later. So their verdicts get the time to rise.
     const riseMs = isSeenHere(dead, look)
       ? 0
-      : BEAT_MS + maxOf(checks.map((one) => riseTimeMs(one) - probeRoundMs(one)))
+      : BEAT_MS + maxOf(failed.map((one) => riseTimeMs(one) - probeRoundMs(one)))
     return now < addMs(endsAt, riseMs) ? { at: endsAt, latestAt } : undefined
   }
 }
@@ -155,6 +158,17 @@ function isInLine({ service, position, family, endpointIndex }: Look, hadClients
     ({ answered, later }) =>
       answered.some(({ index }) => own.has(index)) || (hadClients && (later.length > 0 || answered.some(isDrained))),
   )
+}
+
+/** The quickest check of each endpoint, among those that are down if any is. A slow one beside it, as of a certificate, delays nothing. */
+function findPacingChecks(some: readonly Endpoint[], { endpointIndex, situation }: Look): readonly Check[] {
+  const { endpoints, targets } = endpointIndex
+  return some.flatMap(({ index }) => {
+    const probed = endpoints[index]!.counting.filter((i) => targets[i]!.check.type !== 'push')
+    const down = probed.filter((i) => situation.states[0]![i] === TargetState.down)
+    const checks = (down.length > 0 ? down : probed).map((i) => targets[i]!.check)
+    return checks.sort((a, b) => probeRoundMs(a) - probeRoundMs(b)).slice(0, 1)
+  })
 }
 
 function probedChecks(some: readonly Endpoint[], { endpoints, targets }: EndpointIndex): readonly Check[] {
