@@ -25,8 +25,9 @@ export class ClientMoves {
     this.#index = index
   }
 
-  /** Whether no client would get a pool even if it worked, as with a standby that is not needed. */
+  /** Whether no client would get a pool even if it worked, as with a standby. A full site may spill to any pool. */
   isIdle(pool: Members): boolean {
+    if (servicesOf(this.#index, pool).some(({ capacity }) => capacity)) return false
     return !this.#ask(pool, [pool], WELL).some((keys) => gets(keys, pool))
   }
 

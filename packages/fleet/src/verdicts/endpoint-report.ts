@@ -233,6 +233,6 @@ function latencyOf(
 
 /** The share comes from a few dozen probes, so it is rounded. It outlasts the failures by minutes. */
 export function describeFailures(percent: number): string {
-  if (percent < 5) return 'many of its probes lose packets, but under 5 % fail'
+  if (percent < 5) return 'many of its probes lost packets recently, but under 5 % failed'
   return `about ${5 * Math.round(percent / 5)} % of its probes failed recently`
 }

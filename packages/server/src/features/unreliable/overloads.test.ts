@@ -52,9 +52,7 @@ test('a deploy of a pool that sheds clients is refused, unless the pool goes on 
 test('a note tells for how long clients stay away after a relapse, and a drain of the pool ends the wait', async () => {
   world = await openSickFleet(`policy: failover, ${PAIR}`)
   expect(await crowd({ faults: { [IAD]: 0 } }).watch(340)).toEqual([FRA, IAD, FRA, IAD])
-  expect(await noteOf('unreliable')).toMatch(
-    /^pool web\/fra failed again when its clients returned, .* another \d min$/,
-  )
+  expect(await noteOf('unreliable')).toMatch(/^pool web\/fra failed again when its clients returned, .* up to \d min$/)
   await world.api.post('/api/v1/overrides', { target: 'web/fra', action: 'drain', reason: 'x', for: '10s' })
   expect(await crowd({ needs: 1 }).watch(20)).toEqual([IAD, FRA])
 })

@@ -112,9 +112,18 @@ test('if all pools are unreliable, clients stay, and the page says why', async (
   await pass(170)
   expect([answer(), new Set(told())]).toEqual([FRA, new Set(['pool_unreliable down'])])
   expect(notices[0].text).toContain(`${SHARE}; its clients stay, because they have no reliable pool`)
-  const status = await get('status')
-  expect(statusHeadline({ ...status, ready: true }).heading).toBe('Users of web may get errors.')
-  expect(status.problems.find(({ subject }) => subject === 'web/iad').message).toMatch(/; it has no clients now$/)
+  expect(statusHeadline({ ...(await get('status')), ready: true }).heading).toBe('Users of web may get errors.')
+})
+
+test.each([
+  ['is said to have no clients', AVOIDED.replaceAll(/, capacity: \d+/g, ''), 'it has no clients now'],
+  ['may have the clients of a full site', AVOIDED, 'its clients stay, because they have no reliable pool'],
+])('an unreliable standby %s', async (_, config, text) => {
+  await open(config)
+  sicken(FRA, IAD)
+  await pass(170)
+  const { message } = (await get('status')).problems.find(({ subject }) => subject === 'web/iad')
+  expect(message).toBe(`pool web/iad is ${SHARE}; ${text}`)
 })
 
 test('IPv6 clients of an unreliable pool are not said to stay if they leave with the IPv4 clients', async () => {

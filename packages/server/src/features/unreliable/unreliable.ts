@@ -168,7 +168,7 @@ function describeBackoffs({ verdicts: { records }, clock }: Fleet): readonly (re
     if (backoff === undefined || records.find(place) !== undefined) return []
     const [name, minutes] = [place.split(' ')[0]!, Math.ceil(elapsedMs(clock.now(), backoff.until) / 60_000)]
     return [
-      [name, `pool ${name} failed again when its clients returned, so they get other pools for another ${minutes} min`],
+      [name, `pool ${name} failed again when its clients returned, so they get other pools for up to ${minutes} min`],
     ]
   })
 }
