@@ -206,7 +206,7 @@ const FULL = 2.5
 const SUM_MAX = 3.5
 /** In the cost of a state, the present share weighs as much as a stay of this length. */
 const PRESENT_MS = 10_000
-/** A try takes about half a minute. So tries in vain add at most a sixth of what the relapse had cost meanwhile. */
+/** Six times as long as a failed try takes, so that such tries add little to the loss. */
 const HALVED_MS = 180_000
 const STEP_MS = 8000
 const WATCH_MS = 45_000
