@@ -18,6 +18,8 @@ const clients = listClients(inventory)
 const EARLIER = SITES[2]!
 /** These services answer with all sites, so their clients have no site to keep. */
 const SPREAD = ['fonts', 'mail']
+/** A manual failover waits for another round of probes (EC14). */
+const MANUAL = ['orders', 'orders-db']
 const LONG_MS = 900_000
 
 const nameOf = ({ service, country, type }: Client): string => `${service} ${country} ${type}`
@@ -142,7 +144,7 @@ describeAsRoot('the company, with one server of bcc11872', () => {
       // Once the server knows, only caches may delay a client. The flapping of the deploys must not.
       expect(
         await findUnserved(
-          lucky.filter(({ service }) => service !== 'invoices'),
+          lucky.filter(({ service }) => service !== 'invoices' && !MANUAL.includes(service)),
           SITES[1]!.ipv4,
         ),
       ).toEqual([])
