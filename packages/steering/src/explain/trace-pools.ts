@@ -81,8 +81,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
     for (const endpoint of state.candidates) {
       const cell = cellAt(health, view, endpoint.index)
       const isKept = cellVerdict(cell) !== Verdict.up && up.has(endpoint)
-      const why = cellResult(cell) === Verdict.up ? 'because its pool needs it' : 'while another is up'
-      const remark = isKept ? `kept ${why}: ${describeCell(cell)}` : remarkOn(cell)
+      const remark = isKept ? `kept ${whyKept(cell)}: ${describeCell(cell)}` : remarkOn(cell)
       if (remark === '') continue
       if (!groups.has(remark)) groups.set(remark, [])
       groups.get(remark)!.push(endpoint)
@@ -102,6 +101,11 @@ export function traceWeightless(pools: readonly Pool[], family: Family): readonl
     if (endpoints.length === 0) return []
     return [{ stage: 'eligible', text: `${pool.siteName}: ${listLabels(endpoints)} dropped: weight 0` }]
   })
+}
+
+function whyKept(cell: number): string {
+  if (isSheddingCell(cell)) return 'for some clients'
+  return cellResult(cell) === Verdict.up ? 'because its pool needs it' : 'while another is up'
 }
 
 /** A remark on a cell; empty for an endpoint that is simply up. */

@@ -98,6 +98,7 @@ test('the trace shows for which share of the clients an endpoint is back', () =>
 test('the trace does not call a pool that sheds clients "ramping up"', () => {
   const texts = ask({ a: ['F r3'], b: ['U'] }, POLICIES['nearest']!).trace.map(({ text }) => text)
   expect(texts.filter((text) => /^(shedding|ramping)/.test(text))).toEqual(['shedding: a1 keeps 75 % of the clients'])
+  expect(texts).toContain('a: a1 kept for some clients: flapping (up now, sheds 25 % of its clients)')
 })
 
 describe('an endpoint that a source adds', () => {
