@@ -52,7 +52,7 @@ test('the service that fails comes first, and neither days before the start nor 
   expect(await strips.first().locator('.none').count()).toBeGreaterThanOrEqual(29)
   expect(await textOf(strips.last())).toMatch(/^plain\s+no data$/)
   expect(await strips.last().locator('.none').count()).toBe(31)
-  expect(await textOf(section('Availability'))).toContain('Estimated from probes')
+  expect(await textOf(section('Availability'))).toContain('Estimated for new connections from probes')
   expect(await findBarriers(page)).toEqual([])
 })
 

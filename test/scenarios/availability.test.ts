@@ -42,7 +42,7 @@ test('a failover costs users less than its site loses, and both reports still ha
   await eventually(web, ({ measuredSeconds }) => measuredSeconds > before.measuredSeconds + 3)
   expect((await json('incident', 'show', incident)).services[0].lostSeconds).toBeCloseTo(lostSeconds, 1)
   expect((await server.verb('incident', 'show', incident)).output).toMatch(
-    /time lost\n *web +.*Estimated from probes/is,
+    /time lost\n *web +.*Estimated for new connections from probes/is,
   )
   const { code, output } = await server.verb('availability', '--since', '30d')
   expect([code, output]).toEqual([0, expect.stringContaining(incident)])

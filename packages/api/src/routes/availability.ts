@@ -18,11 +18,13 @@ export const AvailabilityFiguresBody = named('AvailabilityFiguresBody', () =>
       announcedLostSeconds: z.number().describe('the time lost in announced outages; not part of lostSeconds'),
       noDataSeconds: z.number().describe('the time that is neither measured nor announced'),
     })
-    .describe('What the users of a service got in some time: an estimate from probes.'),
+    .describe('What new connections to a service got in some time: an estimate from probes.'),
 )
 
 const origin = () => ({
-  basis: z.literal('probes').describe('all figures are estimates from probes, not counts of real requests'),
+  basis: z
+    .literal('probes')
+    .describe('all figures are estimates for new connections from probes, not counts of real requests'),
   estimatedBy: z.string().describe('the server, as vantage/name; clients are weighted by its answers'),
 })
 
@@ -54,7 +56,7 @@ export const AvailabilityBody = named('AvailabilityBody', () =>
           ...AvailabilityFiguresBody().shape,
           sites: z
             .array(z.object({ site: z.string(), ...figures().shape }))
-            .describe('what users would have got from all addresses of each site, without steering'),
+            .describe('what new connections would have got from all addresses of each site, without steering'),
           costliest: z.array(loss()).describe('the incidents and other periods that lost most time, at most 5'),
         }),
       )

@@ -43,7 +43,9 @@ const service = () =>
       .array(period().extend({ clients: z.string().describe('such as "web", or "web over IPv6 in country:DE"') }))
       .describe('the times in which some clients had no healthy address at any site, oldest first'),
     periodsLeftOut: count.describe('short outages and times without an address that are not listed'),
-    moved: weighted().nullable().describe('where the clients of the site went, an estimate; null if not computed'),
+    moved: weighted()
+      .nullable()
+      .describe('where the clients of the site made new connections, an estimate; null if not computed'),
     answers: count
       .nullable()
       .describe('about how many answers named the failed site, from the servers with a record; null if none counted'),

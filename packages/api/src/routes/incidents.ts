@@ -77,7 +77,7 @@ export const IncidentBody = named('IncidentBody', () =>
         .describe('present if only an isolated server saw it, while the others saw no failure'),
       isRemoved: z.boolean().describe('true if the incident ended because the site was removed from its services'),
     })
-    .describe('A site outage: clients were rerouted because too few endpoints were up.'),
+    .describe('A site outage: new connections were rerouted because too few endpoints were up.'),
 )
 
 export const IncidentsBody = named('IncidentsBody', () =>

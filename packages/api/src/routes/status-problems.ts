@@ -31,7 +31,7 @@ export const problem = () =>
       about: About().optional(),
       failedShare: share
         .optional()
-        .describe('only for requests_failing: that of the worst clients, estimated from probes'),
+        .describe('only for requests_failing: that of the worst clients, estimated for new connections from probes'),
       message: z.string(),
       since: time,
     })

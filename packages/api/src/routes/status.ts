@@ -31,7 +31,7 @@ const views = () =>
         z.object({
           service: z.string(),
           vantage: z.string(),
-          from: z.array(z.string()).describe('the sites that these clients have left, although others see them up'),
+          from: z.array(z.string()).describe('the sites that these clients no longer get, although others see them up'),
           to: z.array(z.string()).describe('the sites that they get instead'),
         }),
       )

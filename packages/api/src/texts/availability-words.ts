@@ -38,5 +38,5 @@ export function figuresWords(figures: AvailabilityFiguresBody): string {
 
 /** The sentence that every view of these figures has. */
 export function estimateWords({ estimatedBy }: { readonly estimatedBy: string }): string {
-  return `Estimated from probes by ${estimatedBy}, not counted from real requests.`
+  return `Estimated for new connections from probes by ${estimatedBy}, not counted from real requests.`
 }

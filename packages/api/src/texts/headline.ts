@@ -149,15 +149,19 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
   const [failing] = failingNotes({ notes })
   if (failing !== undefined) return calm(failingHeading(failing), `${describeProblem(failing)} ${lead}`)
+  // Clients may still be connected to an endpoint that is down, and DNS cannot see them (A4).
+  const isAnyDown = total.down > 0
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt !== undefined) {
-    return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
+    const who = isAnyDown ? 'New connections' : 'Users'
+    return calm(`${who} reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
   }
   const open = problems.length + (config.lastError === undefined ? 0 : 1)
   const attention = open === 0 ? '' : ` ${printCount(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
   if (team !== undefined && total.total === 0) return calm(`Team ${team} has no endpoints.`, attention.trim())
+  const who = `${isAnyDown ? 'New connections' : 'All users'}${team === undefined ? '' : ` of team ${team}`}`
   return {
-    ...calm(`All users${team === undefined ? '' : ` of team ${team}`} reach a healthy site.`, `${lead}${attention}`),
+    ...calm(`${who} reach a healthy site.`, `${lead}${attention}`),
     isHealthy: open === 0 && countAlive(total) === total.total,
   }
 }
@@ -192,19 +196,18 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   const expireAt = Math.max(...felt.map(({ cachesExpireAt }) => Date.parse(cachesExpireAt)))
   if (now < expireAt) {
     return hurt(
-      `${what}: users may get errors until ${clock(expireAt, now)} UTC.`,
+      `${what}: new connections may fail until ${clock(expireAt, now)} UTC.`,
       `${began}${moves}Resolvers may cache the old addresses until then.`,
     )
   }
   const move = largestMove(...incidents)
-  const part =
-    move === undefined
-      ? 'some clients'
-      : `${move.share > 0 ? printFraction(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
+  const lead = `${began}${moves}Cached answers have expired.`
+  if (move?.share === 0) return hurt(`${what}: no ${WEIGHT_WORDS[move.by]} go to other sites${andFull}.`, lead)
   // The share is that of one service.
   const isOneOfMany = new Set(incidents.flatMap(ongoingServices).map(({ service }) => service)).size > 1
-  const of = move !== undefined && move.share > 0 && isOneOfMany ? ` of ${move.service}` : ''
-  return hurt(`${what}: ${part}${of} go to other sites${andFull}.`, `${began}${moves}Cached answers have expired.`)
+  const part =
+    move && ` (${printFraction(move.share)} ${WEIGHT_WORDS[move.by]}${isOneOfMany ? ` of ${move.service}` : ''})`
+  return hurt(`${what}: new connections go to other sites${part ?? ''}${andFull}.`, lead)
 }
 
 /** The sites that have failed; when the worst one did, with its servers and stores; and where its clients go. */

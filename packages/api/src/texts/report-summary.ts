@@ -87,7 +87,7 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
       : `${lastedWords(slowest)} at worst (${slowest.service}), and ${lastedWords(quickest)} at best (${quickest.service})`
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
-    `DNS failed over for ${nameServices(moved)}. Rerouted clients could get errors for ${took}.`,
+    `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${took}.`,
     ...(again.length === 0 ? [] : [`The site failed more than once for ${nameServices(again)}.`]),
   ]
 }

@@ -15,7 +15,7 @@ test('a report begins with who was affected and for how long, and names the serv
     heading: 'Site Frankfurt failed for tax, billing and web, detected on 2026-12-17 at 11:12:13 UTC.',
     effects: [
       'Clients of tax had no healthy address for 2 min 56 s to 3 min 7 s.',
-      'DNS failed over for billing and web. Rerouted clients could get errors for 66 s to 70 s at worst (billing), and 40 s to 44 s at best (web).',
+      'DNS failed over for billing and web. New connections of rerouted clients could fail for 66 s to 70 s at worst (billing), and 40 s to 44 s at best (web).',
       'Answers that named the failed site: about 3,700, but some counts are missing.',
       'First error: timeout. The incident ended at 11:15:07.',
     ],
@@ -79,7 +79,7 @@ test('a report says if no page was delivered', () => {
 test('a service that had the site only as a standby does not count as failed over', () => {
   const standby = reroutedAt('ledger', 90, { answers: 0, moved: { by: 'queries', units: 9, moved: [] } })
   expect(effectsOf({ services: [standby, reroutedAt('web')] })).toContain(
-    'DNS failed over for web. Rerouted clients could get errors for 40 s to 44 s.',
+    'DNS failed over for web. New connections of rerouted clients could fail for 40 s to 44 s.',
   )
 })
 
@@ -88,6 +88,6 @@ test('the time lost names its server, and says what that server has not measured
   const lines = (record) =>
     linesOf('Availability', { services, estimatedBy: 'ns1', servers: [{ server: 'ns1', record }] })
   expect(lines('whole').slice(0, 2)).toEqual(['s1 | 1 min 15 s', 's0 | no data'])
-  expect(lines('whole').at(-1)).toContain('Estimated from probes by ns1')
+  expect(lines('whole').at(-1)).toContain('Estimated for new connections from probes by ns1')
   expect(lines('partial').at(-1)).toContain('the loss may be larger')
 })

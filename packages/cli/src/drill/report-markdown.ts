@@ -66,6 +66,7 @@ function leaving(report: DrillReport): readonly string[] {
       `The last cached answer expired: ${after(report.trafficLeftSeconds)}`,
       ...(own?.isReported ? [`The reported load fell to a tenth: ${after(report.loadLeftSeconds)}`] : []),
     ]),
+    'DNS moves only new connections, so connected clients may have stayed longer.',
   ]
 }
 

@@ -26,7 +26,7 @@ test('the report names its server, and shows announced outages and time without 
   }
   const { stdout } = await availability([], { ...REPORT, services: [web, old] })
   expect(stdout).toBe(`Availability from 2026-03-09 00:00:00 UTC to 2026-03-09 12:00:00 UTC
-Estimated from probes by fra/ns1, not counted from real requests.
+Estimated for new connections from probes by fra/ns1, not counted from real requests.
 
 SERVICE        USERS GOT  TIME LOST  MEASURED  NO DATA  SITES WITHOUT STEERING
 web              99.90 %       36 s      10 h        -  fra 90.00 %, ams 100 %

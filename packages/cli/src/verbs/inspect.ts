@@ -97,7 +97,7 @@ export const HISTORY = defineVerb({
 
 export const AVAILABILITY = defineVerb({
   name: 'availability',
-  description: 'estimate the availability that users got',
+  description: 'estimate the availability that new connections got',
   arguments: { '[service]': 'show only this service; * stands for any characters' },
   options: {
     '--since <duration>': { help: 'how far to look back, at most 400d', default: '30d' },

@@ -13,7 +13,7 @@ test('an incident is described by its effect on users, then by the reaction of D
     'DNS: First failover at 11:12:14, caches expire in 14 s',
   ])
   expect(rows(434, { full: [{ site: 'iad', since: second(50), until: null }] })).toEqual([
-    'Errors: Ended by 11:12:44. Up to 25.3 % of client networks of web',
+    'Errors: Ended for new connections by 11:12:44. Up to 25.3 % of client networks of web',
     'Rerouted: Ongoing for 7 min. 25.3 % of client networks of web',
     'iad over capacity: Ongoing for 6 min.',
     'DNS: First failover at 11:12:14, caches expired',
@@ -48,5 +48,5 @@ test('the reaction of DNS has the time of the slowest service, and none if no cl
 
 test('the expiry of caches is not given as the end of errors for clients that had no healthy site', () => {
   const services = [{ service: 'tax', moved: null, unserved: ['tax'] }]
-  expect(rows(400, { services })[0]).toBe('Errors: Ended. Users of tax had no healthy site')
+  expect(rows(400, { services })[0]).toBe('Errors: Ended for new connections. Users of tax had no healthy site')
 })

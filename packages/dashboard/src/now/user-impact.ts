@@ -19,9 +19,9 @@ export interface UserImpact {
 }
 
 /**
- * Lists the effects of an incident on users, worst first, and then the reaction of DNS. Errors may last until the last cached
- * answer has expired, and go on while a service has no other healthy site. They began some time before the first failed check, so
- * their duration is left to the report, which has its bounds.
+ * Lists the effects of an incident on users, worst first, and then the reaction of DNS. New connections may fail until the last
+ * cached answer has expired, and while a service has no other healthy site. Errors began some time before the first failed check,
+ * so their duration is left to the report, which has its bounds.
  */
 export function userImpact(
   incident: IncidentBody,
@@ -65,7 +65,8 @@ export function userImpact(
   const left = last === undefined ? down : Date.parse(last.at)
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
-  const ended = unserved.length === 0 ? `Ended by ${clock(expire, now)}.` : 'Ended.'
+  const ended =
+    unserved.length === 0 ? `Ended for new connections by ${clock(expire, now)}.` : 'Ended for new connections.'
   const earlier = unserved.length === 0 ? extent : `Users of ${printList(unserved, 3)} had no healthy site`
   const rerouted: UserImpact = {
     name: 'Rerouted',

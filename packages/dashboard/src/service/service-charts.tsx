@@ -24,7 +24,7 @@ export function ServiceCharts({ body: { service, sites }, colours, mark, now }: 
     <>
       <HourChart
         title="Failed requests"
-        note="Estimated from probes"
+        note="New connections, estimated from probes"
         empty={error ?? (minutes ? none('probe results') : 'Loading …')}
         lines={[{ name: '', colour: shares.some(Boolean) ? 'var(--harm-fill)' : 'var(--good)', values: shares }]}
         print={printPercent}

@@ -33,7 +33,7 @@ const SHARE_METRICS: readonly Metric<() => Shares['recent']>[] = [
   {
     name: 'windrose_service_failed_requests_ratio',
     type: 'gauge',
-    help: 'Fraction of the requests to a service failing at their first address in the last minute, estimated from probes.',
+    help: 'Fraction of the requests to a service failing at their first address in the last minute, estimated for new connections from probes.',
     collect: (read) => read().map(([service, share]) => ({ labels: { service }, value: Number(share.toFixed(5)) })),
   },
 ]
