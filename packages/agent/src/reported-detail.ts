@@ -1,6 +1,7 @@
 import {
   type Check,
   type FailureScore,
+  isErrorResponse,
   isUpState,
   type LoadFigure,
   type ProbeResult,
@@ -85,6 +86,7 @@ export function reportDetail(
     !latest.isPassive
       ? { isRecovering: true }
       : {}),
+    ...(isAlive && latest.outcome === 'failure' && isErrorResponse(latest.reason) ? { hasErrorResponse: true } : {}),
     ...(known.times.failedAt === undefined ? {} : known.times),
     ...(isUp && degraded ? { degraded } : {}),
     ...(isAlive && isExpiring ? { isExpiring } : {}),
@@ -110,6 +112,7 @@ function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: n
   if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
   if (reported.isRecovering !== detail.isRecovering || isPassing(reported) !== isPassing(detail)) return true
   if (reported.failedPercent !== detail.failedPercent || reported.isPassive !== detail.isPassive) return true
+  if (reported.hasErrorResponse !== detail.hasErrorResponse) return true
   if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
   const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)

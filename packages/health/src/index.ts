@@ -142,6 +142,7 @@ export { StateRow } from './targets/state-row.ts'
 export {
   type DetailLookup,
   findUnreliable,
+  isErrorResponse,
   packDetails,
   readDetails,
   type TargetDetail,

@@ -2,6 +2,7 @@ import { teamsIn } from '@windrose/config'
 import {
   evaluateRule,
   explainPush,
+  isErrorResponse,
   isUpState,
   leavesOf,
   mayVote,
@@ -34,6 +35,8 @@ export interface EndpointReport {
   readonly awaitsReason: boolean
   readonly isDrained: boolean
   readonly isDegraded: boolean
+  /** A check fails with a response, such as status 502, and not by a refusal or a timeout. */
+  readonly respondsWithError: boolean
   readonly override: Override | undefined
   readonly cell: number
   /** The latency of successful probes, from the same source as `reason`. */
@@ -184,6 +187,14 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       // Computed when needed: when a site fails, only the reasons of its endpoints are.
       get isDegraded() {
         return unreliable !== undefined || endpoint.counting.some((position) => detailAt(position)?.degraded === true)
+      },
+      get respondsWithError() {
+        return endpoint.counting.some((position) => {
+          const detail = detailAt(position)
+          // Other places may outvote this server seconds before their reasons arrive, and the page does not wait for those.
+          if (detail?.awaitsReason) return fleet.details()(position)?.hasErrorResponse === true
+          return detail?.isUp === false && !detail.isPassive && isErrorResponse(detail.reason)
+        })
       },
       get latencyMs() {
         return latencyOf(endpoint, detailAt)

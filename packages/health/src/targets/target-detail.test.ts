@@ -1,4 +1,4 @@
-import { packDetails, readDetails } from './target-detail.ts'
+import { isErrorResponse, packDetails, readDetails } from './target-detail.ts'
 
 test.each([
   ['no connection within 2000 ms', true],
@@ -10,6 +10,21 @@ test.each([
   ['status 503', false],
 ])('the reason "%s" of an older peer shows whether the target sent no packet: %s', (reason, expected) => {
   expect(readDetails({ reasons: [[reason, 0, [0]]] }, 1)(0).isSilent === true).toBe(expected)
+})
+
+test.each([
+  ['status 502, expected 200-299', true],
+  ['status 200, but the expected text is not in the body', true],
+  ['gRPC status 14', true],
+  ['serving status NOT_SERVING', true],
+  ['the server says LOADING Redis is loading the dataset in memory', true],
+  ['connection refused', false],
+  ['connection closed before a response', false],
+  ['no connection within 2000 ms', false],
+  ['no answer within 2000 ms', false],
+  ['TLS failed: not a TLS answer', false],
+])('the reason "%s" shows whether the target responded with an error: %s', (reason, expected) => {
+  expect(isErrorResponse(reason)).toBe(expected)
 })
 
 test('a peer says which targets are silent, whatever their reasons are', () => {

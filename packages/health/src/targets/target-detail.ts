@@ -15,6 +15,8 @@ export interface TargetDetail {
   readonly isRecovering?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
+  /** The latest probe failed with an error response, although the state is still "up". This is not sent to other processes. */
+  readonly hasErrorResponse?: true
   /**
    * Once a probe has failed: when the last probe of each outcome began, in epoch milliseconds. The later one is not kept up to date.
    * These are not sent to other processes.
@@ -160,5 +162,13 @@ const REASON_MAX = 400
 /** Version 0.4.0 and earlier ones send only the reason, and read silence from these words. */
 const SILENT_REASONS =
   /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/
+
+/**
+ * Whether the reason of a failed probe is a response of HTTP, gRPC or a database. Only texts depend on this, so it reads the reason,
+ * which reporters of all releases send.
+ */
+export function isErrorResponse(reason: string): boolean {
+  return /^(status \d+|gRPC status|serving status|the server says)\b/.test(reason)
+}
 
 export type DetailLookup = (position: number) => TargetDetail | undefined
