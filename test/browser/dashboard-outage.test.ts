@@ -147,6 +147,13 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     expect(await textOf(section('Redundancy'))).not.toMatch(/If you lose.*fra/)
   })
 
+  test('says that connected clients stay at a site that responds with errors, and names the remedy', async () => {
+    await open('now')
+    expect(await textOf(page.locator('.staying'))).toMatch(
+      /^Frankfurt am Main .*with errors, so connected clients stay there .*docs\/connected-clients\.md/,
+    )
+  })
+
   test('gives each problem one line, also on a phone', async () => {
     await page.setViewportSize(PHONE)
     await open('now')

@@ -127,6 +127,7 @@ export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { availabilityWords, estimateWords, figuresWords, secondsWords } from './texts/availability-words.ts'
 export { clock, hourMinute } from './texts/clock.ts'
+export { connectedClientsIn, connectedClientsWords } from './texts/connected-clients.ts'
 export { departuresOf } from './texts/departures.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {

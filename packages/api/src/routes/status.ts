@@ -184,6 +184,10 @@ export const SiteBody = named('SiteBody', () =>
     capacity: z.number().nullable().describe('in the unit of the load'),
     load: load().nullable().describe('null for a site without capacity'),
     endpoints: endpointCounts(),
+    respondsWithErrors: z
+      .literal(true)
+      .exactOptional()
+      .describe('present if a pool is out of the answers but responds with errors, so connected clients may stay'),
   }),
 )
 

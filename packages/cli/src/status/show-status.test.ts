@@ -1,4 +1,5 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
+import { incidentAt } from '../../../api/src/testing/incident.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { withSurroundings } from '../surroundings.ts'
 import { capture } from '../testing/capture.ts'
@@ -69,6 +70,15 @@ const firstLines = (status: StatusBody): readonly string[] => statusText(status)
 
 test('status begins with "all healthy" where nothing is wrong, and with the losses that would be survived', () => {
   expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
+})
+
+test('status says that a failover moves only new connections, and warns instead if the site responds with errors', () => {
+  const incidents = [incidentAt('fra', { services: [{ service: 'web', moved: null, leftAt: NOW }] })]
+  const site = { name: 'fra', title: 'Frankfurt', load: null, endpoints: { total: 1, up: 0, down: 1 } }
+  const about = (more): readonly string[] =>
+    firstLines({ ...HEALTHY, incidents, sites: [{ ...site, ...more }] }).filter((line) => /connect/.test(line))
+  expect(about({})).toEqual(['DNS moves only new connections'])
+  expect(about({ respondsWithErrors: true })).toEqual([expect.stringMatching(/^Frankfurt still responds with errors/)])
 })
 
 test.each([

@@ -1,6 +1,8 @@
 import {
   type CauseBody,
+  connectedClientsIn,
   countAlive,
+  departuresOf,
   listLosses,
   nextLosses,
   repeatsIncident,
@@ -59,6 +61,14 @@ function problemLines({ causes = [], problems, incidents, sites, team, now }: St
 export function remedyLines({ causes = [], problems, incidents }: StatusBody): readonly string[] {
   const kinds = [...[...causes, ...problems].map(({ kind }) => kind), ...incidents.map(() => 'site_down')]
   return kinds.length === 0 ? [] : [`what to do: ${seeRemedies(kinds)}`]
+}
+
+/** The shares in the lines of incidents are true only of new connections (A4). */
+export function connectionLines(status: StatusBody): readonly string[] {
+  const staying = connectedClientsIn(status)
+  if (staying !== undefined) return [paint('yellow', staying)]
+  const hasMoved = status.incidents.some((one) => departuresOf(one).length > 0)
+  return hasMoved ? ['DNS moves only new connections'] : []
 }
 
 export function noteLines(status: StatusBody): readonly string[] {

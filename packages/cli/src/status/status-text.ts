@@ -6,7 +6,7 @@ import { printTime } from '../times.ts'
 import { endpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'
 import { movedLines } from './moved-lines.ts'
-import { lossLines, noteLines, remedyLines, wrongLines } from './status-summary.ts'
+import { connectionLines, lossLines, noteLines, remedyLines, wrongLines } from './status-summary.ts'
 import { fleetTables, loadTable, overrideTable, siteTable } from './status-tables.ts'
 
 /** `windrose status`: the problems and the sites. Of servers, agents, stores and endpoints only those that need attention. */
@@ -56,6 +56,7 @@ function summaryText(status: StatusBody): string {
   const wrong = wrongLines(status)
   return [
     ...(wrong.length > 0 || failingNotes(status).length > 0 ? wrong : [paint('green', 'all healthy')]),
+    ...connectionLines(status),
     ...remedyLines(status),
     ...noteLines(status),
     ...movedLines(status),

@@ -1,5 +1,5 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
-import { stagesOf, statusHeadline } from '@windrose/api'
+import { connectedClientsIn, stagesOf, statusHeadline } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { AvailabilityList } from '../availability/availability-list.tsx'
@@ -62,9 +62,13 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const forced = [...overrides, ...status.planned]
   const hasProblems = problems.length + (status.notes?.length ?? 0) > 0 || status.config.lastError !== undefined
   const headline = statusHeadline(status)
+  const staying = connectedClientsIn(status)
   return (
     <>
-      <Answer {...headline}>{(headline.isHurt || incidents.length > 0) && <Outage status={status} />}</Answer>
+      <Answer {...headline}>
+        {staying && <p class="staying">{staying}</p>}
+        {(headline.isHurt || incidents.length > 0) && <Outage status={status} />}
+      </Answer>
       <div class="wide cols">
         {hasProblems && (
           <section class="across">

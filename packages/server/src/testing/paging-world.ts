@@ -149,6 +149,7 @@ export class World {
       { poll, senderOf, knowsEnd: () => this.knowsEnd, seenFrom: () => [], groundsOf: () => this.grounds },
       {
         headline: (team) => (team === undefined ? {} : this.teamHeadline),
+        respondsWithErrors: () => false,
         findIncident: (id) => this.recorded.find((one) => one.id === id),
         onPage: (_, page) => this.pages.push(page),
       },

@@ -28,6 +28,7 @@ const compose = (incident: Incident, heading: string, seenFrom: string[] = []) =
       link: 'https://ns1.example.com:8053/#now',
       harms: HARMS,
       headline: () => ({ heading, isHurt: heading !== WELL }),
+      respondsWithErrors: () => false,
       titleOf: String,
     },
   )

@@ -1,7 +1,8 @@
 import type { Headline, IncidentBody, Kind, Severity } from '@windrose/api'
-import { incidentText } from '@windrose/api'
+import { connectedClientsWords, incidentText } from '@windrose/api'
 import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
+import type { ServiceChoice } from '../../core/choose-services.ts'
 import { type Incident, printIncident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { describeFindings } from './describe-findings.ts'
@@ -35,6 +36,8 @@ export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> 
 export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'severity' | 'harms'> {
   /** The present answer of the dashboard to whether users are affected. */
   readonly headline: () => Pick<Headline, 'isHurt' | 'heading'>
+  /** Whether a pool of the chosen services is out of the answers, and responds with errors now. */
+  readonly respondsWithErrors: (incident: Incident, isChosen: ServiceChoice) => boolean
   readonly titleOf: (site: string) => string
   /** Present if the notice ends several incidents in a row. Its own incident joins these two. */
   readonly series?: { readonly first: Incident; readonly last: Incident }
@@ -60,9 +63,11 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const what = findings ? describeFindings({ ...alert, findings }, titleOf) : ofIncident()
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
   const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
-  const text = [...withHeading(`${label}${doubt}: ${what}.`, kind, status, context), ...describeFlapping(told)].join(
-    ' ',
-  )
+  const text = [
+    ...withHeading(`${label}${doubt}: ${what}.`, kind, status, context),
+    ...(kind === 'site_down' && status === 'down' ? describeConnected(alert.incident, context) : []),
+    ...describeFlapping(told),
+  ].join(' ')
   const listed = harms.filter((one) => kind === 'site_down' || kind === 'requests_failing' || one.kind === 'no_address')
   return { status, kind, subject, severity, seenFrom, update, text, link, harms: listed, incident }
 }
@@ -109,6 +114,17 @@ function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
     isNew: same.some(({ isNew }) => isNew),
     isFlapping: same.some(({ isFlapping }) => isFlapping),
   }))
+}
+
+/** A receiver hears only of its own services, and a repeated alert only of its own harms. */
+function describeConnected(
+  incident: Incident,
+  { harms, respondsWithErrors, titleOf }: NoticeContext,
+): readonly string[] {
+  const services = new Set(harms.map(({ service }) => service))
+  return respondsWithErrors(incident, (name) => services.has(name))
+    ? [connectedClientsWords([titleOf(incident.site)])]
+    : []
 }
 
 function describeFlapping(harms: readonly NoticedHarm[]): readonly string[] {

@@ -35,6 +35,7 @@ export interface Delivery {
 export interface Reporting {
   /** With a team, it speaks only of that team's services. */
   readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>
+  readonly respondsWithErrors: NoticeContext['respondsWithErrors']
   /** The record of an incident, by the id that any server gave it. */
   readonly findIncident: (id: string) => Incident | undefined
   /** Gets each attempt to deliver news, with this server's id of the incident. */
@@ -168,6 +169,7 @@ export class Courier {
       link: `${dashboardUrl(control)}/#now`,
       titleOf: (site) => sites.find(({ name }) => name === site)?.title ?? site,
       headline: () => this.#reporting.headline(target.team),
+      respondsWithErrors: this.#reporting.respondsWithErrors,
     }
     const notice = composeNotice({ ...alert, incident }, context)
     const describe = (keys: ReadonlySet<string>): string | undefined => describePart(alert, context, keys)

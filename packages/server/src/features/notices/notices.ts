@@ -6,6 +6,7 @@ import type { Note } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { History } from '../history/recorder.ts'
+import { respondsWithErrors } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import type { Status } from '../status/status.ts'
@@ -46,6 +47,7 @@ export function startNotices(
       const { teams } = server.served.current.compiled.configuration
       return statusHeadline(status.summary('', teams?.find(({ name }) => name === team)?.name))
     },
+    respondsWithErrors: (incident, isChosen) => respondsWithErrors(server.fleet, incident, isChosen),
     findIncident: (id) => recorder.find(id),
     onPage: (id, page) => recorder.addPage(id, page),
   }

@@ -5,6 +5,7 @@ import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import type { Server } from '../../core/server.ts'
 import type { ReadEnds } from '../credentials/credentials.ts'
+import { findErrorSites } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
@@ -30,7 +31,14 @@ export function startStatus(server: Server, incidents: IncidentTracker, readEnds
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string, team?: string): Summary => {
     const whole = buildSummary(server, incidents.open, dashboards, control)
-    return team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
+    const shown = team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
+    const isChosen = chooseServices(served.current.compiled.configuration, team)
+    const errorSites = findErrorSites(server.fleet, incidents.open, isChosen)
+    const sites = shown.sites.map((site) =>
+      errorSites.has(site.name) ? { ...site, respondsWithErrors: true as const } : site,
+    )
+    // A copy would compute `losses`, which the headline of a notification does not need.
+    return Object.assign(shown, { sites })
   }
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
