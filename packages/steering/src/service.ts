@@ -123,6 +123,8 @@ export interface Service {
   readonly onAllDown: OnAllDown
   /** Bounds of the answer's TTL, in seconds. */
   readonly ttl: { readonly max: number; readonly min: number }
+  /** How long programs keep an address beyond its TTL. Only drains read it. */
+  readonly lingerMs?: number
   /** Whether clients go on to the next site when one is full. */
   readonly capacity?: boolean
   /** Index of the client map whose classes this service uses; -1 if no step depends on the client. */

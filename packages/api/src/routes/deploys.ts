@@ -98,6 +98,7 @@ export const DEPLOY_ROUTES = {
       author: true,
       for: true,
       outage: true,
+      linger: true,
       dryRun: true,
     })
       .extend({
@@ -115,7 +116,7 @@ export const DEPLOY_ROUTES = {
     errors: [409, 429],
   },
   'GET /api/v1/drains/{id}': {
-    summary: 'Get which clients have not left a drained target, and whether it is healthy',
+    summary: 'Get which clients may still be sent to a drained target, and whether it is healthy',
     role: 'read',
     input: DRAIN_ID,
     output: DrainBody,

@@ -62,6 +62,10 @@ export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = named('OverrideMadeBody', () =>
   EffectBody().extend({
     override: OverrideBody(),
+    lingerSeconds: z
+      .number()
+      .optional()
+      .describe('the time after ttlSeconds in which programs may still connect to a drained target; absent if it is 0'),
     replaced: z
       .array(OverrideBody())
       .optional()
@@ -114,6 +118,12 @@ export const OVERRIDE_FIELDS = z.strictObject({
     .max(100)
     .optional()
     .describe('1 to 100 affected services whose outage is planned, so that it pages nobody; needs "for" or "expires"'),
+  linger: textFor(readDuration)
+    .pipe(z.number().max(3_600_000))
+    .optional()
+    .describe(
+      'a duration of at most 1h, such as 90s or 0s; replaces the key "linger" of the services in lingerSeconds',
+    ),
   dryRun: z.boolean().default(false).describe('true or false; true previews the effect and changes nothing'),
 })
 

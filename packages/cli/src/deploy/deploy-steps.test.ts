@@ -8,7 +8,7 @@ const REQUEST = { target: 'web/fra', reason: 'release', refuseOverload: true }
  * Runs a command of 20 s. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its second and input, and
  * may throw, or return fields of the response.
  */
-async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity } = {}) {
+async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity, request = REQUEST } = {}) {
   const [clock, done, notes, renewals] = [new TestClock(), [], [], []]
   const beganAt = clock.monotonicMs()
   const nowMs = () => clock.monotonicMs() - beganAt
@@ -34,7 +34,7 @@ async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infi
   })
   const start = async () => done.push('command') && { ended: sleep(20_000) }
   const pipeline = { client: clientOf(names[0]), note: (text) => notes.push(text), nowMs, sleep, after: clock.after }
-  const ending = steps(pipeline, REQUEST, { name: 'sh', start }, 10_000).then(
+  const ending = steps(pipeline, request, { name: 'sh', start }, 10_000).then(
     () => 'done',
     ({ message }) => message,
   )
@@ -99,6 +99,40 @@ test.each([
   ],
 ])('a deploy goes on if %s, and says so', async (_, differ, text) => {
   expect(await play(['a'], differ)).toMatchObject({ end: 'done', notes: expect.stringContaining(text) })
+})
+
+/** The second in which the deploy begins to check its target. Without a linger, that is after 5 s of caches and 20 s of the command. */
+async function checksFrom(names, differ, options) {
+  let first = Number.POSITIVE_INFINITY
+  const watch = (request, seconds, input) => {
+    if (request.endsWith('check')) first = Math.min(first, seconds)
+    return differ(request, input)
+  }
+  const { end } = await play(names, watch, options)
+  return end === 'done' ? first : end
+}
+
+test('a deploy runs its command after the longest linger of its servers, which does not count against the timeout', async () => {
+  const without = await checksFrom(['a', 'b'], () => ({}))
+  const lingers = { 'a deploys': 20, 'b deploys': 40 }
+  expect(await checksFrom(['a', 'b'], (request) => ({ lingerSeconds: lingers[request] }))).toBe(without + 40)
+})
+
+test('a deploy keeps its --linger at a server of 0.6.0', async () => {
+  const refuseUnknown = (_, input) => {
+    const unknown = ['linger', 'refuseOverload'].find((key) => key in input)
+    if (unknown) throw failureOf(400, `unknown parameter "${unknown}": expected target, reason`)
+  }
+  const without = await checksFrom(['a'], refuseUnknown)
+  expect(await checksFrom(['a'], refuseUnknown, { request: { ...REQUEST, linger: '30s' } })).toBe(without + 30)
+})
+
+test('"deploy begin" waits for the linger too', async () => {
+  const looks = []
+  const differ = (request, seconds) => (request.endsWith('{id}') ? looks.push(seconds) : { lingerSeconds: 40 })
+  const { notes } = await play(['a'], differ, { steps: begin })
+  expect(looks.at(-1)).toBeGreaterThanOrEqual(45)
+  expect(notes).toContain('waiting about 3 s for cached answers to expire, and 40 s more')
 })
 
 test('a token that expires is reported while the command runs, and then with the way to finish', async () => {

@@ -2,6 +2,7 @@ import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
 import { type Cancel, maxOf } from '@windrose/system'
 import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
 import { CommandFailure } from '../exit-code.ts'
+import { sendWithLinger } from '../overrides/linger.ts'
 import { progress } from '../progress/progress.ts'
 import { printTimeHere } from '../times.ts'
 import { awaitCaches, awaitHealth, type Healthy } from './follow-drain.ts'
@@ -38,7 +39,8 @@ export async function deploy(
         if (body !== undefined) hold(server, body)
       }
       if (made.isAlone) await refuseUndrained(pipeline, drains[0]!, made.override.target)
-      await awaitCaches(pipeline, drains, maxOf(bodies.map(({ ttlSeconds }) => ttlSeconds)))
+      const lingerSeconds = maxOf(bodies.map((one) => one.lingerSeconds ?? 0))
+      await awaitCaches(pipeline, drains, maxOf(bodies.map(({ ttlSeconds }) => ttlSeconds)), lingerSeconds)
       // A server that was silent may have returned meanwhile.
       if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, made.override.target)
       pipeline.note(`cached answers have expired; running ${command.name}`)
@@ -59,7 +61,7 @@ export async function begin(pipeline: Pipeline, request: Request): Promise<Deplo
   const drains = [{ id, client: pipeline.client }]
   await orWithdraw(pipeline, drains, async () => {
     if (made.isAlone) await warnOfUndrained(pipeline, drains[0]!, target)
-    await awaitCaches(pipeline, drains, made.ttlSeconds)
+    await awaitCaches(pipeline, drains, made.ttlSeconds, made.lingerSeconds)
   })
   pipeline.note(`cached answers have expired; after the deploy, run: windrose deploy end ${id}`)
   return made
@@ -73,8 +75,10 @@ export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<
 async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<DeployMadeBody> {
   progress('moving the clients on all servers')
   // Only the response tells which drain to end after Ctrl-C.
-  const send = (body: Request): Promise<DeployMadeBody> =>
-    client.call('POST /api/v1/deploys', body, { ignoresCtrlC: true, timeoutMs: 30_000 })
+  const send = (wanted: Request): Promise<DeployMadeBody> =>
+    sendWithLinger(wanted, (body) =>
+      client.call('POST /api/v1/deploys', body, { ignoresCtrlC: true, timeoutMs: 30_000 }),
+    )
   const made = await send(request)
     .catch((error: Error) => {
       if (!error.message.startsWith('unknown parameter "refuseOverload"')) throw error

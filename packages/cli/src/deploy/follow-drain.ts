@@ -2,18 +2,20 @@ import type { DeployCheckBody } from '@windrose/api'
 import { printFirst } from '@windrose/text'
 import { NotFound } from '../client/request-failures.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { printLinger } from '../overrides/linger.ts'
 import { describeObstacles } from '../overrides/obstacles.ts'
 import { progress } from '../progress/progress.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
 
-/** Waits until the clients have been away for a whole TTL. Throws a CommandFailure as soon as some would be worse off. */
+/** Waits until the target has been out of the answers for a TTL and a linger (T12). Throws a CommandFailure as soon as clients would be worse off. */
 export async function awaitCaches(
   pipeline: Pipeline,
   drains: readonly DrainHandle[],
   ttlSeconds: number,
+  lingerSeconds = 0,
 ): Promise<void> {
   const { nowMs, sleep, signal, note } = pipeline
-  note(`waiting about ${ttlSeconds} s for cached answers to expire`)
+  note(`waiting about ${ttlSeconds} s for cached answers to expire${printLinger(lingerSeconds)}`)
   let known = Number.POSITIVE_INFINITY
   for (let leftAt = nowMs(), reachedAt = leftAt; ; await sleep(POLL_MS)) {
     const { bodies, hadGap } = await lookAt(pipeline, drains, ({ id, client }) =>
@@ -33,7 +35,7 @@ export async function awaitCaches(
     // Clients may have been sent there while nobody looked.
     if (hadGap || lapses > known) leftAt = nowMs()
     known = lapses
-    const seconds = Math.ceil(ttlSeconds + ROUNDING_SECONDS - (nowMs() - leftAt) / 1000)
+    const seconds = Math.ceil(ttlSeconds + lingerSeconds + ROUNDING_SECONDS - (nowMs() - leftAt) / 1000)
     if (seconds <= 0) return
     progress(`cached answers expire in ${seconds} s`)
   }

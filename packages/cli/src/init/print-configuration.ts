@@ -66,6 +66,8 @@ check_defaults:
     `services:
   web:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
+    # Browsers and Java keep an address for longer than its TTL. Deploys wait for them.
+    linger: 70s
     pools:
 ${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
     `zones:

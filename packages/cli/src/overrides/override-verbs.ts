@@ -29,6 +29,7 @@ import type {
   UNDRAIN,
 } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
+import { printLinger, readLinger, sendWithLinger } from './linger.ts'
 import { describeObstacles, describeStaying } from './obstacles.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
@@ -44,6 +45,8 @@ export function drain(input: InputOf<typeof DRAIN>): Promise<void> {
     throw new CommandFailure('--timeout is for a deploy: add "-- COMMAND", or use --for', ExitCode.usage)
   if (input.allowOverload)
     throw new CommandFailure('--allow-overload is for a deploy: add "-- COMMAND", or remove it', ExitCode.usage)
+  if (input.linger !== undefined && !input.wait)
+    throw new CommandFailure('--linger lengthens a wait: add --wait or "-- COMMAND", or remove it', ExitCode.usage)
   return setOverride({ ...input, action: 'drain' })
 }
 
@@ -58,19 +61,22 @@ export function readRequest(input: InputOf<typeof DEPLOY_BEGIN>): Input<'POST /a
     throw new CommandFailure('--outage needs an end: add a duration, such as --for 2h', ExitCode.usage)
   if (span) readDurationOption('--for', span)
   const outage = input.outage === undefined ? {} : { outage: input.outage.split(',').map((name) => name.trim()) }
-  return { target, reason, author: input.author || userName(), ...(span && { for: span }), ...outage, dryRun }
+  const author = input.author || userName()
+  return { target, reason, author, ...(span && { for: span }), ...outage, ...readLinger(input), dryRun }
 }
 
 /** `windrose override set`, which also takes the options of a drain. */
 export async function setOverride(
-  input: InputOf<typeof OVERRIDE_SET> & Pick<InputOf<typeof DRAIN>, 'share' | 'wait'>,
+  input: InputOf<typeof OVERRIDE_SET> & Pick<InputOf<typeof DRAIN>, 'share' | 'wait' | 'linger'>,
 ): Promise<void> {
   const { action, from, wait = false, dryRun = false, json = false } = input
   const share = input.share === undefined ? {} : { share: readShareOption(input.share) }
   const request = { ...readRequest(input), action, ...(from && { from: readMoment(from, new Date()) }), ...share }
   const client = clientOf(input)
-  const effect = await client.call('POST /api/v1/overrides', request).catch(noteLostResponse)
-  const { override, ttlSeconds, warnings } = effect
+  const effect = await sendWithLinger(request, (body) => client.call('POST /api/v1/overrides', body)).catch(
+    noteLostResponse,
+  )
+  const { override, ttlSeconds, lingerSeconds = 0, warnings } = effect
   for (const warning of warnings) printNote(`warning: ${warning}`)
   if (json) printJson(effect)
   else printEffect(effect, dryRun)
@@ -87,13 +93,17 @@ export async function setOverride(
   const obstacles = await listObstacles(client, override, wait)
   for (const obstacle of obstacles) printNote(`warning: ${obstacle}`)
   if (!wait) return
-  printNote(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
+  printNote('connected clients stay until their connections close: see docs/connected-clients.md')
+  printNote(
+    `waiting ${ttlSeconds} s until cached answers with ${override.target} have expired${printLinger(lingerSeconds)}`,
+  )
   progress('waiting for cached answers to expire')
-  await pause(ttlSeconds * 1000)
+  const waitSeconds = ttlSeconds + lingerSeconds
+  await pause(waitSeconds * 1000)
   const left = await listObstacles(client, override, true)
   if (left.length > 0) printNote(`do not shut ${override.target} down: ${left.join('; ')}`)
   else if (obstacles.length > 0)
-    printNote(`the clients left late: wait ${ttlSeconds} s more for cached answers to expire`)
+    printNote(`the clients left late: wait ${waitSeconds} s more for cached answers to expire`)
   else if (!json) print('cached answers have expired')
   if (override.share !== undefined)
     printNote(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
@@ -118,7 +128,7 @@ async function listObstacles(
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     // A server of 0.4.0 does not have the route.
-    return error instanceof NotFound ? [] : [`cannot tell whether the clients have left: ${error.message}`]
+    return error instanceof NotFound ? [] : [`cannot tell whether new connections go elsewhere: ${error.message}`]
   }
 }
 

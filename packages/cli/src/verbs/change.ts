@@ -24,6 +24,10 @@ const TIMEOUT_OPTION = {
   '--timeout <duration>': 'how long the target may take to be healthy after the deploy (default: 5m)',
 }
 
+const LINGER_OPTION = {
+  '--linger <duration>': 'how long to wait after the TTL, for programs that keep an address (default: the key linger)',
+}
+
 const OVERLOAD_OPTION = { '--allow-overload': 'deploy even if the remaining sites cannot carry the load' }
 
 export const DRAIN = defineVerb({
@@ -33,7 +37,7 @@ export const DRAIN = defineVerb({
   arguments: {
     ...TARGET_ARGUMENT,
     '[command...]': {
-      help: 'after "--": a deploy to run once the clients have left; the drain ends when the target is healthy again',
+      help: 'after "--": a deploy to run once new connections go elsewhere; the drain ends when the target is healthy again',
       as: 'command',
       afterDashes: true,
     },
@@ -42,6 +46,7 @@ export const DRAIN = defineVerb({
     ...OVERRIDE_OPTIONS,
     '--share <percent>': 'move only this share of the clients, such as 25%; always the same ones',
     '--wait': 'wait until cached answers have expired',
+    ...LINGER_OPTION,
     ...TIMEOUT_OPTION,
     ...OVERLOAD_OPTION,
     ...JSON_AND_FLEET,
@@ -60,9 +65,10 @@ const { '--from <time>': _, ...DEPLOY_OPTIONS } = OVERRIDE_OPTIONS
 
 export const DEPLOY_BEGIN = defineVerb({
   name: 'begin',
-  description: 'drain a target if its clients can leave, wait until they have, and print the id of the drain',
+  description:
+    'drain a target if its clients can leave, wait until new connections go elsewhere, and print the id of the drain',
   arguments: TARGET_ARGUMENT,
-  options: { ...DEPLOY_OPTIONS, ...OVERLOAD_OPTION, ...JSON_AND_FLEET },
+  options: { ...DEPLOY_OPTIONS, ...LINGER_OPTION, ...OVERLOAD_OPTION, ...JSON_AND_FLEET },
   examples: ['shop/fra --reason "release 4.2"'],
 })
 

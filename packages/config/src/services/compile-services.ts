@@ -98,6 +98,7 @@ export function compileServices(
         onAllDown: isWord ? whenDown : 'serve_all',
         ...(isWord ? {} : { lastResort: whenDown }),
         ttl: compileTtl(compilation, name, service),
+        ...(service.linger > 0 && { lingerMs: service.linger }),
         ...compileCapacity(compilation, name, service, inventory),
         clientMap: -1,
         ...(service.ecs ? {} : { byResolver: true }),

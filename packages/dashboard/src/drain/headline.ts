@@ -66,7 +66,7 @@ export function drainHeadline({ site, sites, clients, isOneService, percent = 10
   }
   return {
     heading: `Draining ${drained} sends ${what}.`,
-    lead: stay || 'Users get no errors if the site keeps running until cached answers expire.',
+    lead: stay || 'New connections go elsewhere once cached answers expire. Connected clients stay.',
   }
 }
 

@@ -139,7 +139,7 @@ const DAY_MS = 86_400_000
 function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
   const endpoints = printCount(affected.endpoints.length, 'endpoint')
   const services = `${printCount(affected.services.length, 'service')}: ${printList(affected.services, 20)}`
-  return `Affects ${endpoints} of ${services}. Cached answers expire within ${printRoughDuration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`
+  return `Affects ${endpoints} of ${services}. Cached answers expire within ${printRoughDuration(ttlSeconds * 1000)}; browsers keep an address longer, and connected clients stay.`
 }
 
 interface OverrideButtonProps extends OverrideOptions {

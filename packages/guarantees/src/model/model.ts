@@ -201,7 +201,7 @@ export const MODEL: readonly Row[] = [
     // TTLs, other records, and whether a server answers at all.
     treatment: 'no effect',
     keys: {
-      'services.*': 'ttl ttl.max ttl.min',
+      'services.*': 'ttl ttl.max ttl.min linger',
       'zones.*': 'acme dnssec dnssec.keys records.primaries records.tsig updates.tsig updates.acme',
       'zones.*.secondaries': 'tsig allow notify',
       '': 'listen server revisions state_dir teams',

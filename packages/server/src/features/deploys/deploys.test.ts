@@ -104,6 +104,56 @@ test('announced services may stay, for a time that is longer than the TTL', asyn
   expect(staying.map(({ service }) => service)).toEqual(['tax', 'outer'])
 })
 
+const LINGERING = COMPANY.replace('app: { policy', 'app: { linger: 70s, policy').replace(
+  'db: { policy',
+  'db: { linger: 1500ms, policy',
+)
+const APP_DOWN = '10.0.1.1 down, 10.0.1.2 down, 10.0.1.3 down'
+
+test.each([
+  ['app/fra', '', {}, 70],
+  ['fra', '', {}, 70],
+  ['db/fra', '', {}, 2],
+  ['web/fra', '', {}, undefined],
+  ['web/fra', '', { linger: '2m' }, 120],
+  ['app/fra', '', { linger: '5s' }, 5],
+  ['app/fra', '', { linger: '0s' }, undefined],
+  ['app/fra', '10.0.1.1 down', {}, 70],
+  ['app/fra/10.0.1.1', '10.0.1.1 down', {}, undefined],
+  ['app/fra', APP_DOWN, {}, undefined],
+  ['app/fra', APP_DOWN, { linger: '2m' }, undefined],
+  ['fra', APP_DOWN, {}, 2],
+])('a deploy or drain of %s after "%s" with %j lingers for %s s', async (target, steps, more, seconds) => {
+  const { play, deploy, api } = await open({}, LINGERING)
+  await play(steps)
+  const asked = { ...more, dryRun: true }
+  const drain = await api.post('/api/v1/overrides', { target, action: 'drain', reason: 'why', ...asked })
+  const bodies = [(await deploy(target, asked)).json(), drain.json()]
+  expect(bodies.map(({ override, lingerSeconds }) => [override.action, lingerSeconds])).toEqual(
+    bodies.map(() => ['drain', seconds]),
+  )
+})
+
+test('a planned drain lingers although its target is down now, and a forced "down" does not linger', async () => {
+  const { play, api } = await open({}, LINGERING)
+  const lingerOf = async (more) =>
+    (await api.post('/api/v1/overrides', { target: 'app/fra', reason: 'why', dryRun: true, ...more })).json()
+      .lingerSeconds
+  expect(await lingerOf({ action: 'down' })).toBeUndefined()
+  await play(APP_DOWN)
+  expect(await lingerOf({ action: 'drain', from: '2099-01-01T00:00:00Z' })).toBe(70)
+})
+
+test('a deploy is refused at once if its drain would end during the linger, or its linger is above an hour', async () => {
+  const { deploy, fleet } = await open({}, LINGERING)
+  const { ttlSeconds } = (await deploy('app/fra', { dryRun: true })).json()
+  const span = `${ttlSeconds + 69}s`
+  expect((await deploy('app/fra', { for: span })).json().detail).toMatch(/too early: caches, a linger of 70 s and/)
+  expect((await deploy('app/fra', { linger: '61m' })).json().detail).toContain('at most 1h')
+  expect(fleet.overrides.inForce).toEqual([])
+  expect((await deploy('app/fra', { for: span, linger: '0s' })).json()).toMatchObject({ ttlSeconds })
+})
+
 test('an announced outage does not let a second deploy take the last pool, also beside a fence', async () => {
   const fenced = 'policy: [{ geo: { areas: { "country:DE": { sites: [fra], fence: on }, default: [iad, fra] } } }]'
   const { deploy, play } = await open({}, COMPANY.replace('policy: nearest', fenced))

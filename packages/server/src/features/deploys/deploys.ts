@@ -61,12 +61,12 @@ export function startDeploys(
       ? maker.draft({ ...asked, action: 'drain' }, caller)
       : proposed
     const target = readTarget(fleet, drain.target)
-    const leastSeconds = rest.effect.ttlSeconds + checkSeconds(target)
-    if (asked.for !== undefined && asked.for <= leastSeconds * 1000)
-      throw new ApiError(
-        400,
-        `the drain would end too early: caches and checks need ${leastSeconds} s, besides the command`,
-      )
+    const leastSeconds = rest.effect.ttlSeconds + rest.lingerSeconds + checkSeconds(target)
+    if (asked.for !== undefined && asked.for <= leastSeconds * 1000) {
+      const needs =
+        rest.lingerSeconds === 0 ? 'caches and checks' : `caches, a linger of ${rest.lingerSeconds} s and checks`
+      throw new ApiError(400, `the drain would end too early: ${needs} need ${leastSeconds} s, besides the command`)
+    }
     const draft = { ...rest, override: { ...drain, deploy: readBefore(drain, target) } }
     admission.refuseEarly(draft.override, target, load)
     const alone = fleet.hasStores ? {} : { isAlone: true }

@@ -17,6 +17,7 @@ import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
+import { findLinger } from './linger.ts'
 import { preview } from './preview.ts'
 import { describeOverride, logCleared, logMade, printOverride } from './print-override.ts'
 import { refuseTeamOveruse } from './team-overuse.ts'
@@ -27,6 +28,7 @@ export interface Draft {
   /** It is computed before the override is in force, to compare with the present state. */
   readonly effect: PreviewBody
   readonly isForDuration: boolean
+  readonly lingerSeconds: number
 }
 
 /** Turns requests into overrides. */
@@ -43,7 +45,7 @@ export class OverrideMaker {
 
   /** Checks a request, and changes nothing. Throws an ApiError. */
   draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): Draft {
-    const { host, served } = this.#server
+    const { host, served, fleet } = this.#server
     const { action, reason, from, for: durationMs, share = 1, outage } = asked
     const createdAt = host.clock.wallMs()
     const { target, effect } = preview(
@@ -81,11 +83,13 @@ export class OverrideMaker {
       createdAt,
       ...times,
     }
-    return { override, effect, isForDuration: durationMs !== undefined && from === undefined }
+    const isForDuration = durationMs !== undefined && from === undefined
+    const lingerSeconds = findLinger(fleet, override, effect.affected.services, asked.linger)
+    return { override, effect, isForDuration, lingerSeconds }
   }
 
   /** The response to a dry run. It reads the overrides in force at once, and then waits for the proof of the guarantees. */
-  async describe({ override, effect }: Draft, signal: AbortSignal): Promise<OverrideMadeBody> {
+  async describe({ override, effect, lingerSeconds }: Draft, signal: AbortSignal): Promise<OverrideMadeBody> {
     const { replaced, notes } = findReplaced(override, this.#server.fleet.overrides.inForce)
     const warnings = effect.warnings.map((text) =>
       override.percent === undefined ? text : `for a full drain: ${text}`,
@@ -97,6 +101,7 @@ export class OverrideMaker {
       ...(replaced.length > 0 && { replaced: replaced.map(printOverride) }),
       affected: effect.affected,
       ttlSeconds: effect.ttlSeconds,
+      ...(lingerSeconds > 0 && { lingerSeconds }),
       warnings: [...warnings, ...notes, ...warnOfPlatform(this.#server, override, effect), ...(await broken)],
       servers: { have: [], missing: [] },
     }

@@ -2,9 +2,9 @@ import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { noticesOf } from '../notices/notice.ts'
-import { addressOf, TEAM, TTL_MS } from './team.ts'
+import { addressOf, LINGER_MS, TEAM, TTL_MS } from './team.ts'
 
-/** Judges T7 for a service with one address at each of two sites. */
+/** Judges T7 and T12 for a service with one address at each of two sites. */
 export class DeployJudge {
   readonly sites: readonly string[]
   /** When any server last answered with an address. */
@@ -45,6 +45,12 @@ export class DeployJudge {
     world.rule(
       'T7 clients',
       isExcused ? 'ET10' : brokenBy(ageMs < TTL_MS && `${site} is deployed ${ageMs} ms after an answer with it`),
+    )
+    // After a fault, a server may take a pool that works for down, and then it does not linger.
+    if (network.episodes.length > 0) return
+    world.rule(
+      'T12',
+      brokenBy(ageMs < TTL_MS + LINGER_MS && `${site} is deployed during its linger, after ${ageMs} ms`),
     )
   }
 }

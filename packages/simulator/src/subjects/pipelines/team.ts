@@ -4,6 +4,7 @@ import { addressAt, type Layout } from '../../world/layout.ts'
 /** The name of the team, of its token, and of the service that it deploys. */
 export const TEAM = 'cart'
 export const TTL_MS = 5000
+export const LINGER_MS = 4000
 /** The team's other service has no checks, so only overrides change its answers. */
 export const UNCHECKED = { service: 'cart-db', label: 'db.cart', hosts: [2, 3] } as const
 
@@ -16,7 +17,7 @@ export function teamFile(layout: Layout, sites: readonly string[]): string {
   const pools = Object.fromEntries(sites.map((site) => [site, [addressOf(layout, site)]]))
   return JSON.stringify({
     services: {
-      [TEAM]: { policy: 'all', checks: ['tcp'], ttl: `${TTL_MS / 1000}s`, pools },
+      [TEAM]: { policy: 'all', checks: ['tcp'], ttl: `${TTL_MS / 1000}s`, linger: `${LINGER_MS}ms`, pools },
       [service]: { policy: 'all', pools: { [home]: hosts.map((host) => addressOf(layout, home, host)) } },
     },
     zones: { [ZONE]: { steer: { [TEAM]: TEAM, [label]: service } } },
