@@ -52,6 +52,7 @@ export const HEAVY_PEERS = {
   apache2: 'apache2-bin',
   bird: 'bird2',
   busybox: 'busybox',
+  caddy: 'caddy',
   // The plugin brings certbot with it.
   certbot: 'python3-certbot-dns-rfc2136',
   chromium: 'chromium',
