@@ -25,7 +25,7 @@ const DEFAULTS = { rounds: '15', slice: '500', soak: '600', changes: '100' } as 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About two hours.
-The suites outage, unreliable, large, main, probes, xdp and flood need root.
+The suites outage, unreliable, clients, large, main, probes, xdp and flood need root.
 On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}

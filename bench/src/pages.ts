@@ -1,4 +1,5 @@
 import { daySection } from './capacity/day-section.ts'
+import { realClients } from './clients/real-clients.ts'
 import { agentCapacity } from './health/agent-capacity.ts'
 import { fleetSize } from './health/fleet-size.ts'
 import { watching } from './health/watching.ts'
@@ -79,6 +80,14 @@ const RIVALS = [
   debian('unbound'),
   debian('nft', 'nftables'),
 ]
+const CLIENTS_AND_PROXIES = [
+  ...ESTATE,
+  ...['haproxy', 'caddy', 'unbound', 'chromium', 'firefox-esr', 'curl'].map((program) => debian(program)),
+  debian('certutil', 'libnss3-tools'),
+  debian('go', 'golang-go golang-golang-x-net-dev'),
+  debian('javac', 'default-jdk-headless'),
+  debian('python3', 'python3-requests'),
+]
 const VETH = { programs: [...GDNSD, debian('ethtool')], needsRoot: true } as const
 const skipsDatabase = true
 
@@ -139,6 +148,10 @@ export const PAGES: readonly Page[] = [
       unreliable: { run: unreliableSites, programs: [...RIVALS, NGINX], needsRoot: true, skipsDatabase },
       outage: { run: outage, programs: RIVALS, needsRoot: true, skipsDatabase },
     },
+  },
+  {
+    file: 'CLIENTS.md',
+    suites: { clients: { run: realClients, programs: CLIENTS_AND_PROXIES, needsRoot: true, skipsDatabase } },
   },
   {
     file: 'TEAMS.md',

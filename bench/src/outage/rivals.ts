@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { RedisProcess } from '../health/redis-process.ts'
 import { type Command, endProcess, startPeer } from '../peers/peer.ts'
+import { unboundCommand } from '../peers/unbound.ts'
 import { COMMAND, checkOfInit, serveCommand, writeConfiguration } from '../peers/windrose.ts'
 import { takePort } from '../suites/bench.ts'
 import { WORLD, ZONE } from '../world/world.ts'
@@ -151,24 +152,7 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
   }
 
   async #behindResolver(rival: Omit<Rival, 'resolverPort'>): Promise<Rival> {
-    const resolverPort = await this.#start('unbound', (folder, port) => {
-      const settings = `server:
-  interface: 127.0.0.1@${port}
-  directory: "${folder}"
-  username: ""
-  chroot: ""
-  pidfile: ""
-  use-syslog: no
-  do-ip6: no
-  do-not-query-localhost: no
-  module-config: "iterator"
-  local-zone: "${ZONE}." transparent
-stub-zone:
-  name: "${ZONE}."
-  stub-addr: 127.0.0.1@${rival.port}\n`
-      writeFileSync(join(folder, 'unbound.conf'), settings)
-      return { program: 'unbound', args: ['-d', '-c', join(folder, 'unbound.conf')] }
-    })
+    const resolverPort = await this.#start('unbound', (folder, port) => unboundCommand(folder, port, rival.port))
     return { ...rival, resolverPort }
   }
 
