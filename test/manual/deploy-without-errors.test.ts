@@ -9,7 +9,7 @@ testHowTo('deploy-without-errors', async (lab, page) => {
   await operator.run('chmod +x stand-ins/* && PATH=$PWD/stand-ins:$PATH')
   await lab.untilShown('operator', 'windrose deploy begin web/fra --dry-run', /could begin now/)
   expect(await page.through('windrose drain')).toMatch(
-    /in force at fra\/ns1, iad\/ns2.*\(linger\).*reload nginx.*stop shop.*is healthy/s,
+    /in force at fra\/ns1, iad\/ns2.*--linger.*reload nginx.*stop shop.*is healthy/s,
   )
   await page.through('deploy begin')
   await lab.untilAnswered(AMERICA, '192.0.2.10')

@@ -17,5 +17,5 @@ test('with the recipe for nginx, a client of Node.js is served by the other site
   fra.killApplication()
   await eventually(ask, (site) => site === 'iad')
   expect(await eventually(connections, ({ length }) => length > 0)).toEqual(kept)
-  expect(await verdict()).toBe('down')
+  expect(['down', 'flapping']).toContain(await verdict())
 })

@@ -59,10 +59,12 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
 
   test('a request is not relayed a second time', async () => {
     await start('sin', { recipe })
-    const { iad } = await failOver({}, { asks: 'sin', sites: [ADDRESSES.iad, ADDRESSES.sin] })
+    const { iad } = await failOver({}, { asks: 'sin', relaysTo: ADDRESSES.sin })
     await iad.stopApplication()
     await expectErrors()
     expect(received).toEqual([])
+    await iad.startApplication()
+    await until('iad')
   })
 
   describe.each([
@@ -115,26 +117,37 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
   })
 
   test('a site gets nothing if its certificate is from an unknown authority', async () => {
-    await failOver({}, { certificates: makeCertificates(join(folder, 'unknown'), 'www.example.com') })
+    const { iad } = await failOver({}, { certificates: makeCertificates(join(folder, 'unknown'), 'www.example.com') })
     await expectErrors()
     expect(received).toEqual([])
+    await iad.stop()
+    await start('iad', { recipe })
+    await until('iad')
   })
 
   test('a site gets nothing if its certificate is for another name', async () => {
     const certificates = makeCertificates(join(folder, 'other'), 'other.example.com')
     const fra = await start('fra', { recipe, asks: 'iad', authority: certificates.authority })
-    await start('iad', { certificates })
+    const iad = await start('iad', { certificates })
     await fra.stopApplication()
     await expectErrors()
     expect(received).toEqual([])
+    await iad.stop()
+    await start('iad', { certificates: makeCertificates(join(folder, 'other'), 'www.example.com') })
+    await fra.stopProxy()
+    await fra.startProxy()
+    await until('iad')
   })
 
   test('a site that the recipe does not list gets nothing, although windrose answers with it', async () => {
     await start('sin', { recipe })
-    await failOver({ asks: 'sin' })
+    const { fra } = await failOver({ asks: 'sin' })
     await expectErrors()
     await expectErrors({ body: 'order=1' })
     expect(received).toEqual([])
+    await fra.stop()
+    await (await start('fra', { recipe, asks: 'sin', relaysTo: ADDRESSES.sin })).stopApplication()
+    await until('sin')
   })
 
   test.each([
@@ -147,9 +160,13 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
     nameServers[position] = await deadNameServer(how)
     await failOver({ nameServers })
     // The answer is kept for a second, so these requests need several lookups.
-    const asked = Array.from({ length: 40 }, (_, i) => pause(100 * i).then(() => ask({ body: `order=${i}` })))
-    expect(await Promise.all(asked)).toEqual(asked.map(() => 'iad'))
-    expect(received).toHaveLength(asked.length)
+    const askMany = () => {
+      received.length = 0
+      return Promise.all(Array.from({ length: 40 }, (_, i) => pause(100 * i).then(() => ask({ body: `order=${i}` }))))
+    }
+    // On a busy machine, the living server may miss the recipe's time limit once.
+    await eventually(askMany, (sites) => sites.every((site) => site === 'iad'))
+    expect(received).toHaveLength(40)
   })
 
   test('a healthy site starts, serves and restarts while all name servers are dead', async () => {

@@ -82,7 +82,7 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
       {
         ...{ folder: join(folder, name), address: ADDRESSES[name], port, hasHttp2: true, host: HOST, certificates },
         steeredName: `${asks}.gslb.example`,
-        sites: [ADDRESSES.fra, ADDRESSES.iad],
+        relaysTo: name === 'fra' ? ADDRESSES.iad : ADDRESSES.fra,
         nameServers: [nameServer, nameServer],
         ...more,
       },

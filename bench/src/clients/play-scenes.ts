@@ -117,7 +117,7 @@ function makeTrial(scene: Scene, index: number, { folder, nameServer, ...stage }
           ...stage,
           ...{ folder: join(folder, `${name}-${site}`), address: addresses[i]!, port: PORT, host, steeredName: host },
           recipe: scene.recipe,
-          sites: addresses,
+          relaysTo: addresses[1 - i]!,
           nameServers: [nameServer, nameServer],
           // Java fails a request if its HTTP/2 connection is closed with it.
           ...(scene === KEEPS_ADDRESS && { closesConnections: true, hasHttp2: false }),

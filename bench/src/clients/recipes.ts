@@ -22,8 +22,8 @@ export interface ProxySettings {
   readonly authority?: string | undefined
   /** `address:port` */
   readonly application: string
-  /** Two addresses that it may relay to. */
-  readonly sites: readonly [string, string]
+  /** The address of the other site that its recipe lists. */
+  readonly relaysTo: string
   /** Two of `address:port`. */
   readonly nameServers: readonly [string, string]
   /** A plain nginx then closes each connection after its request. */
@@ -41,8 +41,8 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
     'www.gslb.example.com': settings.steeredName,
     '/etc/ssl/private/www.pem': certificates.server,
     '127.0.0.1:8080': settings.application,
-    '192.0.2.10': settings.sites[0],
-    '198.51.100.10': settings.sites[1],
+    '198.51.100.10': settings.relaysTo,
+    '203.0.113.10': '127.0.0.3',
     '192.0.2.1': RELAYS_COME_FROM,
     '198.51.100.1': '127.0.0.2',
     '192.0.2.53:53': settings.nameServers[0],
@@ -58,15 +58,15 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
       'h2,': hasHttp2 ? 'h2,' : '',
       '-www': `-${address}-${port}`,
     })
-    // Without a limit, HAProxy reserves memory for as many connections as it may have open files.
-    return { text: `global\n    maxconn 1000\n${text}`, program: 'haproxy', args: ['-db', '-f', file] }
+    // -dW makes a warning an error. Without a limit, HAProxy reserves memory for as many connections as it may have open files.
+    return { text: `global\n    maxconn 1000\n${text}`, program: 'haproxy', args: ['-db', '-dW', '-f', file] }
   }
   if (recipe === 'Caddy') {
     const site = `${host}:${port} {\n\tbind ${address}`
     const options = `admin off\nauto_https off\nservers {\nprotocols h1${hasHttp2 ? ' h2' : ''}\n}`
     const home = ['HOME', 'XDG_DATA_HOME', 'XDG_CONFIG_HOME'].map((name) => `${name}=${folder}`)
     return {
-      text: `{\n${options}\n}\n${fillIn('Caddyfile', { ...common, 'www.example.com {': site })}`,
+      text: `{\n${options}\n}\n${fillIn('Caddyfile', { ...common, 'www.example.com {': site, '192.0.2.10': address })}`,
       program: 'env',
       args: [...home, `SSL_CERT_FILE=${authority}`, 'caddy', 'run', '--adapter=caddyfile', `--config=${file}`],
     }
@@ -91,7 +91,8 @@ function fillIn(name: string, values: Readonly<Record<string, string>>): string 
   const recipe = readFileSync(new URL(`../../../deploy/proxies/${name}`, import.meta.url), 'utf8')
   const examples = Object.keys(values).sort((a, b) => b.length - a.length)
   const text = recipe.replace(new RegExp(examples.join('|').replace(/[.{]/g, '\\$&'), 'g'), (one) => values[one]!)
-  const fault = examples.find((one) => !recipe.includes(one)) ?? /\b(192\.0\.2|198\.51\.100)\.\d+/.exec(text)?.[0]
+  const fault =
+    examples.find((one) => !recipe.includes(one)) ?? /\b(192\.0\.2|198\.51\.100|203\.0\.113)\.\d+/.exec(text)?.[0]
   if (fault !== undefined) throw new Error(`the example "${fault}" does not fit deploy/proxies/${name}`)
   return text
 }

@@ -28,5 +28,5 @@ export async function sendWithLinger<Request extends { readonly linger?: string 
 
 /** Continues a note about the wait for cached answers. */
 export function printLinger(seconds: number): string {
-  return seconds === 0 ? '' : `, and ${seconds} s more for programs that keep an address longer (linger)`
+  return seconds === 0 ? '' : `, and ${seconds} s more for programs that keep an address longer (--linger changes that)`
 }
