@@ -5,7 +5,6 @@ import {
   type Check,
   earlierOf,
   hasRoles,
-  NO_END,
   probeRoundMs,
   riseTimeMs,
   TargetState,
@@ -84,7 +83,7 @@ export class PendingFailovers {
     const { service, position, family, endpointIndex, situation } = look
     const [{ now }, { health }] = [situation, endpointIndex.table]
     const dead = findDead(look)
-    const checks = probedChecks(dead, endpointIndex)
+    const checks = dead.flatMap((one) => probedTargets(one, endpointIndex)).map((i) => endpointIndex.targets[i]!.check)
     // A cluster with roles has chosen its active machine itself.
     if (checks.length === 0 || checks.some(hasRoles)) return undefined
     const hadClients = own.failover !== undefined || (own.okUntil === now && ejectedUntil(own.move) <= now)
@@ -102,16 +101,18 @@ export class PendingFailovers {
     // A standby that is seldom probed must not keep the clients at a dead pool for minutes.
     const checkMs = maxOf(failed.map(turnMs))
     const theirsMs = Math.min(checkMs, maxOf(findPacingChecks(better, look).map(probeRoundMs)))
-    const roundEndsAt = addMs(now, maxOf([theirsMs, ...failed.map(probeRoundMs)]))
-    const { at, latestAt } = own.failover ?? UNSCHEDULED
-    if (at === NO_END) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, checkMs) }
+    const ownMs = maxOf(failed.map(probeRoundMs))
+    const roundEndsAt = addMs(now, Math.max(theirsMs, ownMs))
+    const { at, latestAt, roundMs } = own.failover ?? UNSCHEDULED
+    // When a quick check rises, a slow one may keep the pool down only because it has not probed since the failure ended.
+    if (ownMs > roundMs) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, checkMs), roundMs: ownMs }
     const hasJustRisen = better.some((one) => this.#records.of(one).memory.turnedAt === now)
-    const endsAt = hasJustRisen || mayTurn(dead, better, look) ? earlierOf(roundEndsAt, latestAt) : at
+    const endsAt = earlierOf(roundEndsAt, hasJustRisen || mayTurn(dead, better, look) ? latestAt : at)
     // Other vantages report a verdict at once, but a first success only later. So their verdicts get the time to rise.
     const riseMs = isSeenHere(dead, look)
       ? 0
       : BEAT_MS + maxOf(failed.map((one) => riseTimeMs(one) - probeRoundMs(one)))
-    return now < addMs(endsAt, riseMs) ? { at: endsAt, latestAt } : undefined
+    return now < addMs(endsAt, riseMs) ? { at: endsAt, latestAt, roundMs } : undefined
   }
 }
 
@@ -162,16 +163,15 @@ function isInLine({ service, position, family, endpointIndex }: Look, hadClients
 
 /** The quickest check of each endpoint, among those that are down if any is. A slow one beside it, as of a certificate, delays nothing. */
 function findPacingChecks(some: readonly Endpoint[], { endpointIndex, situation }: Look): readonly Check[] {
-  const { endpoints, targets } = endpointIndex
-  return some.flatMap(({ index }) => {
-    const probed = endpoints[index]!.counting.filter((i) => targets[i]!.check.type !== 'push')
+  const { targets } = endpointIndex
+  return some.flatMap((one) => {
+    const probed = probedTargets(one, endpointIndex)
     const down = probed.filter((i) => situation.states[0]![i] === TargetState.down)
     const checks = (down.length > 0 ? down : probed).map((i) => targets[i]!.check)
     return checks.sort((a, b) => probeRoundMs(a) - probeRoundMs(b)).slice(0, 1)
   })
 }
 
-function probedChecks(some: readonly Endpoint[], { endpoints, targets }: EndpointIndex): readonly Check[] {
-  const checks = some.flatMap(({ index }) => endpoints[index]!.counting.map((i) => targets[i]!.check))
-  return [...new Set(checks)].filter(({ type }) => type !== 'push')
+function probedTargets({ index }: Endpoint, { endpoints, targets }: EndpointIndex): readonly number[] {
+  return endpoints[index]!.counting.filter((i) => targets[i]!.check.type !== 'push')
 }

@@ -25,7 +25,7 @@ export async function openSickFleet(web, edit = (config) => config) {
     server,
     api,
     notices,
-    share: (_address) => 0,
+    share: (_address, _check, _member) => 0,
     async pass(seconds) {
       for (let i = 0; i < seconds; i++) {
         await fleet.clock.advance(1000)
@@ -54,8 +54,8 @@ export async function openSickFleet(web, edit = (config) => config) {
       await fleet.close()
     },
   }
-  fleet.resultOf = (name, { address }) => {
-    const share = world.share(address)
+  fleet.resultOf = (name, { address, check }) => {
+    const share = world.share(address, check, name)
     const debt = share === 0 ? 0.99 : (debts.get(name + address) ?? 0.99) + share
     debts.set(name + address, debt % 1)
     return debt >= 1 ? { outcome: 'failure', reason: 'status 503' } : {}

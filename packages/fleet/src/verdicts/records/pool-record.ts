@@ -47,10 +47,12 @@ export interface PendingFailover {
   readonly at: LivedTime
   /** Probes put it off no further, because a tier that half works is still better than a dead one. */
   readonly latestAt: LivedTime
+  /** The longest round of the failed pool's probes that these times allow for. */
+  readonly roundMs: number
 }
 
 /** No later tier is better. */
-export const UNSCHEDULED: PendingFailover = { at: NO_END, latestAt: NO_END }
+export const UNSCHEDULED: PendingFailover = { at: NO_END, latestAt: NO_END, roundMs: 0 }
 
 /** The addresses of one family in a pool. The families fail separately. */
 export interface FamilyRecord {
