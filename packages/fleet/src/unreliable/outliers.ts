@@ -3,6 +3,7 @@ import type { Endpoint } from '@windrose/steering'
 import { rampLengthMs } from '../verdicts/endpoint-cell.ts'
 import { episodeOf } from '../verdicts/records/endpoint-record.ts'
 import { ejectedUntil, Shed } from '../verdicts/records/move.ts'
+import { isOpen } from '../verdicts/records/pool-record.ts'
 import { Comparison, type Evidence, isRecent, isWatched, MARGIN, recall, Suspicion } from './comparison.ts'
 import { suspicionOf } from './episodes.ts'
 import type { Look } from './look.ts'
@@ -93,7 +94,8 @@ export class Outliers {
         suspicion === Suspicion.none && grades.hasRecovered(members, judged, (one) => early(one, 'avoiding')),
       substitute: read(answeredBy(substitutes)),
       taker: read(taking),
-      isSubstituteSuspect: substitutes.some((one) => suspicionAt(one) > Suspicion.none),
+      // One whose check only notes failures counts too. It has no quick samples, so its present share is often 0 by chance.
+      isSubstituteSuspect: substitutes.some(([first]) => isOpen(episodeOf(records.of(first!)))),
       lost: lost.map(([first]) => records.of(first!).pool.site).join(),
       isTakerBusy,
       mayLeave: () => substitutes.length > 0 && (isCertain || !manualFailback),
