@@ -128,7 +128,8 @@ const forAllHistories = (check) =>
 test('the headline, notices and status claim only what is true of each site and service', () => {
   forAllHistories((history, { status, open }) => {
     const { heading, lead } = statusHeadline(status)
-    const context = { seenFrom: [], link: '', headline: () => ({ heading, isHurt: true }), titleOf: String }
+    const headline = () => ({ heading, isHurt: true })
+    const context = { seenFrom: [], link: '', headline, titleOf: String, respondsWithErrors: () => false }
     const lasting = (incident) => harmsOf(incident).filter(({ isOver }) => !isOver)
     const notices = open.map(
       (incident) => composeNotice({ kind: 'site_down', incident }, { ...context, harms: lasting(incident) }).text,
