@@ -1,10 +1,11 @@
-import { mkdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { machineTime } from '../measure/machine-time.ts'
 import { nft } from '../outage/origins.ts'
-import { type Command, type RunningPeer, startPeer } from '../peers/peer.ts'
+import { ZONE_HEAD } from '../outage/rivals.ts'
+import { type RunningPeer, startProgram } from '../peers/peer.ts'
 import { unboundCommand } from '../peers/unbound.ts'
 import { checkOfInit, serveCommand, writeConfiguration } from '../peers/windrose.ts'
 import { takePort } from '../suites/bench.ts'
@@ -43,24 +44,17 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
   const clients = new ClientPrograms(join(folder, 'clients'), certificates.authority)
   const { yaml, linger } = configure(join(folder, 'init'), trials)
   const running: { readonly stop: () => Promise<void> }[] = [clients, ...sites]
-  const start = async (name: string, at: number, prepare: (folder: string) => Command): Promise<RunningPeer> => {
-    const place = { folder: join(folder, name), port: at, database: '' }
-    mkdirSync(place.folder)
-    const peer = { name, prepare: () => prepare(place.folder), isRight: () => true, answers: () => true }
-    const started = await startPeer(peer, WORLD, place, '0,1')
-    running.push(started)
-    return started
-  }
   await nft(
     'table ip clients { set silent { type ipv4_addr; }; chain input { type filter hook input priority 0; ip daddr @silent drop; ip saddr @silent drop; }; }',
   )
   try {
     for (const site of sites) await site.start()
-    const server = await start('windrose', port, (own) => {
-      writeConfiguration(yaml, ZONE_FILE, { world: WORLD, place: { folder: own, port } })
+    const server = await startProgram('windrose', join(folder, 'windrose'), port, (own) => {
+      writeConfiguration(yaml, ZONE_HEAD, { world: WORLD, place: { folder: own, port } })
       return serveCommand({ folder: own, port, database: '' })
     })
-    await start('unbound', 53, (own) => unboundCommand(own, 53, port))
+    running.push(server)
+    running.push(await startProgram('unbound', join(folder, 'unbound'), 53, (own) => unboundCommand(own, 53, port)))
     const firstAt = Date.now() + 1000 * (START_S + CALM_S)
     const atOf = (index: number): number => firstAt + index * APART_MS
     await clients.start(
@@ -127,8 +121,6 @@ function makeTrial(scene: Scene, index: number, { folder, nameServer, ...stage }
   )
   return { scene, name, url: `https://${host}:${PORT}/`, fra: fra!, iad: iad! }
 }
-
-const ZONE_FILE = '$TTL 30\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n'
 
 /** Each service has the check and the `linger` that `init` writes. */
 function configure(folder: string, trials: readonly Trial[]): { readonly yaml: string; readonly linger: string } {

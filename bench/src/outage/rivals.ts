@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { RedisProcess } from '../health/redis-process.ts'
-import { type Command, endProcess, startPeer } from '../peers/peer.ts'
+import { type Command, endProcess, startProgram } from '../peers/peer.ts'
 import { unboundCommand } from '../peers/unbound.ts'
 import { COMMAND, checkOfInit, serveCommand, writeConfiguration } from '../peers/windrose.ts'
 import { takePort } from '../suites/bench.ts'
@@ -159,15 +159,13 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
   /** Resolves with its port when the program answers. */
   async #start(name: string, prepare: (folder: string, port: number) => Command): Promise<number> {
     const port = takePort()
-    const folder = join(this.#folder, `outage-${name}-${port}`)
-    mkdirSync(folder)
-    const peer = { name, prepare: () => prepare(folder, port), isRight: () => true, answers: () => true }
-    this.#stops.push((await startPeer(peer, WORLD, { folder, port, database: '' }, '0,1')).stop)
+    this.#stops.push((await startProgram(name, join(this.#folder, `outage-${name}-${port}`), port, prepare)).stop)
     return port
   }
 }
 
-const ZONE_HEAD = `$TTL ${TTL_S}\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n`
+/** A zone with only its SOA and its name server. */
+export const ZONE_HEAD: string = `$TTL ${TTL_S}\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n`
 
 function zoneWith(sites: readonly Failover[], record: (site: Failover) => string): string {
   return ZONE_HEAD + sites.flatMap((site) => site.labels.map((label) => `${label} ${record(site)}\n`)).join('')

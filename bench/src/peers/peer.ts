@@ -1,13 +1,14 @@
 import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
 import { createSocket } from 'node:dgram'
+import { mkdirSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { composeMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import type { Target } from '../load/connected-sockets.ts'
 import { numberedLabel } from '../load/query-set.ts'
 import { WITH_SBIN } from '../network/own-network.ts'
 import type { VethPair } from '../network/veth-pair.ts'
-import { type World, ZONE } from '../world/world.ts'
+import { WORLD, type World, ZONE } from '../world/world.ts'
 
 /** A name server that can be measured. */
 export interface Peer {
@@ -75,6 +76,18 @@ export async function startPeer(peer: Peer, world: World, place: PeerPlace, core
     throw new Error(`${peer.name} does not answer: ${(error as Error).message}\n${said}`)
   }
   return { peer, pid: child.pid!, folder: place.folder, target, output: () => said, stop: () => endProcess(child) }
+}
+
+/** Starts a name server or a resolver in a new folder, on both cores. Resolves with its first response of any kind. */
+export function startProgram(
+  name: string,
+  folder: string,
+  port: number,
+  prepare: (folder: string, port: number) => Command,
+): Promise<RunningPeer> {
+  mkdirSync(folder)
+  const peer = { name, prepare: () => prepare(folder, port), isRight: () => true, answers: () => true }
+  return startPeer(peer, WORLD, { folder, port, database: '' }, '0,1')
 }
 
 const SAID_MAX = 4000
