@@ -81,3 +81,8 @@ export function explainFailure(error: Error, { protocol, host, hostname }: URL):
   const advice = isHere ? 'start one with "windrose serve"' : 'check that it runs and that its port is open'
   return `no server at ${host} (${reason}): ${advice}, or name another with --api URL`
 }
+
+/** Whether a server has refused a request because its release does not have this field. */
+export function lacksParameter(error: unknown, name: string): boolean {
+  return (error as Error).message.startsWith(`unknown parameter "${name}"`)
+}

@@ -1,6 +1,13 @@
 import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
 import { type Cancel, maxOf } from '@windrose/system'
-import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
+import {
+  Forbidden,
+  lacksParameter,
+  NotConnected,
+  NotFound,
+  ResponseLost,
+  Unauthorized,
+} from '../client/request-failures.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { sendWithLinger } from '../overrides/linger.ts'
 import { progress } from '../progress/progress.ts'
@@ -81,7 +88,7 @@ async function drain({ note }: Pipeline, client: DeployClient, request: Request)
     )
   const made = await send(request)
     .catch((error: Error) => {
-      if (!error.message.startsWith('unknown parameter "refuseOverload"')) throw error
+      if (!lacksParameter(error, 'refuseOverload')) throw error
       note('warning: this server runs 0.6.0 or earlier, which refuses no deploy for its load')
       const { refuseOverload: _, ...known } = request
       return send(known)

@@ -1,3 +1,4 @@
+import { lacksParameter } from '../client/request-failures.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../times.ts'
 
@@ -19,7 +20,7 @@ export async function sendWithLinger<Request extends { readonly linger?: string 
   try {
     return await send(request)
   } catch (error) {
-    if (!(error as Error).message.startsWith('unknown parameter "linger"')) throw error
+    if (!lacksParameter(error, 'linger')) throw error
     const { linger = '', ...known } = request
     const lingerSeconds = Math.ceil(readDurationOption('--linger', linger) / 1000)
     return { ...(await send(known as Request)), lingerSeconds }
