@@ -68,7 +68,7 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
     const [busyBefore, from] = [machineTime(), performance.now()]
     const play = async (trial: Trial, index: number): Promise<Outcome> => {
       const { scene, url } = trial
-      await pause(atOf(index) - Date.now())
+      await pause(Math.max(0, atOf(index) - Date.now()))
       await Promise.all([pause(1000 * (WATCH_S + LAST_LINES_S)), begin(trial, server)])
       return { scene, hasHttp2, at: atOf(index), requests: clients.requests.filter((one) => one.url === url) }
     }

@@ -3,7 +3,7 @@ import { reportScenes } from './report-scenes.ts'
 import { SCENES, WATCH_S } from './scenes.ts'
 
 /** Every client asks once a second from 10 s before the event. `siteAt` may name another result than `fra`, or `absent`. */
-function report(siteAt = () => 'fra', busyShare = 0.5) {
+function report(siteAt = () => 'fra', busyShare = 0.5, at = 0) {
   const outcomes = SCENES.flatMap((scene) => {
     const requests = CLIENTS.flatMap((client) =>
       Array.from({ length: WATCH_S + 15 }, (_, i) => i - 10).map((second) => {
@@ -18,7 +18,7 @@ function report(siteAt = () => 'fra', busyShare = 0.5) {
     return [true, false].map((hasHttp2) => ({
       scene,
       hasHttp2,
-      at: 0,
+      at,
       requests: requests.filter(({ site }) => site !== 'absent'),
     }))
   })
@@ -59,6 +59,11 @@ test.each([
   ['began after the event', (second) => (second < 0 ? 'absent' : 'fra')],
 ])('a run does not count if a client %s', (_, result) => {
   expect(report(only('calm', 'Firefox', result)).flaw).toContain('Firefox did not ask')
+})
+
+test('a run counts although the event cuts off a request', () => {
+  const cutOff = only('the site refuses', 'Firefox', (second) => (second === 0 ? undefined : 'fra'))
+  expect(report(cutOff, 0.5, 2).flaw).toBeUndefined()
 })
 
 test('a run does not count on a machine without idle time', () => {

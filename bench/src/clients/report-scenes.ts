@@ -67,14 +67,16 @@ function listGoals({ title, goal }: Scene, trials: readonly Outcome[]): readonly
 /** A client that did not run, or was not at the first site when the event came, would seem to lose nothing. */
 function findGap(outcome: Outcome): string | undefined {
   const { scene, at, requests } = outcome
-  const absent = CLIENTS.find((client) => {
-    const last = requests.findLast((one) => one.client === client && one.beganAt < at)
+  for (const client of CLIENTS) {
+    // The event may cut off a request that began just before it.
+    const last = requests.findLast((one) => one.client === client && one.endedAt <= at)
     const wasThere = scene.minAnswers ? last?.site !== undefined : last?.site === 'fra'
-    return !wasThere || sumSeconds(watched(outcome, client)) < 0.95 * WATCH_S
-  })
-  return (
-    absent && `${absent} did not ask the first site all the time in the scene "${scene.title}": use an idle machine`
-  )
+    const seconds = sumSeconds(watched(outcome, client))
+    if (wasThere && seconds >= 0.95 * WATCH_S) continue
+    const gap = wasThere ? `for ${Math.round(WATCH_S - seconds)} s` : 'the first site before the event'
+    return `${client} did not ask ${gap} in the scene "${scene.title}": use an idle machine`
+  }
+  return undefined
 }
 
 function watched({ at, requests }: Outcome, client: Client): readonly Request[] {
