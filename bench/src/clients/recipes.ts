@@ -59,7 +59,11 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
       '-www': `-${address}-${port}`,
     })
     // -dW makes a warning an error. Without a limit, HAProxy reserves memory for as many connections as it may have open files.
-    return { text: `global\n    maxconn 1000\n${text}`, program: 'haproxy', args: ['-db', '-dW', '-f', file] }
+    return {
+      text: `global\n    maxconn 1000\n    log stderr local0 err\n${text}`,
+      program: 'haproxy',
+      args: ['-db', '-dW', '-f', file],
+    }
   }
   if (recipe === 'Caddy') {
     const site = `${host}:${port} {\n\tbind ${address}`
