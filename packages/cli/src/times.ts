@@ -15,10 +15,12 @@ export function printTimeHere(time: string, minutesBehindUtc: number = new Date(
 }
 
 /** Reads the value of an option such as `--for`. Returns milliseconds. */
-export function readDurationOption(option: string, text: string): number {
+export function readDurationOption(option: string, text: string, likelyUnit: 's' | 'm' = 'm'): number {
   const span = readDuration(text)
   if (span !== undefined) return span
-  const expected = /^\d+$/.test(text) ? `add a unit, such as ${text}m` : 'expected a duration such as 30m, 2h or 1d'
+  const expected = /^\d+$/.test(text)
+    ? `add a unit, such as ${text}${likelyUnit}`
+    : 'expected a duration such as 30m, 2h or 1d'
   throw new CommandFailure(`${option} ${text}: ${expected}`, ExitCode.usage)
 }
 

@@ -7,7 +7,7 @@ const LINGER_MAX_MS = 3_600_000
 /** The field of a request for `--linger`. */
 export function readLinger({ linger }: { readonly linger?: string }): { readonly linger?: string } {
   if (linger === undefined) return {}
-  if (readDurationOption('--linger', linger) > LINGER_MAX_MS)
+  if (readDurationOption('--linger', linger, 's') > LINGER_MAX_MS)
     throw new CommandFailure(`--linger ${linger}: expected at most 1h`, ExitCode.usage)
   return { linger }
 }

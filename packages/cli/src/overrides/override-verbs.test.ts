@@ -65,7 +65,7 @@ test.each([
   expect(captured.output).toMatch(last)
 })
 
-test('drain --wait looks again only after the linger', async () => {
+test('drain --wait looks again only after the linger, and warns at once if the drain is too short for it', async () => {
   const time = new Date().toISOString()
   const override = { id: 'a', action: 'drain', target: 'site:fra', createdAt: time, startsAt: time, expiresAt: null }
   const made = {
@@ -80,16 +80,16 @@ test('drain --wait looks again only after the linger', async () => {
     return times.push(performance.now()) === 1 ? { ...made, lingerSeconds: 1 } : LEFT
   })
   const [given, captured] = capture()
-  const input = { api: 'http://127.0.0.1:1', target: 'fra', reason: 'why', wait: true, linger: '1s' }
+  const input = { api: 'http://127.0.0.1:1', target: 'fra', reason: 'why', wait: true, linger: '1s', for: '1s' }
   await withSurroundings(given, () => drain(input))
   expect(send.mock.calls[0][0]).toMatchObject({ body: { linger: '1s' } })
   expect(times[2] - times[1]).toBeGreaterThan(900)
-  expect(captured.stderr).toMatch(/connected clients stay.*and 1 s more/s)
+  expect(captured.stderr).toMatch(/connected clients stay.*and 1 s more.*warning: the drain ends during this wait/s)
 })
 
 test.each([
   [{ linger: '70s' }, 'add --wait'],
-  [{ linger: '70', wait: true }, '--linger 70: add a unit'],
+  [{ linger: '70', wait: true }, '--linger 70: add a unit, such as 70s'],
   [{ linger: '2h', wait: true }, '--linger 2h: expected at most 1h'],
 ])('a drain with %j is refused before it is sent', async (more, text) => {
   const input = { api: 'http://127.0.0.1:1', target: 'fra', reason: 'why', ...more }

@@ -97,8 +97,10 @@ export async function setOverride(
   printNote(
     `waiting ${ttlSeconds} s until cached answers with ${override.target} have expired${printLinger(lingerSeconds)}`,
   )
-  progress('waiting for cached answers to expire')
   const waitSeconds = ttlSeconds + lingerSeconds
+  if (input.for && readDurationOption('--for', input.for) <= waitSeconds * 1000)
+    printNote(`warning: the drain ends during this wait: drain again with a --for of more than ${waitSeconds}s`)
+  progress('waiting for cached answers to expire')
   await pause(waitSeconds * 1000)
   const left = await listObstacles(client, override, true)
   if (left.length > 0) printNote(`do not shut ${override.target} down: ${left.join('; ')}`)
