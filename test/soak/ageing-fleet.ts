@@ -64,6 +64,8 @@ export class AgeingFleet {
     for (const name of SERVERS) await operator.run(`cp -r dnssec-keys gslb/* ${name}/windrose/`)
     await lab.followNextSteps(Object.keys(members))
     await lab.addToParent(operator.read('ds'))
+    // That has restarted the resolver. A server that asked it for the DS record just then would have a problem for five minutes.
+    for (const name of SERVERS) await lab.on(name).run('systemctl restart windrose')
     await eventually(
       async () => (await this.statuses()).flatMap(({ servers, agents }) => [...servers, ...agents]),
       (all) => all.filter(({ state }) => state === 'voting').length === SERVERS.length * Object.keys(members).length,
