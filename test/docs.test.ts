@@ -176,8 +176,12 @@ test('the figures of the README are those of the benchmarks', () => {
   const costs = ['windrose', 'windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
     steered.find(([server]) => server === name),
   )
+  const [, relayed] = /the clients lost ([\d.]+) s on average/.exec(read('bench/CLIENTS.md'))
+  const [, watched] = /still failed after (\d+) s/.exec(read('bench/CLIENTS.md'))
+  expect(read('README.md')).toContain(`(over ${watched} without)`)
   expect(rowsFrom('README.md', '[Seconds')).toEqual([
     ...unreliable.map((row) => columns.map((column) => row[column])),
+    [relayed, ...columns.slice(1).map(() => '-')],
     costs.map(([, , , , ratio]) => (1 / (ratio || 1)).toPrecision(2)),
     costs.map((row) => row.at(-1)),
   ])
