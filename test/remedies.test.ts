@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROBLEM_KINDS, KINDS as TABLE } from '@windrose/api'
 import { parse } from 'yaml'
-import { type Message, printForAlertmanager } from '../packages/server/src/features/notices/receivers/formats.ts'
+import { ALERTMANAGER } from '../packages/server/src/features/notices/formats/alertmanager.ts'
+import type { Message } from '../packages/server/src/features/notices/formats/format.ts'
 import { ROOT } from './source-files.ts'
 
 const GUIDE = read('docs/how-to/troubleshooting.md')
@@ -60,6 +61,6 @@ function alertsOf(section: string): readonly string[] {
 
 function alertnameOf(kind: string): string {
   const message = { kind, subject: '', update: 0, incident: { upAt: null } } as Message
-  const alerts = printForAlertmanager(message, { labels: undefined, tickets: [], ourTime: 0, theirTime: undefined })
+  const [alerts] = ALERTMANAGER.print(message, { target: {}, tickets: [], ourTime: 0 })
   return (alerts as { labels: { alertname: string } }[])[0]!.labels.alertname
 }

@@ -2,7 +2,7 @@ import { connectedClientsIn, statusHeadline } from '@windrose/api'
 import { openApi } from '../../testing/control-api.ts'
 import { ProbingFleet } from '../../testing/probing-fleet.ts'
 import { CONFIG } from '../../testing/server.ts'
-import { printForAlertmanager, printForPagerDuty, printForSlack, printForTeams } from '../notices/receivers/formats.ts'
+import { formatOf } from '../notices/formats/formats.ts'
 
 const [FRA, IAD] = [['192.0.2.1', '2001:db8::1'], ['192.0.2.2']]
 const BAD_GATEWAY = { outcome: 'failure', reason: 'status 502, expected 200-299' }
@@ -45,14 +45,10 @@ const page = () => notices.find(({ kind }) => kind === 'site_down')
 test('the status and the page in every format say that connected clients stay at a site that responds with errors', async () => {
   await fail(FRA, BAD_GATEWAY)
   expect(connectedClientsIn(await status())).toBe(WARNING)
-  const formats = [
-    page(),
-    printForSlack(page()),
-    printForTeams(page()),
-    printForPagerDuty(page(), [], { attempts: [] })[0].payload.summary,
-    printForAlertmanager(page(), { tickets: [], ourTime: 0 }),
-  ]
-  for (const body of formats) expect(JSON.stringify(body)).toContain(WARNING)
+  const print = (format) => formatOf({ format }).print(page(), { target: {}, attempts: [], tickets: [], ourTime: 0 })
+  for (const format of ['json', 'slack', 'teams', 'alertmanager'])
+    expect(JSON.stringify(print(format))).toContain(WARNING)
+  expect(print('pagerduty')[0].payload.summary).toContain(WARNING)
 })
 
 test.each([

@@ -1,14 +1,7 @@
-import type { NotifyTarget } from '@windrose/config'
 import type { Notice } from './compose-notice.ts'
+import { type AlertChanges, shorten } from './formats/format.ts'
 import { addAlert, alertsOf, keysIn } from './open-alerts.ts'
-import { type AlertChanges, shorten } from './receivers/formats.ts'
-import { isAlertmanager, isPagerDuty } from './receivers/receivers.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
-
-/** Whether a receiver keeps an alert for each update. The others get one end, since they take "up" for the end of all harm. */
-export function keepsAlerts(target: NotifyTarget): boolean {
-  return isPagerDuty(target) || isAlertmanager(target)
-}
 
 interface AlertsContext {
   /** The previous notice of the same incident. */

@@ -1,6 +1,6 @@
 import type { Incident } from '../incidents/incident.ts'
 import { composeNotice } from './compose-notice.ts'
-import { printForSlack, printForTeams } from './receivers/formats.ts'
+import { SLACK, TEAMS } from './formats/chats.ts'
 
 const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
 const INCIDENT: Incident = {
@@ -73,14 +73,14 @@ test('the end of one incident does not begin with the bad news of another', () =
 })
 
 test('Slack gets an escaped text with a link', () => {
-  expect(printForSlack(DOWN)).toEqual({
+  expect(SLACK.print(DOWN)[0]).toEqual({
     text: expect.stringMatching(/status 500 &lt;b&gt;; .* <https:\/\/.*#now\|windrose>$/),
   })
 })
 
 test.each([
-  ['Slack', printForSlack],
-  ['Teams', printForTeams],
+  ['Slack', SLACK.print],
+  ['Teams', TEAMS.print],
 ])('%s is told where the remedy is, even after a long text, but not in a resolution or a test', (_, print) => {
   expect(JSON.stringify(print({ ...DOWN, text: 'long '.repeat(2000) }))).toContain(
     'What to do: see site_down in docs/how-to/troubleshooting.md.',

@@ -7,13 +7,14 @@ import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, harmsIn } from './alert.ts'
-import { composeAlerts, keepsAlerts } from './compose-alerts.ts'
+import { composeAlerts } from './compose-alerts.ts'
 import { composeNotice, describePart, type Notice, type NoticeContext } from './compose-notice.ts'
+import type { AlertChanges } from './formats/format.ts'
+import { formatOf } from './formats/formats.ts'
 import type { Ledger } from './ledger.ts'
 import { alertsOf } from './open-alerts.ts'
 import { viewOf } from './receiver-view.ts'
-import type { AlertChanges } from './receivers/formats.ts'
-import { isAlertmanager, isPagerDuty, printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
+import { printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { Topic } from './topic.ts'
 
@@ -72,8 +73,8 @@ export class Courier {
     const receiver = printReceiver(target, served.current.compiled.configuration.notify)
     const record = (error: string | null): void =>
       this.#reporting.onPage(alert.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
-    // An alert of PagerDuty never ends by itself, so not even a crash may lose the attempt.
-    if (isPagerDuty(target)) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
+    // Not even a crash may lose the attempt.
+    if (formatOf(target).needsEnd) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
     const attempts = ledger.attemptsOf(key)
     topic.isSending = true
     try {
@@ -130,6 +131,7 @@ export class Courier {
     readonly entry: Omit<SentNotice, 'at'>
   } {
     const { served, fleet } = this.#server
+    const { keepsAlerts, mergesAlerts } = formatOf(target)
     const sent = this.#ledger.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const isEnd = isNews && alert.incident.upAt !== undefined
@@ -142,9 +144,7 @@ export class Courier {
     // Other labels would make a second alert of the same incident. This goes with the support of release b7b9a8c8.
     const hasOldServer = fleet.peers.some(({ kind, body }) => kind === 'server' && body.time === undefined)
     const hasOldLabels =
-      isAlertmanager(target) &&
-      alert.kind === 'site_down' &&
-      (first === undefined ? hasOldServer : first.id === undefined)
+      mergesAlerts && alert.kind === 'site_down' && (first === undefined ? hasOldServer : first.id === undefined)
     const { control, sites } = served.current.compiled.configuration
     const present = harmsIn(alert).filter(({ isOver }) => !isOver)
     const news = isNews ? topic.harms.news : []
@@ -173,7 +173,7 @@ export class Courier {
     }
     const notice = composeNotice({ ...alert, incident }, context)
     const describe = (keys: ReadonlySet<string>): string | undefined => describePart(alert, context, keys)
-    const alerts = keepsAlerts(target)
+    const alerts = keepsAlerts
       ? composeAlerts(notice, { last: first, news: [...newKeys], tickets, repeated, ending, describe })
       : undefined
     const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
@@ -215,7 +215,8 @@ function retryDelay({ target, topic, alert, isNews }: Delivery): number {
   // A later attempt would get through just when the network is repaired.
   if (isNews && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  if (isAlertmanager(target) && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
+  const { forgetsAlerts, repeatMs } = formatOf(target)
+  if (forgetsAlerts && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, repeatMs)
   return Math.min(delayMs, LAST_DELAY_MS)
 }
 
@@ -223,5 +224,3 @@ const FIRST_DELAY_MS = 5000
 const LAST_DELAY_MS = 160_000
 /** From then on, a failure is logged as an error. */
 const FAILURES_MAX = 7
-/** Without a repetition, Alertmanager would call an alert resolved. */
-export const REPEAT_MS = 15_000

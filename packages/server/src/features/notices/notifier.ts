@@ -5,13 +5,13 @@ import type { Server } from '../../core/server.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { type Alert, emptyIncident, type Finding, harmsIn, readTopic } from './alert.ts'
 import type { AlertWatch } from './alert-watch.ts'
-import { keepsAlerts } from './compose-alerts.ts'
-import { Courier, REPEAT_MS, type Reporting } from './courier.ts'
+import { Courier, type Reporting } from './courier.ts'
 import { ABANDONED_MS, Firing } from './firing.ts'
+import { formatOf } from './formats/formats.ts'
 import { Ledger } from './ledger.ts'
 import { keysOf } from './open-alerts.ts'
 import { followFindings, receivesFinding, viewOf } from './receiver-view.ts'
-import { isAlertmanager, isPagerDuty, nameOf, type Receivers } from './receivers/receivers.ts'
+import { nameOf, type Receivers } from './receivers/receivers.ts'
 import { type Draft, type Sender, sendNow } from './send-now.ts'
 import type { OpenAlert, SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
@@ -172,7 +172,8 @@ export class Notifier {
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key),
     })
-    if (keepsAlerts(target)) this.#review(channel)
+    const { keepsAlerts, mergesAlerts, forgetsAlerts } = formatOf(target)
+    if (keepsAlerts) this.#review(channel)
     if (now < topic.nextAt) return
     const { alert, change } = this.#findAbandoned(channel) ?? this.#findChange(channel) ?? {}
     if (alert === undefined) return
@@ -182,14 +183,14 @@ export class Notifier {
       change,
       isAboutSender: about.kind === 'cut_off' && about.subject === this.#server.id,
       isAboutSite: about.kind === 'site_down',
-      isMerged: isAlertmanager(target),
+      isMerged: mergesAlerts,
       needsRepetition: ending.length > 0 || this.#needsRepetition(channel, alert),
     }
     const sending = sendNow(draft, sender)
     if (sending === undefined) return
     const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
     const isRepetition = !isNews && ending.length === 0
-    const repeated = isAlertmanager(target) ? topic.review.lasting : isRepetition ? this.#pagesOf(channel, alert) : []
+    const repeated = forgetsAlerts ? topic.review.lasting : isRepetition ? this.#pagesOf(channel, alert) : []
     const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews, repeated, ending })
     this.#sending.add(delivered)
     void delivered.finally(() => this.#sending.delete(delivered))
@@ -211,7 +212,7 @@ export class Notifier {
     topic.review.see(
       topic.isOpen(sent) ? sent : undefined,
       sight,
-      isAlertmanager(target) ? { ...sender, rank: 0 } : sender,
+      formatOf(target).mergesAlerts ? { ...sender, rank: 0 } : sender,
     )
   }
 
@@ -245,13 +246,17 @@ export class Notifier {
   #needsRepetition(channel: Channel, alert: Alert): boolean {
     const [{ target, topic, sent }, { now }] = [channel, channel.sender]
     if (sent?.status !== statusOf(alert.incident)) return false
-    if (isAlertmanager(target))
-      return now >= topic.sentAt + REPEAT_MS && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
-    const isDue = isPagerDuty(target) && now >= Math.max(topic.sentAt, topic.toldAt) + TRIGGER_MS
-    return isDue && this.#pagesOf(channel, alert).length > 0
+    const { forgetsAlerts, repeatMs } = formatOf(target)
+    if (forgetsAlerts)
+      return now >= topic.sentAt + repeatMs && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
+    return (
+      Number.isFinite(repeatMs) &&
+      now >= Math.max(topic.sentAt, topic.toldAt) + repeatMs &&
+      this.#pagesOf(channel, alert).length > 0
+    )
   }
 
-  /** The pages whose harm this server sees. PagerDuty gets them again, since a server without contact may have resolved them. */
+  /** The pages whose harm this server sees. */
   #pagesOf({ key, topic, sent }: Channel, alert: Alert): readonly OpenAlert[] {
     if (KINDS[alert.kind].message !== 'page') return []
     const present = new Set(harmsIn(alert).flatMap((harm) => (harm.isOver ? [] : harm.key)))
@@ -300,4 +305,3 @@ const RECENT_MS = 600_000
 const FOUND_MS = 200_000
 /** As Alertmanager asks of its clients. */
 const REPEAT_END_MS = 300_000
-const TRIGGER_MS = 300_000

@@ -3,7 +3,7 @@ import type { NotifyTarget } from '@windrose/config'
 import type { FoundNote } from '@windrose/fleet'
 import { printableText, printList } from '@windrose/text'
 import * as z from 'zod'
-import { formatOf } from './receivers.ts'
+import { formatNameOf } from '../formats/formats.ts'
 
 /** The scope and format of a receiver. Its address is left out: it may be a secret, and each site may have its own. */
 export interface Outline {
@@ -27,7 +27,7 @@ export function outlineReceivers(targets: readonly NotifyTarget[]): readonly Out
   return targets.slice(0, OUTLINES_MAX).map((target) => {
     const { team, services = ['all services'] } = target
     const owner = team === undefined ? '' : ` of team ${team}`
-    const text = `${formatOf(target)} receiver for ${[...new Set(services)].sort().join(', ')}${owner}`
+    const text = `${formatNameOf(target)} receiver for ${[...new Set(services)].sort().join(', ')}${owner}`
     const id = createHash('sha256').update(text).digest('hex').slice(0, 16)
     return { id, text: printableText(text, TEXT_LENGTH), ...(team !== undefined && { team }) }
   })

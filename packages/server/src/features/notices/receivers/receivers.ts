@@ -1,14 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import type { Server } from '../../../core/server.ts'
-import {
-  type Message,
-  type OpenAlerts,
-  printForAlertmanager,
-  printForPagerDuty,
-  printForSlack,
-  printForTeams,
-} from './formats.ts'
+import type { Message, OpenAlerts } from '../formats/format.ts'
+import { formatOf } from '../formats/formats.ts'
 
 /** Learns whether a receiver has accepted a notice. */
 export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
@@ -42,41 +36,15 @@ export class Receivers {
 
   /** One body for each request. */
   #print(target: NotifyTarget, notice: Message, hasOldLabels: boolean, open: OpenAlerts): readonly object[] {
-    if (target.kind === 'command' || target.format === 'json') return [notice]
-    if (target.format === 'slack') return [printForSlack(notice)]
-    if (target.format === 'teams') return [printForTeams(notice)]
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
-    // Receivers of different services may share an address, and the end of one alert must not end the other's.
-    const { services, team } = target
-    const scope = [namespace, ...(services ?? []), ...(team === undefined ? [] : [`team:${team}`])]
-    if (target.format === 'pagerduty') return printForPagerDuty(notice, scope, open)
-    const labels = {
-      namespace,
-      ...(services && { services: services.join(',') }),
-      ...(team && { team }),
-      ...target.labels,
-    }
     const offset = this.#offsets.get(nameOf(target))
-    const alerts = printForAlertmanager(notice, {
-      labels: hasOldLabels && !hasScope(target) ? undefined : labels,
-      tickets: open.tickets,
-      ourTime: clock.timeMs(),
-      theirTime: offset === undefined ? undefined : clock.now() + offset,
-    })
-    return [alerts]
+    const times = { ourTime: clock.timeMs(), theirTime: offset === undefined ? undefined : clock.now() + offset }
+    return formatOf(target).print(notice, { ...open, ...times, target, namespace, hasOldLabels })
   }
 }
 
 const FIRST: OpenAlerts = { attempts: [0], tickets: [], hasOldKeys: false }
-
-export function isPagerDuty(target: NotifyTarget): boolean {
-  return target.kind === 'url' && target.format === 'pagerduty'
-}
-
-export function isAlertmanager(target: NotifyTarget): boolean {
-  return target.kind === 'url' && target.format === 'alertmanager'
-}
 
 /** Whether a receiver gets the outages of some services only. */
 export function hasScope({ services, team }: NotifyTarget): boolean {
@@ -111,9 +79,4 @@ export function printReceiver(target: NotifyTarget, all: readonly NotifyTarget[]
   const printed = printTarget(target)
   const isShared = all.some((other) => other !== target && printTarget(other) === printed)
   return isShared ? `${printed} #${all.indexOf(target) + 1}` : printed
-}
-
-/** The format of a receiver, or `command`. */
-export function formatOf(target: NotifyTarget): string {
-  return target.kind === 'command' ? 'command' : target.format
 }

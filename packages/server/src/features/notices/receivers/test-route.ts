@@ -10,8 +10,9 @@ import { requireTeam } from '../../../core/choose-services.ts'
 import type { Caller } from '../../../core/routes.ts'
 import type { Server } from '../../../core/server.ts'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
-import type { Message } from './formats.ts'
-import { formatOf, type OnResult, printReceiver, printUrl, Receivers } from './receivers.ts'
+import type { Message } from '../formats/format.ts'
+import { formatNameOf, formatOf } from '../formats/formats.ts'
+import { type OnResult, printReceiver, printUrl, Receivers } from './receivers.ts'
 
 type Results = Output<'POST /api/v1/notify/test'>
 type Tested = Results['receivers'][number]
@@ -40,8 +41,8 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
       )
     const refusal = await send(start)
     if (refusal === undefined) await hold()
-    // An alert of PagerDuty never ends by itself, and may be open although the response was lost.
-    const needsEnd = refusal === undefined || formatOf(target) === 'pagerduty'
+    // The alert may be open although the response was lost.
+    const needsEnd = refusal === undefined || formatOf(target).needsEnd
     const endRefusal = needsEnd ? await send(endOf(start, host.clock.wallMs())) : undefined
     onResult(target, refusal ?? endRefusal)
     const reason =
@@ -92,7 +93,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
         ? (configuration.heartbeats ?? []).map(callHeartbeat)
         : chosen.map(async (target) => ({
             receiver: printReceiver(target, configuration.notify),
-            format: formatOf(target),
+            format: formatNameOf(target),
             ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
           })),
     )

@@ -1,0 +1,69 @@
+import type { Notice } from '../compose-notice.ts'
+import { changesOf, type Format, type Message, type PrintContext } from './format.ts'
+
+export const ALERTMANAGER: Format = {
+  keepsAlerts: true,
+  mergesAlerts: true,
+  forgetsAlerts: true,
+  needsEnd: false,
+  repeatMs: 15_000,
+  print: (message, context) => [printForAlertmanager(message, context)],
+}
+
+/**
+ * Prints the body for Alertmanager, which merges alerts with equal labels, and ends those that are not repeated:
+ * https://prometheus.io/docs/alerting/latest/alerts_api/
+ *
+ * It reads times by its own clock. It refuses an alert that starts in its future, and fires one that ends there.
+ */
+function printForAlertmanager(notice: Message, context: PrintContext): object {
+  const { tickets, ourTime, theirTime } = context
+  const labels = labelsOf(context)
+  const { kind, subject, link, incident } = notice
+  const { alertname, about } = ALERT_LABELS[kind] ?? { alertname: alertnameOf(kind), about: 'subject' }
+  const severityOf = (update: number): string =>
+    kind !== 'site_down' ? notice.severity : tickets.includes(update) ? 'ticket' : 'page'
+  const convert = (time: string): string =>
+    new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
+  const print = ({ update, text }: Pick<Notice, 'update' | 'text'>, endsAt: string | null): object => ({
+    labels: {
+      ...(labels === undefined ? {} : { severity: severityOf(update), ...labels }),
+      alertname,
+      ...(subject !== '' && { [about]: subject }),
+      ...(update > 0 && { update: `${update}` }),
+    },
+    annotations: { summary: text },
+    ...(theirTime === undefined ? {} : { startsAt: convert(incident.downAt) }),
+    ...(endsAt === null ? {} : { endsAt: convert(endsAt) }),
+    generatorURL: link,
+  })
+  const { firing, ended } = changesOf(notice)
+  return [
+    ...firing.map((one) => print(one, null)),
+    ...ended.map((one) => print(one, incident.upAt ?? new Date(ourTime).toISOString())),
+  ]
+}
+
+/** Receivers of different services may share an address, and the end of one alert must not end the other's. */
+function labelsOf({ target, namespace, hasOldLabels }: PrintContext): Readonly<Record<string, string>> | undefined {
+  const { services, team } = target
+  if (hasOldLabels && services === undefined && team === undefined) return undefined
+  return {
+    namespace,
+    ...(services && { services: services.join(',') }),
+    ...(team && { team }),
+    ...(target.kind === 'url' && target.labels),
+  }
+}
+
+/** `WindroseStoresLost` */
+function alertnameOf(kind: string): string {
+  return `Windrose_${kind}`.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
+}
+
+const ALERT_LABELS: Readonly<Partial<Record<Message['kind'], { alertname: string; about: string }>>> = {
+  site_down: { alertname: 'WindroseIncident', about: 'site' },
+  endpoints_unconfirmed: { alertname: 'WindroseEndpointsUnconfirmed', about: 'site' },
+  cut_off: { alertname: 'WindroseServerCutOff', about: 'server' },
+  test: { alertname: 'WindroseTest', about: 'server' },
+}

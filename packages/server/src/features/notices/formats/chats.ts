@@ -1,0 +1,39 @@
+import { seeRemedies } from '@windrose/api'
+import { type Format, type Message, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+
+export const SLACK: Format = { ...STATELESS, print: (message) => [printForSlack(message)] }
+export const TEAMS: Format = { ...STATELESS, print: (message) => [printForTeams(message)] }
+
+/** https://api.slack.com/reference/surfaces/formatting#escaping */
+function printForSlack(message: Message): object {
+  const { status, severity, text, link } = message
+  const escaped = text.replace(/[&<>]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[sign]!)
+  return {
+    text: `${status === 'up' ? ':white_check_mark:' : severity === 'ticket' ? ':warning:' : ':rotating_light:'} ${escaped}${remedyOf(message)} <${link}|windrose>`,
+  }
+}
+
+/**
+ * Prints an Adaptive Card for a workflow of Teams, which takes 28 KB. Unlike a TextBlock, a TextRun is not read as Markdown.
+ * https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/add-incoming-webhook
+ */
+function printForTeams(message: Message): object {
+  const { status, severity, text, link } = message
+  const marked = `${status === 'up' ? '✅' : severity === 'ticket' ? '⚠️' : '🚨'} ${shorten(text, TEXT_OCTETS_MAX)}${remedyOf(message)}`
+  const content = {
+    $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
+    type: 'AdaptiveCard',
+    version: '1.2',
+    body: [{ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text: marked }] }],
+    actions: [{ type: 'Action.OpenUrl', title: 'Open windrose', url: link }],
+  }
+  return {
+    type: 'message',
+    attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }],
+  }
+}
+
+/** A chat shows only the text. The other formats have a field for the kind. */
+function remedyOf({ status, kind }: Message): string {
+  return status === 'up' || kind === 'test' ? '' : ` What to do: ${seeRemedies([kind])}.`
+}

@@ -1,0 +1,74 @@
+import type { NotifyTarget } from '@windrose/config'
+import type { Notice } from '../compose-notice.ts'
+
+/** How a kind of receiver treats messages, and how they are printed for it. */
+export interface Format {
+  /** It keeps an alert for each update. The others get one end, since they take "up" for the end of all harm. */
+  readonly keepsAlerts: boolean
+  /** It merges the alerts that have equal labels, so every server sends to it at once. */
+  readonly mergesAlerts: boolean
+  /** It forgets what is not repeated, so each request has all open alerts, and an end is repeated too. */
+  readonly forgetsAlerts: boolean
+  /** An alert there never ends by itself, so an attempt is resolved even if it seems to have failed. */
+  readonly needsEnd: boolean
+  /** After so long, it gets its open alerts again. */
+  readonly repeatMs: number
+  /** Returns one body for each request. */
+  readonly print: (message: Message, context: PrintContext) => readonly object[]
+}
+
+/** A receiver that shows each message once, and keeps no state. */
+export const STATELESS: Omit<Format, 'print'> = {
+  keepsAlerts: false,
+  mergesAlerts: false,
+  forgetsAlerts: false,
+  needsEnd: false,
+  repeatMs: Number.POSITIVE_INFINITY,
+}
+
+/** What the formats need of a notice. The message of `windrose notify test` has no more. */
+export type Message = Omit<Notice, 'kind' | 'harms'> & {
+  readonly kind: Notice['kind'] | 'test'
+  /** For PagerDuty and Alertmanager. */
+  readonly alerts?: AlertChanges
+}
+
+/** The alerts that a message triggers or repeats, and those that it resolves. */
+export type AlertChanges = Readonly<Record<'firing' | 'ended', readonly Pick<Notice, 'update' | 'text'>[]>>
+
+/** The alerts of one incident at a receiver, by their updates. */
+export interface OpenAlerts {
+  /** Those that this release has attempted, and has not resolved. */
+  readonly attempts: readonly number[]
+  /** Those of a `site_down` that are tickets. */
+  readonly tickets: readonly number[]
+  /** Version 0.4.0 has sent some of them. */
+  readonly hasOldKeys: boolean
+}
+
+export interface PrintContext extends OpenAlerts {
+  readonly target: NotifyTarget
+  /** The fleet's `health.namespace`. */
+  readonly namespace: string
+  /** The incident's first alert has the labels of release b7b9a8c8, while that is supported. */
+  readonly hasOldLabels: boolean
+  /** The present time in epoch milliseconds: here, and at the receiver if it has replied before. */
+  readonly ourTime: number
+  readonly theirTime: number | undefined
+}
+
+/** A test names no alerts, because it has only one. */
+export function changesOf(message: Message): AlertChanges {
+  return (
+    message.alerts ?? (message.status === 'up' ? { firing: [], ended: [message] } : { firing: [message], ended: [] })
+  )
+}
+
+/** JSON makes at most six octets of one, so this fits every receiver. */
+export const TEXT_OCTETS_MAX = 4000
+
+/** It counts octets of UTF-8, which are never fewer than the characters, however a receiver counts these. */
+export function shorten(text: string, octetsMax: number): string {
+  if (Buffer.byteLength(text) <= octetsMax) return text
+  return `${text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(octetsMax - 3)).read)}...`
+}
