@@ -59,6 +59,7 @@ export const HEAVY_PEERS = {
   dnsdist: 'dnsdist',
   dnsviz: 'dnsviz',
   ethtool: 'ethtool',
+  exim4: 'exim4-daemon-light',
   fish: 'fish',
   // The soak compiles C. Unlike the package gcc, this one depends on the headers of libc.
   'g++': 'g++',

@@ -230,7 +230,7 @@ export interface ReceiverFile {
   readonly text: string | undefined
 }
 
-/** How a receiver is reached over HTTP. */
+/** How a receiver is reached over HTTP or SMTP. */
 export interface ReceiverUrl {
   /** Left out if the file `urlFile` (absolute path) has the URL. */
   readonly url?: string
@@ -248,7 +248,9 @@ export interface ReceiverUrl {
 type NotifyAddress =
   | (ReceiverUrl & {
       readonly kind: 'url'
-      readonly format: 'json' | 'slack' | 'alertmanager' | 'pagerduty' | 'teams'
+      readonly format: 'json' | 'slack' | 'alertmanager' | 'pagerduty' | 'teams' | 'email'
+      /** The addresses of the format `email`, whose `url` is that of a mail server. */
+      readonly envelope?: { readonly from: string; readonly to: string }
       /** The routing key of PagerDuty. */
       readonly routingKey?: ReceiverFile
       /** Added to every alert of the format `alertmanager`. */

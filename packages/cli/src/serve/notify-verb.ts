@@ -59,5 +59,5 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
 }
 
 const HOLD_SECONDS_MAX = 300
-/** The message and its end may each wait for a disk, and then ten seconds for the receiver. */
-const SENDING_MS = 45_000
+/** The message and its end may each wait for a disk, and then 20 s for a mail server. */
+const SENDING_MS = 65_000

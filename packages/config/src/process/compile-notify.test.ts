@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import fc from 'fast-check'
 import { readWritten } from '../testing/written-configuration.ts'
-import { readAuthorities, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
+import { readAuthorities, readMailServer, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
 
 test('messages go to a URL, to the URL in a file, or to a command', async () => {
   const { configuration, problems } = await readWritten(`notify:
@@ -37,7 +37,38 @@ test('an Alertmanager may get labels of the user', async () => {
   expect(configuration?.notify).toMatchObject([{ labels: { team: 'dns' } }])
 })
 
+const mail = (keys: object) =>
+  JSON.stringify({ format: 'email', url: 'smtp://mail.example', from: 'a@example.com', to: 'root@localhost', ...keys })
+
+test.each(['smtp://mail.example', 'smtps://[2001:db8::25]:2465/'])('email goes through %s', async (url) => {
+  const { configuration } = await readWritten(`notify: [${mail({ url })}]`)
+  expect(configuration?.notify).toEqual([
+    { kind: 'url', format: 'email', url, envelope: { from: 'a@example.com', to: 'root@localhost' } },
+  ])
+})
+
 test.each([
+  [mail({ to: undefined }), 'set "from" and "to"'],
+  [mail({ from: undefined }), 'set "from" and "to"'],
+  [mail({ url: undefined }), 'expected either'],
+  ...[
+    ['a@example.com'],
+    'a@example.com, b@example.com',
+    'Ann <a@example.com>',
+    'a@example.com\nBcc: b',
+    'ä@example.com',
+  ].map((to) => [mail({ to }), 'expected one address']),
+  [mail({ to: `${'a'.repeat(250)}@example.com` }), 'at most 254'],
+  ...['https://mail.example', 'mail.example:587', 'smtp://', 'smtp://a:0', 'smtp://a/b', 'smtp://a?pool=true'].map(
+    (url) => [mail({ url }), 'invalid mail server'],
+  ),
+  [mail({ url: 'smtp://me:secret@mail.example' }), 'move it to "auth"'],
+  [mail({ url: undefined, url_file: 'url' }), 'remove "url_file"'],
+  [mail({ headers: { a: 'b' } }), '"headers" is for HTTP'],
+  [mail({ auth: { token_file: 'token' } }), 'takes no token'],
+  ['{ url: "smtp://mail.example" }', '"format: email"'],
+  ['{ url: "http://a.example", to: a@example.com }', '"to" is for email'],
+  ['{ command: page, from: a@example.com }', '"from" is for email'],
   ['{ format: slack }', 'expected either "url", "url_file" or "command"'],
   ['{ url: "http://a.example", command: /bin/true }', 'expected either "url", "url_file" or "command"'],
   ['{ command: /bin/true, format: slack }', '"format" is for URLs: a command gets JSON'],
@@ -84,6 +115,7 @@ test('PagerDuty needs no URL, and an invalid key or a pattern that matches no se
 test.each([
   ['URL', readReceiverUrl, 'https://hooks.example.com/secret?sig=a%2Fb'],
   ['file with a URL', readUrlFile, 'https://hooks.example.com/secret?sig=a%2Fb'],
+  ['mail server', readMailServer, 'smtps://mail.example.com:465'],
   ['routing key', readRoutingKey, '0123456789abcdef'.repeat(2)],
   ['certificate', readAuthorities, rootCertificates[0]],
 ])('a %s is read despite white space, and a damaged one is never quoted', (_, read, valid) => {

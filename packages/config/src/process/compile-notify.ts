@@ -12,7 +12,14 @@ import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { compileAuth, compileHeaders, loadReceiverFile } from './receiver-headers.ts'
-import { type ReceiverValue, readAuthorities, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
+import {
+  type ReceiverValue,
+  readAuthorities,
+  readMailServer,
+  readReceiverUrl,
+  readRoutingKey,
+  readUrlFile,
+} from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
 type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
@@ -22,7 +29,7 @@ export function compileNotify(compilation: Compilation, known: Known): Pick<Conf
   const heartbeats: ReceiverUrl[] = []
   const notify = compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
-    const { url, url_file: urlFile, command, format, labels, services, team, problems, failovers } = entry
+    const { url, url_file: urlFile, command, format, labels, from, to, services, team, problems, failovers } = entry
     const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
     if (addresses > 1 || (addresses === 0 && format !== 'pagerduty')) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
@@ -42,6 +49,7 @@ export function compileNotify(compilation: Compilation, known: Known): Pick<Conf
             format: format ?? NOTIFY_DEFAULTS.format,
             ...compileUrl(compilation, path, entry),
             ...(labels && { labels }),
+            ...(from && to && { envelope: { from, to } }),
           }
         : { kind: 'command', command: findCommand(compilation, path, command) }
     const scope = { ...(services && { services }), ...(team !== undefined && { team }) }
@@ -74,9 +82,10 @@ function compileUrl(
     return loadReceiverFile(compilation, [...path, key], name, read, key === 'ca_file' ? readOwnFile : readSecretFile)
   }
   const { url = NOTIFY_DEFAULTS.pagerDutyUrl } = entry
-  const read = readReceiverUrl(url)
-  if ('problem' in read)
-    reportError(compilation, [...path, 'url'], read.problem, 'for example https://hooks.example.com/oncall')
+  const isMail = entry.format === 'email' && entry.url !== undefined
+  const read = isMail ? readMailServer(url) : readReceiverUrl(url)
+  const example = isMail ? 'smtp://mail.example.com:587' : 'https://hooks.example.com/oncall'
+  if ('problem' in read) reportError(compilation, [...path, 'url'], read.problem, `for example ${example}`)
   const inFile = load('url_file', readUrlFile)
   const routingKey = load('routing_key_file', readRoutingKey)
   const ca = load('ca_file', readAuthorities)
@@ -105,10 +114,20 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
     for (const key of ['services', 'team', 'problems', 'failovers'] as const)
       refuse(key, `a heartbeat gets no notifications: remove "${key}"`)
   }
+  if (entry.format === 'email') checkMailKeys(entry, refuse)
+  else
+    for (const key of ['from', 'to'] as const) refuse(key, `"${key}" is for email: add "format: email", or remove it`)
   if (entry.format !== 'pagerduty')
     refuse('routing_key_file', '"routing_key_file" is for PagerDuty: add "format: pagerduty", or remove it')
   else if (entry.routing_key_file === undefined)
     refuse('format', 'PagerDuty needs an integration key: add "routing_key_file"')
+}
+
+function checkMailKeys({ from, to, auth }: Entry, refuse: (key: keyof Entry, message: string) => void): void {
+  if (from === undefined || to === undefined) refuse('format', 'email needs two addresses: set "from" and "to"')
+  refuse('url_file', 'email takes its server from "url", and its login from "auth": remove "url_file"')
+  refuse('headers', '"headers" is for HTTP: remove it')
+  if (auth?.token_file !== undefined) refuse('auth', 'a mail server takes no token: set "user" and "password_file"')
 }
 
 /** It is only a warning, because a revision may remove a service or a team without knowing the receivers of each machine. */

@@ -6,9 +6,18 @@ export type ReceiverValue = { readonly value: string } | { readonly problem: str
 /** Reads the URL that notices are posted to. */
 export function readReceiverUrl(text: string): ReceiverValue {
   const url = URL.parse(text.trim())
-  return url !== null && /^https?:$/.test(url.protocol)
+  if (url !== null && /^https?:$/.test(url.protocol)) return { value: url.href }
+  const hint = /^smtps?:$/.test(url?.protocol ?? '') ? '; a mail server needs "url" and "format: email"' : ''
+  return { problem: `invalid URL: expected http:// or https://${hint}` }
+}
+
+/** Reads the URL of a mail server. */
+export function readMailServer(text: string): ReceiverValue {
+  const url = URL.parse(text.trim())
+  if (url?.username || url?.password) return { problem: 'the URL has a login: move it to "auth"' }
+  return url !== null && url.port !== '0' && /^smtps?:\/\/([\w.-]+|\[.+\])(:\d+)?\/?$/.test(url.href)
     ? { value: url.href }
-    : { problem: 'invalid URL: expected http:// or https://' }
+    : { problem: 'invalid mail server: expected smtp:// or smtps:// with a host, and perhaps a port' }
 }
 
 /** Reads a file with a URL. The parser of URLs would join two lines, and take a comment as a part of the path. */

@@ -8,13 +8,21 @@ export const NOTIFY_DEFAULTS: { readonly format: 'json'; readonly pagerDutyUrl: 
   pagerDutyUrl: 'https://events.pagerduty.com/v2/enqueue',
 }
 
+const ONE_MAILBOX =
+  'expected one address in ASCII, such as oncall@example.com\nfor several recipients, add a receiver for each'
+/** RFC 5321 4.5.3.1.3 has the limit. */
+const mailboxSchema = z
+  .string({ error: ONE_MAILBOX })
+  .max(254, { error: 'an address has at most 254 characters', abort: true })
+  .regex(z.regexes.html5Email, { error: ONE_MAILBOX })
+
 export const notifySchema = z
   .array(
     z.strictObject({
       url: textSchema
         .optional()
         .describe(
-          `The URL that notifications are posted to. In each receiver, set one of the keys \`url\`, \`url_file\` and \`command\`. Default: \`${NOTIFY_DEFAULTS.pagerDutyUrl}\` with \`format: pagerduty\`; otherwise none.`,
+          `The URL that notifications are posted to. With \`format: email\`, it is the mail server: \`smtp://HOST\` for STARTTLS on port 587, or \`smtps://HOST\` for TLS on port 465. In each receiver, set one of the keys \`url\`, \`url_file\` and \`command\`. Default: \`${NOTIFY_DEFAULTS.pagerDutyUrl}\` with \`format: pagerduty\`; otherwise none.`,
         ),
       url_file: pathSchema
         .optional()
@@ -27,10 +35,18 @@ export const notifySchema = z
           'A program that the server runs for each notification, without arguments. The program gets the notification as JSON on standard input. Default: none.',
         ),
       format: z
-        .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams', 'heartbeat'])
+        .enum(['json', 'slack', 'alertmanager', 'pagerduty', 'teams', 'email', 'heartbeat'])
         .optional()
         .describe(
-          `The format of the notifications that are posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. \`heartbeat\` is for a dead man's switch: its URL gets no notifications, but a GET request every minute while the server works. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
+          `The format of the notifications that are posted to the URL. \`slack\` also suits Mattermost, and \`teams\` is Microsoft Teams. \`email\` needs \`from\` and \`to\`. \`heartbeat\` is for a dead man's switch: its URL gets no notifications, but a GET request every minute while the server works. Default: \`${NOTIFY_DEFAULTS.format}\`.`,
+        ),
+      from: mailboxSchema
+        .optional()
+        .describe('The sender of the emails. `format: email` needs this key. Default: none.'),
+      to: mailboxSchema
+        .optional()
+        .describe(
+          'The recipient of the emails. `format: email` needs this key. Add a receiver for each recipient. Default: none.',
         ),
       routing_key_file: pathSchema
         .optional()
@@ -47,7 +63,9 @@ export const notifySchema = z
           user: textSchema
             .regex(/^[^:\p{Cc}]{1,255}$/u, { error: 'expected up to 255 characters on one line, without ":"' })
             .optional()
-            .describe('The user for basic authentication. You must also set `password_file`. Default: none.'),
+            .describe(
+              'The user for basic authentication, or for the login to a mail server. You must also set `password_file`. Default: none.',
+            ),
           password_file: pathSchema.optional().describe('The file that holds the password of `user`. Default: none.'),
           token_file: pathSchema.optional().describe('The file that holds a bearer token. Default: none.'),
         })

@@ -47,6 +47,12 @@ export interface Host extends Machine {
   readonly startAnswering: (options: Omit<AnsweringOptions, 'transport' | 'held' | 'isSuccessor'>) => Promise<Answering>
 }
 
+/** The body of a notice for a receiver of the format `email`. */
+export interface Mail {
+  readonly subject: string
+  readonly text: string
+}
+
 /** A receiver has replied with a failure. Its own words are only in the message, so that every reader may see `summary`. */
 export class NoticeRefused extends Error {
   readonly summary: string

@@ -8,8 +8,8 @@ import type { Compression, Host } from '../core/host.ts'
 import { openStore } from './open-store.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
-import { checkReceiver } from './receiver-files.ts'
-import { sendHeartbeat, sendNotice } from './send-notice.ts'
+import { checkReceiver } from './receivers/receiver-files.ts'
+import { sendHeartbeat, sendNotice } from './receivers/send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
 export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {

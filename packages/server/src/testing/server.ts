@@ -20,8 +20,8 @@ import { startFeatures } from '../features.ts'
 import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
 import { realCompression } from '../host/real-host.ts'
-import { checkReceiver } from '../host/receiver-files.ts'
-import { sendHeartbeat, sendNotice } from '../host/send-notice.ts'
+import { checkReceiver } from '../host/receivers/receiver-files.ts'
+import { sendHeartbeat, sendNotice } from '../host/receivers/send-notice.ts'
 
 /**
  * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what

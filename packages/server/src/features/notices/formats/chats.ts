@@ -1,5 +1,4 @@
-import { seeRemedies } from '@windrose/api'
-import { type Format, type Message, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
 export const SLACK: Format = { ...STATELESS, print: (message) => [printForSlack(message)] }
 export const TEAMS: Format = { ...STATELESS, print: (message) => [printForTeams(message)] }
@@ -31,9 +30,4 @@ function printForTeams(message: Message): object {
     type: 'message',
     attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content }],
   }
-}
-
-/** A chat shows only the text. The other formats have a field for the kind. */
-function remedyOf({ status, kind }: Message): string {
-  return status === 'up' || kind === 'test' ? '' : ` What to do: ${seeRemedies([kind])}.`
 }

@@ -1,3 +1,4 @@
+import { seeRemedies } from '@windrose/api'
 import type { NotifyTarget } from '@windrose/config'
 import type { Notice } from '../compose-notice.ts'
 
@@ -62,6 +63,11 @@ export function changesOf(message: Message): AlertChanges {
   return (
     message.alerts ?? (message.status === 'up' ? { firing: [], ended: [message] } : { firing: [message], ended: [] })
   )
+}
+
+/** A sentence to append for receivers that show only the text. The others have a field for the kind. */
+export function remedyOf({ status, kind }: Message): string {
+  return status === 'up' || kind === 'test' ? '' : ` What to do: ${seeRemedies([kind])}.`
 }
 
 /** JSON makes at most six octets of one, so this fits every receiver. */

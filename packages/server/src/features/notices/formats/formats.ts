@@ -1,6 +1,7 @@
 import type { NotifyTarget } from '@windrose/config'
 import { ALERTMANAGER } from './alertmanager.ts'
 import { SLACK, TEAMS } from './chats.ts'
+import { EMAIL } from './email.ts'
 import { type Format, STATELESS } from './format.ts'
 import { PAGERDUTY } from './pagerduty.ts'
 
@@ -13,6 +14,7 @@ const FORMATS: Readonly<Record<FormatName, Format>> = {
   json: PLAIN,
   slack: SLACK,
   teams: TEAMS,
+  email: EMAIL,
   pagerduty: PAGERDUTY,
   alertmanager: ALERTMANAGER,
 }

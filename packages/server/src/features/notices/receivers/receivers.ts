@@ -59,14 +59,15 @@ export function nameOf(target: NotifyTarget): string {
     target.kind === 'command'
       ? { command: target.command }
       : { format: target.format, url: target.url, urlFile: target.urlFile, routingKey: target.routingKey?.file }
-  const text = JSON.stringify({ kind: target.kind, ...address, services: target.services, team: target.team })
+  const to = target.kind === 'url' ? target.envelope?.to : undefined
+  const text = JSON.stringify({ kind: target.kind, ...address, to, services: target.services, team: target.team })
   return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
 }
 
 /** A URL may contain a secret, so print only its host. */
 export function printTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
-  return target.routingKey?.file ?? printUrl(target)
+  return target.envelope?.to ?? target.routingKey?.file ?? printUrl(target)
 }
 
 /** The file of a URL, or else its host. */

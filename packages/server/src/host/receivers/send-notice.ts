@@ -3,11 +3,12 @@ import querystring from 'node:querystring'
 import { fetchByProxy, type NotifyTarget, proxiesOf, type ReceiverUrl, splitLogin } from '@windrose/config'
 import { type Disk, realDisk } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { NoticeRefused } from '../core/host.ts'
-import { loadAccess, loadMachineAuthorities, type ReceiverAccess } from './receiver-files.ts'
+import { type Mail, NoticeRefused } from '../../core/host.ts'
+import { loadAccess, type ReceiverAccess, Untrusted, withAuthorities } from './receiver-files.ts'
+import { sendMail } from './send-mail.ts'
 
 /**
- * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
+ * Sends the body of a notice as JSON or mail. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
  * reason if the notice is not accepted within ten seconds.
  */
 export async function sendNotice(
@@ -16,6 +17,8 @@ export async function sendNotice(
   disk: Disk = realDisk,
 ): Promise<number | undefined> {
   if (target.kind === 'command') return runCommand(target.command, JSON.stringify(notice)).then(() => undefined)
+  if (target.envelope !== undefined)
+    return sendMail(target, target.envelope, notice as Mail, disk).then(() => undefined)
   const access = await loadAccess(target, disk)
   const body = JSON.stringify(access.routingKey === undefined ? notice : { routing_key: access.routingKey, ...notice })
   const { url, headers: login } = splitLogin(new URL(access.url))
@@ -82,8 +85,11 @@ async function requireSuccess(
   return { status: response.status, date: response.headers.get('date'), text }
 }
 
-/** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
-async function request(url: URL, init: RequestInit, ca: string | undefined, disk: Disk): Promise<Response> {
+function request(url: URL, init: RequestInit, ca: string | undefined, disk: Disk): Promise<Response> {
+  return withAuthorities(ca, disk, (trusted) => requestOnce(url, init, trusted))
+}
+
+async function requestOnce(url: URL, init: RequestInit, ca: string | undefined): Promise<Response> {
   const { except, ...named } = proxiesOf()
   // A proxy cannot reach a receiver on this machine.
   const proxies = { ...named, except: `${except},localhost,127.0.0.1,::1` }
@@ -93,10 +99,7 @@ async function request(url: URL, init: RequestInit, ca: string | undefined, disk
     if (init.signal?.aborted) throw new Error(`no response within ${TIMEOUT_MS / 1000} s`)
     const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException
     // If all addresses of a name refuse the connection, the error has only a code.
-    if (!UNTRUSTED.test(code)) throw new Error(message || code)
-    const ofMachine = ca === undefined ? await loadMachineAuthorities(disk) : undefined
-    if (ofMachine === undefined) throw new Error(`${message}: put the receiver's authority into "ca_file"`)
-    return request(url, init, ofMachine, disk)
+    throw UNTRUSTED.test(code) ? new Untrusted(message) : new Error(message || code)
   }
 }
 

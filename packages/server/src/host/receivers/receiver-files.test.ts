@@ -1,7 +1,7 @@
 import crypto from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { realMachine } from '@windrose/system'
-import { createAuthority } from '../../../agent/src/testing/certificates.ts'
+import { createAuthority } from '../../../../agent/src/testing/certificates.ts'
 import { loadAccess } from './receiver-files.ts'
 
 jest.mock('node:crypto', () => {

@@ -64,8 +64,30 @@ async function loadValue(
 /** A bundle has over a hundred certificates, too many to parse at every check. */
 const AUTHORITIES = new LastResult<ReceiverValue>()
 
+/** The certificate of a receiver does not lead to a trusted authority. */
+export class Untrusted extends Error {
+  constructor(reason: string) {
+    super(`${reason}: put the receiver's authority into "ca_file"`)
+  }
+}
+
+/** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
+export async function withAuthorities<Result>(
+  ca: string | undefined,
+  disk: Disk,
+  attempt: (ca: string | undefined) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await attempt(ca)
+  } catch (error) {
+    const ofMachine = error instanceof Untrusted && ca === undefined ? await loadMachineAuthorities(disk) : undefined
+    if (ofMachine === undefined) throw error
+    return attempt(ofMachine)
+  }
+}
+
 /** The authorities that this machine trusts, in PEM. Node.js knows only its own list. */
-export async function loadMachineAuthorities(disk: Disk): Promise<string | undefined> {
+async function loadMachineAuthorities(disk: Disk): Promise<string | undefined> {
   const named = process.env['SSL_CERT_FILE']
   for (const file of named ? [named] : BUNDLES) {
     const text = await loadText(disk, file).catch(() => undefined)
@@ -79,6 +101,8 @@ const BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bu
 
 /** Why the files or the program of a receiver cannot be used, if so. Never rejects. */
 export async function checkReceiver(target: NotifyTarget, disk: Disk): Promise<string | undefined> {
+  // A mail must get out even if the disk hangs by then, so the library is loaded now.
+  if (target.kind === 'url' && target.envelope) import('nodemailer').catch(() => undefined)
   if (target.kind === 'url')
     return loadAccess(target, disk).then(
       () => undefined,

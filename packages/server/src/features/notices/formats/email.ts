@@ -1,0 +1,21 @@
+import { printableText } from '@windrose/text'
+import type { Mail } from '../../../core/host.ts'
+import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+
+export const EMAIL: Format = { ...STATELESS, print: (message) => [printMail(message)] }
+
+/** The subject begins with a fixed tag, so that a mail filter can tell pages from tickets. */
+function printMail(message: Message): Mail {
+  const { status, severity, text, link, incident } = message
+  // Mail programs would decode "=?...?=" in a name or reason as an encoded word (RFC 2047).
+  const summary = printableText(text, SUMMARY_LENGTH).replaceAll('=?', '= ?')
+  const lines = [
+    `${shorten(text, TEXT_OCTETS_MAX)}${remedyOf(message)}`,
+    '',
+    `Incident: ${incident.id}`,
+    `Dashboard: ${link}`,
+  ]
+  return { subject: `[windrose ${status === 'up' ? 'resolved' : severity}] ${summary}`, text: `${lines.join('\n')}\n` }
+}
+
+const SUMMARY_LENGTH = 140
