@@ -77,6 +77,7 @@ export const HEAVY_PEERS = {
   'named-checkzone': 'bind9-utils',
   nginx: 'nginx-light',
   nsd: 'nsd',
+  patroni: 'patroni',
   pebble: 'pebble',
   pg_createcluster: 'postgresql',
   pgbouncer: 'pgbouncer',

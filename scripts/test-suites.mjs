@@ -36,7 +36,7 @@ export const GATE_FILES = [...HEAVY_FILES, ...readList('test/gate-files.txt')]
 
 /** These tests depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
 const ALONE =
-  'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|two-releases)|soak/year'
+  'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|switchover|two-releases)|soak/year'
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 
 /**

@@ -32,6 +32,7 @@ export {
   type MysqlCheck,
   type Octets,
   OVERDUE_MIN_MS,
+  type PassiveBody,
   type PortCheck,
   type PostgresCheck,
   type ProbedCheck,

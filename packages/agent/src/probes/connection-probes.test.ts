@@ -179,6 +179,20 @@ describe('a tcp check', () => {
       })
     })
 
+    test.each([
+      [{ body: 'role:slave' }, ['role:sl', 'ave'], 'passive'],
+      [{ body: 'role:slave' }, ['role:ma', 'ster'], 'success'],
+      [{ body: 'role:slave' }, ['-NOAUTH'], 'failure'],
+      [{ body: 'role:slave' }, ['role:master, role:slave'], 'passive'],
+      [{ body: 'role:slave', bodyMatches: 'link:(up|sync)' }, ['role:slave ', 'link:up'], 'passive'],
+      [{ body: 'role:slave', bodyMatches: 'link:(up|sync)' }, ['role:slave ', 'link:down'], 'failure'],
+      [{ bodyMatches: '^(a+)+b' }, [`${'a'.repeat(40)} role:master`], 'inconclusive'],
+    ])('a tcp check with passive_when %j takes the answer %j for %s', async (passiveWhen, pieces, expected) => {
+      const port = await sayInPieces(pieces, true)
+      const { outcome, isPassive } = await runProbe({ type: 'tcp', port, expect: 'role:master', passiveWhen })
+      expect(isPassive ? 'passive' : outcome).toBe(expected)
+    })
+
     test('a tcp check is inconclusive when its pattern takes too long to try', async () => {
       const port = await sayInPieces([`${'a'.repeat(40)}!`])
       expect(await runProbe({ type: 'tcp', port, expectMatches: '^(a+)+$' })).toMatchObject({

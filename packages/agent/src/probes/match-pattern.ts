@@ -1,4 +1,5 @@
 import { createContext, Script } from 'node:vm'
+import type { PassiveBody } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 
 /**
@@ -18,6 +19,12 @@ export function matchPattern(attempt: Attempt, pattern: string, text: string, wh
   }
   attempt.giveUp(`the pattern for ${where} takes too long to match`)
   return false
+}
+
+/** Whether a target has sent what a passive one sends. Ends the attempt if the pattern takes too long. */
+export function matchPassive(attempt: Attempt, { body, bodyMatches }: PassiveBody, sent: Buffer): boolean {
+  if (body !== undefined && !sent.includes(body)) return false
+  return bodyMatches === undefined || matchPattern(attempt, bodyMatches, sent.toString('utf8'), 'the body')
 }
 
 const LIMIT_MS = 100

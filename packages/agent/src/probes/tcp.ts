@@ -1,12 +1,11 @@
 import type { Octets, TcpCheck } from '@windrose/health'
 import { openConnection, succeedWith } from './connection.ts'
-import { matchPattern } from './match-pattern.ts'
+import { matchPassive, matchPattern } from './match-pattern.ts'
 import type { Probing } from './probing.ts'
 import { type Connection, tlsRequestOf } from './tls/connection.ts'
 
 /** Connects, sends the check's text and waits for the expected response. */
 export function probeTcp(probing: Probing, check: TcpCheck): void {
-  const { attempt } = probing
   const { send, expect, expectMatches, tls } = check
   const request = { tls: tls === undefined ? undefined : tlsRequestOf(tls, undefined, probing) }
   openConnection(probing, check, request, (connection) => {
@@ -15,16 +14,17 @@ export function probeTcp(probing: Probing, check: TcpCheck): void {
       return
     }
     if (send !== undefined) connection.socket.write(octetsOf(send))
-    awaitAnswer(probing, connection, (answer) =>
-      expect === undefined
-        ? matchPattern(attempt, expectMatches!, answer.toString('utf8'), 'the answer')
-        : answer.includes(octetsOf(expect)),
-    )
+    awaitAnswer(probing, connection, check)
   })
 }
 
 /** Checks everything received so far whenever more arrives. */
-function awaitAnswer({ attempt }: Probing, connection: Connection, isExpected: (answer: Buffer) => boolean): void {
+function awaitAnswer({ attempt }: Probing, connection: Connection, check: TcpCheck): void {
+  const { expect, expectMatches, passiveWhen } = check
+  const isExpected = (answer: Buffer): boolean =>
+    expect === undefined
+      ? matchPattern(attempt, expectMatches!, answer.toString('utf8'), 'the answer')
+      : answer.includes(octetsOf(expect))
   attempt.waitingFor = 'no answer'
   const { socket } = connection
   let answer = Buffer.alloc(0)
@@ -32,7 +32,9 @@ function awaitAnswer({ attempt }: Probing, connection: Connection, isExpected: (
     if (attempt.isOver) return
     attempt.waitingFor = 'the expected text did not arrive'
     answer = Buffer.concat([answer, octets])
-    if (isExpected(answer)) succeedWith(attempt, 'answered as expected', connection)
+    if (passiveWhen !== undefined && matchPassive(attempt, passiveWhen, answer))
+      succeedWith(attempt, 'answered as passive', connection, { isPassive: true })
+    else if (isExpected(answer)) succeedWith(attempt, 'answered as expected', connection)
     else if (answer.length > ANSWER_LIMIT) attempt.fail(`the expected text is not in the first ${ANSWER_LIMIT} bytes`)
   })
   socket.once('close', () =>

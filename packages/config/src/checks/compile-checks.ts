@@ -8,7 +8,6 @@ import {
   DNS_DEFAULTS,
   type DnsCheck,
   defaultTimeoutMs,
-  type Octets,
   type PortCheck,
   PUSH_TIMING,
   type TlsOptions,
@@ -28,7 +27,7 @@ import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
 import { inheritDefaults, withoutOff } from './inherit-defaults.ts'
 import { refuseWrongKeys } from './keys.ts'
-import { refuseBadPattern } from './pattern.ts'
+import { compileTcp } from './tcp.ts'
 
 /** The checks in the order of the file, with all defaults filled in. */
 export function compileChecks(compilation: Compilation): Check[] {
@@ -166,24 +165,8 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
       return { type: 'https', ...compileHttp(compilation, common, check), verify: true, ...tls }
     case 'tls':
       return { type: 'tls', ...common, verify: true, ...tls }
-    case 'tcp': {
-      const send = compileOctets(compilation, name, check, ['send', 'send_hex'])
-      const expect = compileOctets(compilation, name, check, ['expect_text', 'expect_hex'])
-      const { expect_matches: expectMatches } = check
-      refuseBadPattern(compilation, ['checks', name, 'expect_matches'], expectMatches)
-      if (expect !== undefined && expectMatches !== undefined) {
-        const message = 'expected either "expect_matches", "expect_text" or "expect_hex"'
-        reportAtKey(compilation, { severity: 'error', path: ['checks', name, 'expect_matches'], message })
-      }
-      return withoutUndefined({
-        type: 'tcp',
-        ...common,
-        send,
-        expect,
-        expectMatches,
-        tls,
-      } as const)
-    }
+    case 'tcp':
+      return withoutUndefined({ ...compileTcp(compilation, common, check), tls })
     case 'grpc':
       return withoutUndefined({
         type: 'grpc',
@@ -225,22 +208,6 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
     case 'push':
       return { type: 'push', ...timing, ttlMs: check.ttl ?? 0 }
   }
-}
-
-/** Octets are given either as text or as hexadecimal digits. */
-function compileOctets(
-  compilation: Compilation,
-  name: string,
-  check: CheckSettings,
-  [textKey, hexKey]: readonly ['send', 'send_hex'] | readonly ['expect_text', 'expect_hex'],
-): Octets | undefined {
-  const text = check[textKey]
-  const hex = check[hexKey]
-  if (text !== undefined && hex !== undefined) {
-    const message = `expected either "${textKey}" or "${hexKey}"`
-    reportAtKey(compilation, { severity: 'error', path: ['checks', name, hexKey], message })
-  }
-  return hex === undefined ? text : { hex }
 }
 
 /** A question, and the answer that a name server must give. */

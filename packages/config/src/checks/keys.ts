@@ -91,7 +91,8 @@ export const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   source_address: [...CONNECTED, 'icmp'],
   degraded_when: PROBED,
   'degraded_when.status': HTTP,
-  passive_when: HTTP,
+  passive_when: [...HTTP, 'tcp'],
+  'passive_when.status': HTTP,
 }
 
 /** Does not look below a mapping that is refused as a whole. */

@@ -321,7 +321,11 @@ const checkSchema = z.strictObject({
   passive_when: z
     .strictObject({
       status: statusesSchema.optional().describe('The HTTP statuses of a passive endpoint. Default: any status.'),
-      body: textSchema.optional().describe('Text that the body of a passive endpoint contains. Default: any body.'),
+      body: textSchema
+        .optional()
+        .describe(
+          'Text that the body of a passive endpoint contains. For `tcp`, the body is all that the endpoint has sent. Default: any body.',
+        ),
       body_matches: textSchema
         .optional()
         .describe('A regular expression that the body of a passive endpoint matches. Default: any body.'),

@@ -138,8 +138,18 @@ export interface TcpCheck extends PortCheck {
   readonly expect?: Octets
   /** A regular expression that must match in what arrives, read as UTF-8. Not with `expect`. */
   readonly expectMatches?: string
+  /** An answer that meets this shows that the target is alive, but passive. This comes before the expectations, and needs one. */
+  readonly passiveWhen?: PassiveBody
   /** If set, the connection uses TLS. */
   readonly tls?: TlsOptions
+}
+
+/** The conditions for what a passive target sends. All must hold. */
+export interface PassiveBody {
+  /** Must occur in it, as UTF-8 octets. */
+  readonly body?: string
+  /** A regular expression that must match in it, read as UTF-8. */
+  readonly bodyMatches?: string
 }
 
 /** A text that is sent as UTF-8, or octets as hexadecimal digits. */
@@ -284,11 +294,7 @@ export interface HttpRequestCheck extends PortCheck {
   /** A status in one of these ranges is also a success, but reported as degraded. */
   readonly degradedStatus?: readonly StatusRange[]
   /** A response that meets all these conditions shows that the target is alive, but passive. This comes before the expectations. */
-  readonly passiveWhen?: {
-    readonly status?: readonly StatusRange[]
-    readonly body?: string
-    readonly bodyMatches?: string
-  }
+  readonly passiveWhen?: PassiveBody & { readonly status?: readonly StatusRange[] }
   /** Must occur, as UTF-8 octets, in the first `bodyLimit` octets of the body. */
   readonly expectBody?: string
   /** A regular expression that must match in the first `bodyLimit` octets of the body, read as UTF-8. */

@@ -89,3 +89,10 @@ test.each([[{}], [{ proxyProtocol: 'v1' }]])(
     expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
   },
 )
+
+test('agents of 0.6.0 get a tcp check with passive_when as a type that they do not know', () => {
+  const check = { ...http, type: 'tcp', expect: 'role:master', passiveWhen: { body: 'role:slave' } }
+  const target = makeProbeTarget('192.0.2.1', 'ipv4', check)
+  expect(toPublishedTarget(target).check.type).toBe('tcp using passive_when')
+  expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
+})

@@ -9,7 +9,7 @@ import { printableText } from '@windrose/text'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
 import type { Attempt } from '../attempt.ts'
 import { succeedWith } from '../connection.ts'
-import { matchPattern } from '../match-pattern.ts'
+import { matchPassive, matchPattern } from '../match-pattern.ts'
 import type { Probing } from '../probing.ts'
 import { reuseConnection } from '../reusable-connection.ts'
 import { acceptDates, type Connection, tlsRequestOf } from '../tls/connection.ts'
@@ -50,7 +50,7 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
         return false
       },
       onBody: (body) => {
-        if (isPassive(attempt, check, head, body)) {
+        if (mayBePassive(check, head) && matchPassive(attempt, check.passiveWhen!, body)) {
           // A standby of Vault responds with 429, and does not ask for fewer requests by that.
           attempt.isRateLimited = false
           succeedWith(attempt, `status ${head.status}, passive`, { concern }, { isPassive: true })
@@ -63,14 +63,6 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
 
 function mayBePassive({ passiveWhen }: HttpRequestCheck, { status }: HttpHead): boolean {
   return passiveWhen !== undefined && (passiveWhen.status === undefined || isIn(status, passiveWhen.status))
-}
-
-/** Ends the attempt if the pattern takes too long. */
-function isPassive(attempt: Attempt, check: HttpRequestCheck, head: HttpHead, body: Buffer): boolean {
-  if (!mayBePassive(check, head)) return false
-  const { body: text, bodyMatches } = check.passiveWhen!
-  if (text !== undefined && !body.includes(text)) return false
-  return bodyMatches === undefined || matchPattern(attempt, bodyMatches, body.toString('utf8'), 'the body')
 }
 
 /** RFC 6585 section 4. */
