@@ -11,18 +11,28 @@ import { harmsOf } from '../../packages/server/src/features/notices/harms.ts'
 
 const SITES = ['ams', 'fra', 'iad', 'ord', 'sin']
 const SERVICES = ['web', 'api', 'vpn']
-/** By the number of endpoints that are up in a pool of two. */
-const STATES = ['down', 'partial', 'up']
+/** By the number of endpoints that are up in a pool of two. With 3, both are up again, and the pool is still avoided. */
+const STATES = ['down', 'partial', 'up', 'flapping']
 /** Steps are so far apart that each is an event of its own. */
 const timeOf = (step) => Date.UTC(2026, 11, 17, 11, 5 * step)
 
 const pools = fc.oneof(
   fc.constant([2, 2, 2]),
   fc.constant([0, 0, 0]),
-  fc.array(fc.nat(2), { minLength: 3, maxLength: 3 }),
+  fc.array(fc.nat(3), { minLength: 3, maxLength: 3 }),
 )
 /** The endpoints that are up, by step, site and service. Site sin is always healthy. */
-const histories = fc.array(fc.tuple(pools, pools, pools, pools, fc.constant([2, 2, 2])), { minLength: 1, maxLength: 4 })
+const histories = fc
+  .array(fc.tuple(pools, pools, pools, pools, fc.constant([2, 2, 2])), { minLength: 1, maxLength: 4 })
+  .map(flapOnlyAfterFailures)
+
+function flapOnlyAfterFailures(worlds) {
+  let before = SITES.map(() => [2, 2, 2])
+  return worlds.map((world) => {
+    before = world.map((site, i) => site.map((up, j) => (up === 3 && before[i][j] === 2 ? 2 : up)))
+    return before
+  })
+}
 
 const stateIn = (world, site, service) => STATES[world[SITES.indexOf(site)][SERVICES.indexOf(service)]]
 const countDown = (world, site) => SERVICES.filter((service) => stateIn(world, site, service) === 'down').length
@@ -35,7 +45,7 @@ function play(history) {
       SERVICES.filter((service) => stateIn(world, site, service) !== 'up').map((service) => {
         const isPartial = stateIn(world, site, service) === 'partial'
         const harm = {
-          failure: stateIn(world, site, service),
+          failure: stateIn(world, site, service) === 'flapping' ? undefined : stateIn(world, site, service),
           began: { earliest: at, latest: at },
           reach: 0,
           unserved: [],
@@ -65,7 +75,7 @@ function play(history) {
   }, [])
   const world = history.at(-1)
   const sites = SITES.map((name, i) => {
-    const up = world[i].reduce((sum, count) => sum + count)
+    const up = world[i].reduce((sum, count) => sum + Math.min(count, 2), 0)
     return { name, title: name, endpoints: { total: 6, up, down: 6 - up, flapping: 0, unknown: 0 } }
   })
   const all = kept.map(printIncident)
@@ -88,7 +98,7 @@ function play(history) {
 }
 
 const listOf = (names) => `(?:${names.join('|')})(?:(?:, | and )(?:${names.join('|')}))*`
-const PREDICATE = `(?:(?:is|are|went) (down)|(?:has|have|had) too few healthy endpoints)(?: for (${listOf(SERVICES)}))?`
+const PREDICATE = `(?:(?:is|are|went) (down|flapping)|(?:has|have|had) too few healthy endpoints)(?: for (${listOf(SERVICES)}))?`
 const SENTENCE = new RegExp(`(${listOf(SITES)}) ((?:(?:, and )?${PREDICATE})+)(?: at (?<time>[\\d:]{8}))?`, 'g')
 
 /** Reads a text as a person would: every site of a subject with every service of its predicate, or with all if it names none. */
@@ -141,7 +151,7 @@ test('the headline, notices and status claim only what is true of each site and 
 test('the text of an incident names every service that is failing at its site', () => {
   forAllHistories((_, { world, status }) => {
     const named = status.incidents.flatMap((one) => readClaims(incidentText(one)))
-    expect(named).toHaveLength(world.flat().filter((up) => up < 2).length)
+    expect(named).toHaveLength(world.flat().filter((up) => up !== 2).length)
   })
 })
 

@@ -39,6 +39,12 @@ export const IncidentBody = named('IncidentBody', () =>
             .literal(true)
             .exactOptional()
             .describe('present if its pool was last avoided as unreliable, with enough endpoints up'),
+          isFlapping: z
+            .literal(true)
+            .exactOptional()
+            .describe(
+              'present while the incident is ongoing, if its pool passes its checks now, but is still flapping',
+            ),
           isIdle: z.literal(true).exactOptional().describe('present if its pool had no clients when it failed'),
           unserved: z
             .array(z.string())
@@ -79,6 +85,19 @@ export const IncidentBody = named('IncidentBody', () =>
     })
     .describe('A site outage: new connections were rerouted because too few endpoints were up.'),
 )
+
+/** The part of the status that tells the dashboard which drains it must not offer. */
+export const drainObstacles = () =>
+  z
+    .array(
+      z.object({
+        site: z.string(),
+        service: z.string(),
+        kind: z.string().describe('serving: clients get the pool; stranded: some clients have no healthy address'),
+        message: z.string(),
+      }),
+    )
+    .describe('reasons against a drain of the pools in ongoing incidents; absent if there are none')
 
 export const IncidentsBody = named('IncidentsBody', () =>
   z.object({

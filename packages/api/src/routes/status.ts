@@ -5,7 +5,7 @@ import { teamName } from './changes/rollouts.ts'
 import { ProblemBody } from './errors.ts'
 import { count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
-import { IncidentBody } from './incidents.ts'
+import { drainObstacles, IncidentBody } from './incidents.ts'
 import { OverrideBody } from './overrides.ts'
 import { CauseBody, note, problem } from './status-problems.ts'
 
@@ -252,6 +252,7 @@ export const StatusBody = named('StatusBody', () =>
     problems: z.array(problem()).describe('the worst first'),
     notes: z.array(note()).optional().describe('remarks that are not problems; absent up to version 0.4.0'),
     incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
+    drainObstacles: drainObstacles().exactOptional(),
     losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
     views: views().optional().describe('absent without health.views, in events, and up to version 0.3.0'),
     servers: z.array(KnownServerBody()).describe('all known servers, this one first'),

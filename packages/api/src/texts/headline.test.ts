@@ -294,3 +294,17 @@ test('the status is healthy only without any problem and with every endpoint up'
   expect([answer({ sites }), storeLost, oneDown].map(({ isHealthy }) => isHealthy)).toEqual([true, false, false])
   expect(storeLost.lead).toContain('1 problem needs attention.')
 })
+
+test.each([
+  [{ leftAt: second(14) }, /^fra went down for web at .*\. fra passes its checks now/],
+  [{}, /^fra passes its checks now/],
+])(
+  'the headline says of a flapping pool with %j that it works now, and that it went down only if it did',
+  (more, lead) => {
+    const services = [{ service: 'web', moved: null, isFlapping: true as const, ...more }]
+    expect(answer({ sites, incidents: [incidentAt('fra', { services })] })).toMatchObject({
+      heading: expect.stringMatching(/^fra is flapping for web: /),
+      lead: expect.stringMatching(lead),
+    })
+  },
+)

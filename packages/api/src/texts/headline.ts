@@ -222,9 +222,14 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
     return `${titleOf(worst.site)} ${stageWords(stage, worst, status)} at ${when}${why}. `
   })
   const lost = status.causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
+  const { down, partial } = presentExtent(worst)
+  const works = down.length + partial.length === 0 && !isLost(worst, status)
+  const flaps = works ? [`${titleOf(worst.site)} passes its checks now, but has failed repeatedly. `] : []
+  // An incident also begins when clients leave a pool that only flaps. Then nothing went down at that time.
+  const hasFailed = !works || worst.services.some(({ leftAt }) => leftAt !== undefined)
   return {
     what: describeSites(incidents, status),
-    began: [...lost, ...stages].join(''),
+    began: [...lost, ...(hasFailed ? stages : []), ...flaps].join(''),
     moves: describeMoves(
       worst,
       titleOf,
@@ -237,10 +242,10 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
 function describeSites(incidents: readonly IncidentBody[], status: Summary): string {
   const alike = new Map<string, IncidentBody[]>()
   for (const incident of incidents) {
-    const { down, partial, unreliable = [] } = presentExtent(incident)
+    const { down, partial, unreliable = [], flapping = [] } = presentExtent(incident)
     const key = isLost(incident, status)
       ? ''
-      : JSON.stringify([down, partial, unreliable].map((some) => [...some].sort()))
+      : JSON.stringify([down, partial, unreliable, flapping].map((some) => [...some].sort()))
     alike.set(key, [...(alike.get(key) ?? []), incident])
   }
   const groups = [...alike.values()]

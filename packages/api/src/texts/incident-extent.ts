@@ -10,17 +10,21 @@ export interface Extent {
   readonly partial: readonly string[]
   /** A service in `partial` that is also here has enough endpoints up, but they are unreliable. */
   readonly unreliable?: ReadonlySet<string>
+  /** Services that pass their checks there now, but have failed repeatedly. They are in neither of the first two lists. */
+  readonly flapping?: readonly string[]
 }
 
 /** The services of an ongoing incident that have not recovered. */
 export function presentExtent({ services }: Pick<IncidentBody, 'services'>): Extent {
   const left = services.filter(({ now }) => now !== 'over')
   const extent = { down: [] as string[], partial: [] as string[] }
+  const flapping: string[] = []
   // If all have recovered and the incident goes on, their health is unknown.
-  for (const { service, now, partialUntil } of left.length > 0 ? left : services) {
-    extent[now === 'partial' || partialUntil === null ? 'partial' : 'down'].push(service)
+  for (const { service, now, partialUntil, isFlapping } of left.length > 0 ? left : services) {
+    if (isFlapping) flapping.push(service)
+    else extent[now === 'partial' || partialUntil === null ? 'partial' : 'down'].push(service)
   }
-  return { ...extent, ...findUnreliable(services) }
+  return { ...extent, ...findUnreliable(services), ...(flapping.length > 0 && { flapping }) }
 }
 
 function findUnreliable(services: IncidentBody['services']): Pick<Extent, 'unreliable'> {
@@ -50,14 +54,29 @@ export function stagesOf({ services, downAt }: IncidentBody): readonly [Stage, .
 }
 
 const VERBS = {
-  is: { down: 'is down', partial: 'has too few healthy endpoints', unreliable: 'is unreliable' },
-  are: { down: 'are down', partial: 'have too few healthy endpoints', unreliable: 'are unreliable' },
-  went: { down: 'went down', partial: 'had too few healthy endpoints', unreliable: 'became unreliable' },
+  is: {
+    down: 'is down',
+    partial: 'has too few healthy endpoints',
+    unreliable: 'is unreliable',
+    flapping: 'is flapping',
+  },
+  are: {
+    down: 'are down',
+    partial: 'have too few healthy endpoints',
+    unreliable: 'are unreliable',
+    flapping: 'are flapping',
+  },
+  went: {
+    down: 'went down',
+    partial: 'had too few healthy endpoints',
+    unreliable: 'became unreliable',
+    flapping: 'flapped',
+  },
 } as const
 
 /** `is down for web, and has too few healthy endpoints for api`: what follows the name of a site. */
 export function extentWords(
-  { down, partial, unreliable = new Set() }: Extent,
+  { down, partial, unreliable = new Set(), flapping = [] }: Extent,
   verb: keyof typeof VERBS = 'is',
   list: (services: readonly string[]) => string = printList,
 ): string {
@@ -65,8 +84,9 @@ export function extentWords(
     down,
     partial: partial.filter((one) => !unreliable.has(one)),
     unreliable: partial.filter((one) => unreliable.has(one)),
+    flapping,
   }
-  return (['down', 'partial', 'unreliable'] as const)
+  return (['down', 'partial', 'unreliable', 'flapping'] as const)
     .flatMap((state) => (extent[state].length === 0 ? [] : `${VERBS[verb][state]} for ${list(extent[state])}`))
     .join(', and ')
 }

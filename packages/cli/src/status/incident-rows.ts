@@ -32,7 +32,7 @@ export function incidentRows(
   const { site, servers, downAt, cachesExpireAt, full, upAt } = incident
   const isOver = upAt !== null
   const [first, ...later] = stagesOf(incident)
-  const services = incident.services.flatMap(({ now: _, joinedAt, partialUntil, ...service }) =>
+  const services = incident.services.flatMap(({ now: _, isFlapping: __, joinedAt, partialUntil, ...service }) =>
     joinedAt === undefined ? { ...service, ...(partialUntil !== undefined && { partialUntil: null }) } : [],
   )
   const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`

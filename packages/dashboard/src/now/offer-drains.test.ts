@@ -1,17 +1,20 @@
 import { incidentAt } from '../../../api/src/testing/incident.ts'
 import { offerDrains } from './offer-drains.ts'
 
-const incident = incidentAt('fra', { services: ['pay', 'web'].map((service) => ({ service, moved: null })) })
+const services = [
+  { service: 'pay', moved: null, isFlapping: true },
+  { service: 'web', moved: null },
+]
 
 test.each([
   [['fra'], [], ['site:fra']],
-  [['fra'], ['pay'], []],
-  [['fra'], ['pay in continent:EU'], []],
-  [[], [], ['pay/fra', 'web/fra']],
-  [[], ['pay in continent:EU'], ['web/fra']],
-])('with the lost sites %j and no address for %j, the buttons drain %j', (lost, unserved, targets) => {
+  [['fra'], ['pay/fra'], []],
+  [['fra'], ['pay/iad'], ['site:fra']],
+  [[], [], ['web/fra', 'pay/fra']],
+  [[], ['pay/fra'], ['web/fra']],
+])('with the lost sites %j and obstacles for %j, the buttons drain %j', (lost, pools, targets) => {
   const causes = lost.map((subject) => ({ subject }))
-  const problems = unserved.map((subject) => ({ kind: 'service_unhealthy', subject }))
-  const offers = offerDrains(incident, { sites: [], overrides: [], incidents: [incident], causes, problems })
+  const drainObstacles = pools.map((pool) => pool.split('/')).map(([service, site]) => ({ service, site }))
+  const offers = offerDrains(incidentAt('fra', { services }), { sites: [], overrides: [], causes, drainObstacles })
   expect(offers.map(({ target }) => target)).toEqual(targets)
 })

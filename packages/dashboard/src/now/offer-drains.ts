@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { isLost, presentExtent, strandedBy, titlesOf } from '@windrose/api'
+import { isLost, presentExtent, titlesOf } from '@windrose/api'
 
 /** A button below an incident. */
 interface DrainOffer {
@@ -11,11 +11,11 @@ interface DrainOffer {
 
 /**
  * Offers to drain a whole site only if it is down for all services; otherwise the pools that have failed, the worst first. No offer
- * covers a service with clients that have no healthy address, because a drain does not help them.
+ * covers a pool for which the server knows an obstacle, such as one that carries the clients of a failed site.
  */
 export function offerDrains(
   incident: IncidentBody,
-  status: Pick<StatusBody, 'sites' | 'causes' | 'problems' | 'overrides' | 'incidents'>,
+  status: Pick<StatusBody, 'sites' | 'causes' | 'overrides' | 'drainObstacles'>,
   mayOverride: (target: string) => boolean = () => true,
 ): readonly DrainOffer[] {
   const { site } = incident
@@ -23,12 +23,11 @@ export function offerDrains(
   const overridden = new Set(status.overrides.flatMap(({ target, share }) => (share === undefined ? target : [])))
   if (overridden.has(`site:${site}`)) return []
   const title = titlesOf(status.sites)(site)
-  const { down, partial } = presentExtent(incident)
-  const stranded = new Set(status.incidents.flatMap((one) => strandedBy(one, status)).map(({ service }) => service))
-  const failed = [...down, ...partial]
-  const services = failed.filter((service) => !stranded.has(service))
+  const { down, partial, flapping = [] } = presentExtent(incident)
+  const spared = new Set(status.drainObstacles?.flatMap((one) => (one.site === site ? one.service : [])))
+  const services = [...down, ...partial, ...flapping].filter((service) => !spared.has(service))
   if (isLost(incident, status) && mayOverride(`site:${site}`)) {
-    if (services.length < failed.length) return []
+    if (spared.size > 0) return []
     return [{ target: `site:${site}`, title: `Drain all services at ${title}`, service: services[0] }]
   }
   return services

@@ -63,7 +63,7 @@ function Remedies({ incidents, status }: IncidentsProps): JSX.Element | null {
           isLink={i > 0 || harmed !== undefined}
         />
       ))}
-      {offers.length > 0 && <small>Without a drain, traffic returns when the checks pass.</small>}
+      {offers.length > 0 && <small>Without a drain, traffic returns when the checks keep passing.</small>}
       <p>
         {service !== undefined && (
           <small>

@@ -4,6 +4,7 @@ import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
+import { markAvoided } from '../service/avoided-sites.ts'
 import { describeRest } from '../service/headline.ts'
 import { describeRate } from '../service/hour-chart.tsx'
 import { FEW_SERVICES, groupServices, type ServiceGroup, type Situation, STATES } from './group-services.ts'
@@ -29,7 +30,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
   const ill = status.services.filter(
     ({ name, endpoints }) => countAlive(endpoints) < endpoints.total && !listed.has(name),
   )
-  const groups = groupServices(body?.services ?? [], status)
+  const groups = groupServices(markAvoided(body?.services ?? [], status), status)
   const [shown, more] = useFirstRows(groups, Math.max(SHOWN, groups.filter(({ harm }) => harm !== '').length), 'rows')
   const countIn = (state: number): number => groups.flatMap((one) => (one.state === state ? one.members : [])).length
   return (

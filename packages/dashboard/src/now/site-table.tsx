@@ -93,7 +93,7 @@ function describeUse({ load }: SiteBody): string {
 }
 
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
-  const { total, up, down, drained } = shownCounts(site.endpoints)
+  const { total, up, down, flapping, drained } = shownCounts(site.endpoints)
   if (isDown(site)) {
     return (
       <small class="harm whole">
@@ -106,6 +106,7 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   return (
     <small class={down > 0 ? 'harm' : ''}>
       {up} of {total} up{passiveWords(site.endpoints)}
+      {flapping > 0 && `, ${flapping} flapping`}
     </small>
   )
 }

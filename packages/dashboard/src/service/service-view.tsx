@@ -12,6 +12,7 @@ import { colourSites } from '../map/site-colours.ts'
 import { listHarms } from '../now/harms.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
+import { markAvoided } from './avoided-sites.ts'
 import { describeRest, serviceHeadline } from './headline.ts'
 import { ServiceCharts } from './service-charts.tsx'
 
@@ -35,7 +36,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const headline =
     body === undefined
       ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
-      : serviceHeadline(body, titlesOf(status.sites), status.problems, status.notes)
+      : serviceHeadline(markAvoided([body], status)[0]!, titlesOf(status.sites), status.problems, status.notes)
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)

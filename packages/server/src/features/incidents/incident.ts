@@ -1,6 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '../../control/print-values.ts'
-import type { Cause, Periods } from './periods.ts'
+import { type Cause, isOngoing, type Periods } from './periods.ts'
 
 /**
  * An outage of a site: because of checks its clients got other sites, from the first failure until its return. Its cause is that
@@ -78,7 +78,10 @@ export function printIncident(whole: Incident): IncidentBody {
   const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
     ...incident,
-    services: incident.services.map(printService),
+    services: incident.services.map((hurt) => ({
+      ...printService(hurt),
+      ...(incident.upAt === undefined && onlyFlaps(hurt) && { isFlapping: true as const }),
+    })),
     firstFailureAt: printTime(incident.firstFailureAt),
     downAt: printTime(incident.downAt),
     cachesExpireAt: printTime(incident.cachesExpireAt),
@@ -90,6 +93,11 @@ export function printIncident(whole: Incident): IncidentBody {
     }),
     upAt: printTimeOrNull(incident.upAt),
   }
+}
+
+/** An incident goes on while a pool flaps, also between its failures. The pool then works, and may be the best that clients have. */
+function onlyFlaps({ now, outages, unserved = [] }: HurtService): boolean {
+  return now !== 'over' && outages !== undefined && !outages.some(isOngoing) && !unserved.some(isOngoing)
 }
 
 function printService(hurt: HurtService): IncidentBody['services'][number] {

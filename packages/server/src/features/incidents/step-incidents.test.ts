@@ -48,7 +48,9 @@ test('a site whose endpoints become unknown is not up again', () => {
 
 test('a pool that loses its last endpoint within a minute was down from the start', () => {
   const partial = { avoided: [pool('fra', 'web', { isPartial: true })] }
-  const down = { avoided: [pool('fra', 'web', { isPartial: false })] }
+  const down = {
+    avoided: [pool('fra', 'web', { isPartial: false, failure: 'down', began: { earliest: T, latest: T } })],
+  }
   const fallAt = (seconds: number) =>
     play([
       [0, partial],

@@ -123,7 +123,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   const ttlMs = maxOf(pools.map((pool) => pool.ttlMs))
   const poolOf = new Map(pools.map((pool) => [pool.service, pool]))
   const hasFallen = incident.services.some(
-    ({ service, partialUntil }) => partialUntil === null && poolOf.get(service)?.isPartial === false,
+    ({ service, partialUntil }) => partialUntil === null && isDown(poolOf.get(service)),
   )
   const isWorse = (added.length > 0 || hasFallen) && Math.abs(at - incident.worseAt) > TOGETHER_MS
   const worseAt = isWorse ? at : incident.worseAt
@@ -195,10 +195,15 @@ function followService(
   return { ...hurt, ...periods, now: 'over', ...(state !== 'up' && { overAs: state! }) }
 }
 
-function followPool(known: HurtService, { isPartial }: AvoidedPool, downAt: number, worseAt: number): HurtService {
+/** A pool that recovers and then flaps as a whole is no longer partial, but it has not lost its last endpoint. */
+function isDown(pool: AvoidedPool | undefined): boolean {
+  return pool?.failure !== undefined && !pool.isPartial
+}
+
+function followPool(known: HurtService, pool: AvoidedPool, downAt: number, worseAt: number): HurtService {
   const { now: _, overAs: _overAs, ...hurt } = known
-  if (hurt.partialUntil !== null) return isPartial ? { ...hurt, now: 'partial' } : hurt
-  if (isPartial) return hurt
+  if (hurt.partialUntil !== null) return pool.isPartial ? { ...hurt, now: 'partial' } : hurt
+  if (!isDown(pool)) return hurt
   // The endpoints of a site that dies fail one after the other: that is one event.
   const { partialUntil: __, ...down } = hurt
   return worseAt === (hurt.joinedAt ?? downAt) ? down : { ...down, partialUntil: worseAt }

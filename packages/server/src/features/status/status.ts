@@ -8,6 +8,7 @@ import type { ReadEnds } from '../credentials/credentials.ts'
 import { findErrorSites } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
+import { withDrainObstacles } from './drain-obstacles.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
 import { MovedClients } from './moved-clients.ts'
@@ -40,10 +41,13 @@ export function startStatus(server: Server, incidents: IncidentTracker, readEnds
     // A copy would compute `losses`, which the headline of a notification does not need.
     return Object.assign(shown, { sites })
   }
+  // The headline of a notification does not need these either.
+  const forReaders = (control: string, team?: string): Summary =>
+    withDrainObstacles(server, incidents.open, summary(control, team))
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server, dashboards, readEnds)
-  addEventsRoute(server, incidents, summary)
+  addEventsRoute(server, incidents, forReaders)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict, team }, { request, reply }) => {
     const all = await movedClients.list(server.fleet.endpointIndex)
@@ -55,7 +59,7 @@ export function startStatus(server: Server, incidents: IncidentTracker, readEnds
     const views = all && { ...all, moved: all.moved.filter((one) => isChosen(one.service)) }
     reply.type('application/json; charset=utf-8')
     const control = printControl(request.socket)
-    const head = (): Summary => ({ ...summary(control, team), views })
+    const head = (): Summary => ({ ...forReaders(control, team), views })
     return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })
   return { summary, dashboards }

@@ -6,6 +6,7 @@ import { printList } from '@windrose/text'
 import { printOverride } from '../print-override.ts'
 import { DrainPrediction, type SiteLoads } from './drain-prediction.ts'
 import { type DrainedTarget, readTarget } from './drained-target.ts'
+import { findServing } from './find-serving.ts'
 import { type Deploying, findStaying, type Staying } from './find-staying.ts'
 import { findTroubles } from './find-troubles.ts'
 
@@ -35,6 +36,10 @@ interface Reasons {
   readonly following: Reason
   /** Under `overrides`, which must include the drain, clients still get the target, or no working address in its place. */
   readonly staying: Staying
+  /** Clients get working endpoints of the target now. If it has failures, then nothing better is left for them. */
+  readonly serving: Reason & { readonly service: string }
+  /** Clients have no healthy address already, so a drain does not help them. */
+  readonly stranded: Reason & { readonly service: string }
   /** The remaining sites would go over the limit at which they spill. */
   readonly over_limit: Reason
   readonly maybe_over_limit: Reason
@@ -52,16 +57,18 @@ export type ObstacleKind = keyof Reasons
 export type Obstacle<Kind extends ObstacleKind> = { [One in Kind]: Reasons[One] & { readonly kind: One } }[Kind]
 
 /**
- * Says what stands against a drain. A plain drain warns of obstacles (H6), and drills and deploys are refused for them (T7).
- * Running ones ask every second, so only the given `kinds` are looked for. The obstacles are in their order.
+ * Says what stands against a drain. A plain drain warns of obstacles (H6), drills and deploys are refused for them (T7), and the
+ * dashboard does not offer such a drain. Running deploys ask every second, so only the given `kinds` are looked for. The obstacles
+ * are in their order.
  */
 export function findObstacles<Kind extends ObstacleKind>(
   fleet: Fleet,
   question: DrainQuestion,
   kinds: readonly Kind[],
 ): readonly Obstacle<Kind>[] {
-  const { target, overrides = fleet.overrides.inForce, deploy, drained, loads = [] } = question
-  let { prediction } = question
+  const { target, overrides = fleet.overrides.inForce, deploy, loads = [] } = question
+  let { prediction, drained } = question
+  const read = (): DrainedTarget => (drained ??= readTarget(fleet, target))
   const predict = (): DrainPrediction => (prediction ??= new DrainPrediction(fleet, target))
   const finders: { readonly [One in ObstacleKind]: () => readonly Reasons[One][] } = {
     unserved: () => predict().loss.unserved.map(describeUnserved),
@@ -69,7 +76,12 @@ export function findObstacles<Kind extends ObstacleKind>(
       predict().loss.following.map(({ name }) => ({
         message: `${name}: the result is unknown, since a cname or alias leads to a service without healthy endpoints`,
       })),
-    staying: () => findStaying(drained ?? readTarget(fleet, target), overrides, fleet.clock.timeMs(), deploy),
+    staying: () => findStaying(read(), overrides, fleet.clock.timeMs(), deploy),
+    serving: () => findServing(read()).map((service) => ({ service, message: `it serves clients of ${service}` })),
+    stranded: () =>
+      read()
+        .services.filter((service) => fleet.unservedOf(service).length > 0)
+        .map(({ name }) => ({ service: name, message: `clients of ${name} have no healthy address` })),
     over_limit: () => describe(predict().overLimit(loads), printOverload),
     maybe_over_limit: () => {
       const { possibleOverload } = predict().loss

@@ -1,0 +1,20 @@
+import type { ServicesBody, StatusBody } from '@windrose/api'
+
+type Listed = Pick<ServicesBody['services'][number], 'service' | 'sites'>
+
+/** A flapping pool has endpoints that are up, but it serves only clients without a better site. The others are marked as avoided. */
+export function markAvoided<One extends Listed>(
+  listed: readonly One[],
+  { incidents, drainObstacles = [] }: Pick<StatusBody, 'incidents' | 'drainObstacles'>,
+): readonly One[] {
+  const avoided = new Set(
+    incidents.flatMap(({ site, services }) =>
+      services.flatMap((one) => (one.isFlapping ? `${one.service}/${site}` : [])),
+    ),
+  )
+  for (const { service, site, kind } of drainObstacles) if (kind === 'serving') avoided.delete(`${service}/${site}`)
+  return listed.map((one) => ({
+    ...one,
+    sites: one.sites.map((pool) => (avoided.has(`${one.service}/${pool.site}`) ? { ...pool, isAvoided: true } : pool)),
+  }))
+}

@@ -1,0 +1,23 @@
+import { FAMILIES, isHealthy, kindsOf } from '@windrose/guarantees'
+import { decide, type Service } from '@windrose/steering'
+import type { DrainedTarget } from './drained-target.ts'
+
+/** Names the services whose answers have a healthy endpoint of the target, and the nested services that own these endpoints. */
+export function findServing({ index, rows, services, nearbyOf }: DrainedTarget): readonly string[] {
+  const { configuration, maps, table } = index
+  const works = (row: number): boolean => rows.has(row) && isHealthy(table.health.cells[row]!)
+  const answeredBy = (service: Service): readonly number[] => {
+    const working = nearbyOf.get(service.index)!.filter(works)
+    const sites = new Set(working.map((row) => configuration.endpoints[row]!.site))
+    // Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites.
+    return [...sites]
+      .flatMap((site) => kindsOf(service, maps).map((kind) => ({ ...kind, sites: [site] })))
+      .flatMap((client) => FAMILIES.map((family) => decide(service, family, client, table.health, table.shares)))
+      .flatMap(({ variants }) => variants.flatMap((variant) => variant.endpoints.map((one) => one.index)))
+      .filter(works)
+  }
+  const serving = services.flatMap((service) =>
+    answeredBy(service).flatMap((row) => [service.index, configuration.endpoints[row]!.service]),
+  )
+  return [...new Set(serving)].map((service) => configuration.services[service]!.name)
+}
