@@ -65,6 +65,18 @@ test.each([
   expect(captured.output).toMatch(last)
 })
 
+test('drain --wait notices that clients got the target again in the middle of its wait', async () => {
+  const time = new Date().toISOString()
+  const override = { id: 'a', action: 'drain', target: 'site:fra', createdAt: time, startsAt: time, expiresAt: null }
+  const affected = { endpoints: [], services: [] }
+  const made = { override, ttlSeconds: 3, warnings: [], affected, servers: { have: [], missing: [] } }
+  const responses = [made, LEFT, { ...LEFT, staying: [{ service: 'web' }] }, LEFT]
+  jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async () => responses.shift())
+  const [given, captured] = capture()
+  await withSurroundings(given, () => drain({ api: 'http://127.0.0.1:1', target: 'fra', reason: 'why', wait: true }))
+  expect(captured.output).toMatch(/the clients left late: wait 3 s more[^\n]*\n$/)
+})
+
 test('drain --wait looks again only after the linger, and warns at once if the drain is too short for it', async () => {
   const time = new Date().toISOString()
   const override = { id: 'a', action: 'drain', target: 'site:fra', createdAt: time, startsAt: time, expiresAt: null }

@@ -101,15 +101,31 @@ export async function setOverride(
   if (input.for && readDurationOption('--for', input.for) <= waitSeconds * 1000)
     printNote(`warning: the drain ends during this wait: drain again with a --for of more than ${waitSeconds}s`)
   progress('waiting for cached answers to expire')
-  await pause(waitSeconds * 1000)
+  const hadStaying = await waitAndWatch(client, override, waitSeconds * 1000)
   const left = await listObstacles(client, override, true)
   if (left.length > 0) printNote(`do not shut ${override.target} down: ${left.join('; ')}`)
-  else if (obstacles.length > 0)
+  else if (obstacles.length > 0 || hadStaying)
     printNote(`the clients left late: wait ${waitSeconds} s more for cached answers to expire`)
   else if (!json) print('cached answers have expired')
   if (override.share !== undefined)
     printNote(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
 }
+
+/** Resolves to whether clients got the target again meanwhile, as they do while the other sites fail. */
+async function waitAndWatch(client: ControlClient, { id, share }: OverrideBody, waitMs: number): Promise<boolean> {
+  const endsAt = performance.now() + waitMs
+  let hadStaying = false
+  while (!hadStaying && share === undefined && endsAt - performance.now() > WATCH_MS) {
+    await pause(WATCH_MS)
+    // The look at the end reports a server that cannot be asked.
+    const drain = await client.call('GET /api/v1/drains/{id}', { id }, { timeoutMs: WATCH_MS }).catch(() => undefined)
+    hadStaying = drain !== undefined && drain.staying.length > 0
+  }
+  await pause(Math.max(0, endsAt - performance.now()))
+  return hadStaying
+}
+
+const WATCH_MS = 2000
 
 /** Throws the error of a request for an override, and says if the server may have made it all the same. */
 function noteLostResponse(error: unknown): never {
