@@ -16,7 +16,7 @@ test.each([
   ['status 502, expected 200-299', true],
   ['status 200, but the expected text is not in the body', true],
   ['gRPC status 14', true],
-  ['serving status NOT_SERVING', true],
+  ['NOT_SERVING', true],
   ['the server says LOADING Redis is loading the dataset in memory', true],
   ['connection refused', false],
   ['connection closed before a response', false],

@@ -168,7 +168,7 @@ const SILENT_REASONS =
  * which reporters of all releases send.
  */
 export function isErrorResponse(reason: string): boolean {
-  return /^(status \d+|gRPC status|serving status|the server says)\b/.test(reason)
+  return /^(status \d+|gRPC status|serving status|NOT_SERVING|(SERVICE_)?UNKNOWN|the server says)\b/.test(reason)
 }
 
 export type DetailLookup = (position: number) => TargetDetail | undefined

@@ -1,4 +1,5 @@
 import { createSecureServer, createServer, type ServerHttp2Stream } from 'node:http2'
+import { isErrorResponse } from '@windrose/health'
 import fc from 'fast-check'
 import { type Authority, createAuthority } from '../../testing/certificates.ts'
 import { runProbe, useServers } from '../../testing/served.ts'
@@ -109,6 +110,7 @@ describe('a grpc check', () => {
   test.each([
     ['unknown', 0, 'UNKNOWN'],
     ['draining', 2, 'NOT_SERVING'],
+    ['new', 3, 'SERVICE_UNKNOWN'],
     ['strange', 9, 'serving status 9'],
     ['nobody', undefined, 'gRPC status NOT_FOUND'],
   ])('fails if the service is %s', async (service, status, reason) => {
@@ -116,6 +118,7 @@ describe('a grpc check', () => {
     server.on('stream', healthService(status === undefined ? {} : { [service]: status }).onStream)
     const port = await listen(server)
     expect(await runProbe({ type: 'grpc', port, service })).toMatchObject({ outcome: 'failure', reason })
+    expect(isErrorResponse(reason)).toBe(true)
     await untilNoSockets()
   })
 

@@ -93,3 +93,10 @@ test('a drained site gets the warning once it responds with errors, and the head
   expect(connectedClientsIn(await status())).toBe(WARNING)
   expect(statusHeadline(await status()).heading).toBe('New connections reach a healthy site.')
 })
+
+test('a drained standby gets no warning', async () => {
+  await api.post('/api/v1/overrides', { action: 'drain', target: 'site:iad', reason: 'deploy', author: 'ann' })
+  await fail(IAD, BAD_GATEWAY)
+  expect((await status()).overrides).toHaveLength(1)
+  expect(connectedClientsIn(await status())).toBeUndefined()
+})

@@ -3,11 +3,12 @@
  * never ask DNS again (A4). This reads the present results, because the reason of an incident is only its first error.
  */
 import { createReporter, type Fleet } from '@windrose/fleet'
-import { DRAINED, type Endpoint, isDeadCell } from '@windrose/steering'
+import { DRAINED, type Endpoint, healthCell, isDeadCell, Verdict } from '@windrose/steering'
 import { groupBy } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
+import { reachOf } from './inputs/reach.ts'
 import { isOngoing } from './periods.ts'
 
 /** Whether a pool of the chosen services has left the answers in this incident, and responds with errors. */
@@ -18,14 +19,28 @@ export function respondsWithErrors(fleet: Fleet, incident: Incident, isChosen: S
 /** The names of the sites with such a pool. A drained pool counts too, although its failure starts no incident. */
 export function findErrorSites(fleet: Fleet, open: readonly Incident[], isChosen: ServiceChoice): ReadonlySet<string> {
   const failed = open.filter((incident) => respondsWithErrors(fleet, incident, isChosen)).map(({ site }) => site)
-  const { configuration, table } = fleet.endpointIndex
+  const { endpointIndex } = fleet
+  const { configuration, table } = endpointIndex
   const isDrained = ({ index }: Endpoint): boolean => (table.health.cells[index]! & DRAINED) !== 0
-  const pools = configuration.services.flatMap(({ name, pools }) =>
-    isChosen(name) ? pools.filter(({ endpoints }) => endpoints.length > 0 && endpoints.every(isDrained)) : [],
+  const isDead = ({ index }: Endpoint): boolean => isDeadCell(table.health.cells[index]!)
+  const pools = configuration.services.flatMap((service) =>
+    service.pools.flatMap((pool) =>
+      pool.endpoints.some(isDead) && pool.endpoints.every(isDrained) && isChosen(service.name) ? { service, pool } : [],
+    ),
   )
-  const drained = [...groupBy(pools, ({ siteName }) => siteName)].flatMap(([site, some]) => {
-    const endpoints = some.map((pool) => pool.endpoints)
-    return hasErrorResponse(fleet, endpoints) ? site : []
+  const drained = [...groupBy(pools, ({ pool }) => pool.siteName)].flatMap(([site, some]) => {
+    const cells = table.health.cells.slice()
+    for (const { index } of some.flatMap(({ pool }) => pool.endpoints)) cells[index] = healthCell(Verdict.up, 0, 0)
+    // A standby has no connected clients, as nobody would get it even if it were up.
+    const used = some
+      .slice(0, POOLS_READ)
+      .filter(({ service, pool }) => reachOf(service, pool.site, endpointIndex, { ...table.health, cells }) > 0)
+    return hasErrorResponse(
+      fleet,
+      used.map(({ pool }) => pool.endpoints),
+    )
+      ? site
+      : []
   })
   return new Set([...failed, ...drained])
 }
