@@ -120,7 +120,7 @@ test('each server opens its metrics, and has the URL for pages in a private file
     expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({
       configuration: {
         control: { metrics: { address, port: 9153 } },
-        notify: [{ format: 'slack', urlFile, problems: 'ticket' }],
+        notify: [{ format: 'slack', urlFile, problems: 'ticket', pageAfterMs: 15_000 }],
       },
     })
     expect([readFileSync(urlFile, 'utf8'), statSync(urlFile).mode & 0o777]).toEqual([`${url}\n`, 0o600])

@@ -222,6 +222,8 @@ export type NotifyTarget = NotifyAddress & {
   readonly problems?: 'off' | 'ticket'
   /** The severity of harm that leaves all clients a healthy address. Default: `page`. */
   readonly failovers?: 'page' | 'ticket'
+  /** `page_after`. */
+  readonly pageAfterMs?: number
 }
 
 /** A file that is read for each notice: its absolute path, and its text when the configuration was read. */

@@ -97,7 +97,7 @@ export function printOwnFile({ servers, stores, receiver, isTrial }: Design, ser
   const notify =
     receiver === undefined
       ? ''
-      : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format}, problems: ticket }\n`
+      : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format}, problems: ticket, page_after: 15s }\n`
   // NS records have no port, so the check would not find servers on another one.
   const isOnPort53 = servers.every(({ addresses }) => addresses.every(({ port }) => port === 53))
   const checks = isOnPort53 ? CHECK_DS + CHECK_NAME_SERVERS : CHECK_DS

@@ -83,9 +83,12 @@ test.each([
   ['{ command: page, ca_file: ca }', 'is for https://'],
   ['{ command: page, problems: page }', 'ticket'],
   ['{ command: page, failovers: off }', 'ticket'],
+  ['{ command: page, page_after: 15 }', 'expected a duration'],
+  ['{ command: page, page_after: 0s }', 'at least 1s'],
+  ['{ command: page, page_after: 6m }', 'at most 5m'],
   ['{ format: heartbeat }', 'expected either'],
   ['{ command: page, format: heartbeat }', '"format" is for URLs'],
-  ...['services: [web]', 'team: shop', 'problems: ticket', 'failovers: page'].map((key) => [
+  ...['services: [web]', 'team: shop', 'problems: ticket', 'failovers: page', 'page_after: 15s'].map((key) => [
     `{ url: "http://a.example", format: heartbeat, ${key} }`,
     'a heartbeat gets no notifications',
   ]),
@@ -172,6 +175,11 @@ test('a receiver asks for tickets, and one without these keys has none of them',
     ['off', 'page'],
     [undefined, undefined],
   ])
+})
+
+test('a receiver waits only if it has page_after', async () => {
+  const { configuration } = await readWritten('notify: [{ command: page, page_after: 1m }, { command: page }]')
+  expect(configuration?.notify.map(({ pageAfterMs }) => pageAfterMs)).toEqual([60_000, undefined])
 })
 
 test('a heartbeat is not among the receivers of notifications, and is a warning without one of them', async () => {

@@ -52,8 +52,9 @@ export function compileNotify(compilation: Compilation, known: Known): Pick<Conf
             ...(from && to && { envelope: { from, to } }),
           }
         : { kind: 'command', command: findCommand(compilation, path, command) }
+    const wait = entry.page_after !== undefined && { pageAfterMs: entry.page_after }
     const scope = { ...(services && { services }), ...(team !== undefined && { team }) }
-    return [{ ...target, ...scope, ...(problems && { problems }), ...(failovers && { failovers }) }]
+    return [{ ...target, ...scope, ...(problems && { problems }), ...(failovers && { failovers }), ...wait }]
   })
   if (heartbeats.length === 0) return { notify }
   if (notify.length === 0) {
@@ -111,7 +112,7 @@ function checkKeys(compilation: Compilation, path: DocumentPath, entry: Entry): 
   if (isCommand || /^http:/i.test(entry.url ?? ''))
     refuse('ca_file', '"ca_file" is for https:// URLs: use one, or remove it')
   if (entry.format === 'heartbeat') {
-    for (const key of ['services', 'team', 'problems', 'failovers'] as const)
+    for (const key of ['services', 'team', 'problems', 'failovers', 'page_after'] as const)
       refuse(key, `a heartbeat gets no notifications: remove "${key}"`)
   }
   if (entry.format === 'email') checkMailKeys(entry, refuse)

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { headerNameSchema } from './check-expect.ts'
+import { durationBetween } from './duration.ts'
 import { nameSchema, pathSchema, textSchema } from './name.ts'
 
 /** They are applied when a receiver is compiled, because they depend on its other keys. */
@@ -109,6 +110,11 @@ export const notifySchema = z
         .optional()
         .describe(
           'The severity of a `site_down` notification if the clients still have a healthy address. A client without one is always a page. Default: `page`.',
+        ),
+      page_after: durationBetween(1000, 300_000)
+        .optional()
+        .describe(
+          'The time for which a harm must have lasted before the receiver is paged for `site_down` or `pool_unreliable`. Clients move at once all the same. Harms that begin within this time share a page, and the failure of a pool without clients is a ticket. `windrose init` writes `15s`. Default: no wait.',
         ),
       labels: z
         .record(z.string(), textSchema)

@@ -38,6 +38,10 @@ export class World {
   hasOldServer = false
   phase = 'connected'
   grounds = { kind: 'agreed', seenFrom: [] }
+  groundsByKind = {}
+  overrides = []
+  /** The pools that fail a share of their probes. */
+  suspects: readonly string[] = []
   failure = new Error('no route')
   incidents: readonly Incident[] = []
   /** The incidents of servers that see something else. */
@@ -131,10 +135,14 @@ export class World {
       if (this.losesResponses) throw this.failure
       return this.time
     }
+    const [overrides, suspects] = [() => this.overrides, () => this.suspects]
     const log = { info: line, warn: line, error: line }
     const fleet = {
       clock,
       prober: {},
+      get overrides() {
+        return { inForce: overrides() }
+      },
       parts: { share: (which, { read }) => (which === 'told' ? part : firing(read)) },
       get peers() {
         return peers()
@@ -146,7 +154,14 @@ export class World {
     const server = { host: { sendNotice }, served, fleet, log }
     return new Notifier(
       server,
-      { poll, senderOf, knowsEnd: () => this.knowsEnd, seenFrom: () => [], groundsOf: () => this.grounds },
+      {
+        poll,
+        senderOf,
+        knowsEnd: () => this.knowsEnd,
+        seenFrom: () => [],
+        groundsOf: ({ kind }) => this.groundsByKind[kind] ?? this.grounds,
+        listSuspects: suspects,
+      },
       {
         headline: (team) => (team === undefined ? {} : this.teamHeadline),
         respondsWithErrors: () => false,

@@ -2,6 +2,7 @@ import { lacksContact } from '@windrose/fleet'
 import { alertsOf, findOver, keysIn, keysOf } from './open-alerts.ts'
 import { RANK_MS, type Sender } from './send-now.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
+import type { SharedHarms } from './waits/shared-harms.ts'
 
 /** What a server knows about the harms of one topic. */
 export interface Sight {
@@ -9,6 +10,7 @@ export interface Sight {
   readonly here: readonly string[]
   /** The same for the other servers. Undefined if that is not known. */
   readonly elsewhere: readonly string[] | undefined
+  readonly shared: Pick<SharedHarms, 'has' | 'extend'>
   readonly attempts: readonly number[]
   /** Its checks have caught up with its start, and with the end of a cut. */
   readonly isSettled: boolean
@@ -29,12 +31,14 @@ export class AlertReview {
 
   /** Call it at every beat. `sent` is undefined unless the topic is open at the receiver. */
   see(sent: SentNotice | undefined, sight: Sight, { now, rank, contact, isInMinority }: Sender): void {
-    const open = alertsOf(sent)
+    const open = sight.shared.extend(alertsOf(sent))
     const canJudge = sight.isSettled && !lacksContact(contact)
     this.held = canJudge ? sight.here : [...new Set([...sight.here, ...keysIn(open)])]
     const seen = new Set([...this.held, ...(sight.elsewhere ?? keysIn(open))])
     const mayEnd = canJudge && sight.elsewhere !== undefined && (!isInMinority || sent?.isOwn === true)
-    const over = mayEnd ? findOver(open, sight.attempts, seen).filter((one) => sight.knowsEnd(keysOf(one))) : []
+    const over = mayEnd
+      ? findOver(open, sight.attempts, seen, sight.shared).filter((one) => sight.knowsEnd(keysOf(one)))
+      : []
     this.#overSince = new Map(over.map(({ update }) => [update, this.#overSince.get(update) ?? now]))
     // A repetition of an alert that is over could arrive after the end from another server.
     this.lasting = open.filter((one) => !over.includes(one))

@@ -5,6 +5,7 @@ import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
+import { listFailing } from '../unreliable/unreliable.ts'
 import { type Alert, isOldKind } from './alert.ts'
 import { type Harm, harmKey } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
@@ -56,6 +57,11 @@ export class AlertWatch {
     const evidence =
       kind === 'site_down' && incident.upAt === undefined ? findEvidence(this.#fleet, incident) : undefined
     return evidence?.seenFrom ?? findIsolatedPlaces(this.#fleet)
+  }
+
+  /** The pools that fail a share of their probes, as `service/site`. */
+  listSuspects(): readonly string[] {
+    return listFailing(this.#fleet)
   }
 
   /** Older harm is no evidence for the `news`. */

@@ -39,6 +39,8 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
   /** Whether a pool of the chosen services is out of the answers, and responds with errors now. */
   readonly respondsWithErrors: (incident: Incident, isChosen: ServiceChoice) => boolean
   readonly titleOf: (site: string) => string
+  /** Sentences about what else the page of a receiver with `page_after` stands for. */
+  readonly remarks?: readonly string[]
   /** Present if the notice ends several incidents in a row. Its own incident joins these two. */
   readonly series?: { readonly first: Incident; readonly last: Incident }
 }
@@ -62,9 +64,9 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
     series ? describeSeries(alert.incident, series, describe) : describe(alert.incident)
   const what = findings ? describeFindings({ ...alert, findings }, titleOf) : ofIncident()
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
-  const doubt = seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
   const text = [
-    ...withHeading(`${label}${doubt}: ${what}.`, kind, status, context),
+    ...withHeading(`${label}${printDoubt(seenFrom)}: ${what}.`, kind, status, context),
+    ...(context.remarks ?? []),
     ...(kind === 'site_down' && status === 'down' ? describeConnected(alert.incident, context) : []),
     ...describeFlapping(told),
   ].join(' ')
@@ -114,6 +116,24 @@ function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
     isNew: same.some(({ isNew }) => isNew),
     isFlapping: same.some(({ isFlapping }) => isFlapping),
   }))
+}
+
+function printDoubt(seenFrom: readonly string[]): string {
+  return seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
+}
+
+/** The sentence about some harms of an alert in the page of another. */
+export function describeAlso(
+  { alert, harms, seenFrom }: Pick<Notice, 'seenFrom'> & { readonly alert: Alert; readonly harms: readonly Harm[] },
+  titleOf: NoticeContext['titleOf'],
+): string {
+  const keys = new Set(harms.map(({ key }) => key))
+  const findings = alert.findings?.filter(({ key }) => keys.has(key))
+  const worst = worstFirst(harms.map((harm) => ({ ...harm, isNew: false, isFlapping: false })))
+  const what = findings
+    ? describeFindings({ ...alert, findings }, titleOf)
+    : describeHarms({ ...alert, titleOf, harms: worst })
+  return `Also${printDoubt(seenFrom)}: ${what}.`
 }
 
 /** A receiver hears only of its own services, and a repeated alert only of its own harms. */

@@ -17,6 +17,7 @@ import { viewOf } from './receiver-view.ts'
 import { printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { Topic } from './topic.ts'
+import { composeShared, type Sharing } from './waits/compose-shared.ts'
 
 /** A notice on its way to one receiver. */
 export interface Delivery {
@@ -30,6 +31,8 @@ export interface Delivery {
   /** The open alerts that it repeats, and those that it resolves while others stay. */
   readonly repeated: readonly OpenAlert[]
   readonly ending: readonly OpenAlert[]
+  /** Only for a receiver with `page_after`. */
+  readonly sharing: Sharing | undefined
 }
 
 /** What a notifier takes from other features, and gives to them. */
@@ -66,13 +69,15 @@ export class Courier {
   async deliver(delivery: Delivery): Promise<void> {
     const { target, key, topic, alert, isNews, ending } = delivery
     const [{ served, fleet, log }, ledger] = [this.#server, this.#ledger]
-    const { notice, entry, alerts } = this.#compose(delivery)
+    const { notice, entry, alerts, others } = this.#compose(delivery)
     const ended = alerts?.ended.map((one) => one.update) ?? []
     const { status, text, update, incident } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
     const receiver = printReceiver(target, served.current.compiled.configuration.notify)
-    const record = (error: string | null): void =>
-      this.#reporting.onPage(alert.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
+    const record = (error: string | null): void => {
+      for (const one of [alert, ...others])
+        this.#reporting.onPage(one.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
+    }
     // Not even a crash may lose the attempt.
     if (formatOf(target).needsEnd) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
     const attempts = ledger.attemptsOf(key)
@@ -125,7 +130,9 @@ export class Courier {
     }
   }
 
-  #compose({ target, key, topic, alert, seenFrom, isNews, repeated, ending }: Delivery): {
+  #compose({ target, key, topic, alert, seenFrom, isNews, repeated, ending, sharing }: Delivery): {
+    /** The alerts that share this page. */
+    readonly others: readonly Alert[]
     readonly alerts: AlertChanges | undefined
     readonly notice: Notice
     readonly entry: Omit<SentNotice, 'at'>
@@ -151,14 +158,19 @@ export class Courier {
     const newKeys = new Set(news.map((harm) => harm.key))
     const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
     const isFailover = alert.kind === 'site_down' && news.length > 0 && news.every(({ kind }) => kind !== 'no_address')
+    const isMinor = (isFailover && target.failovers === 'ticket') || sharing?.weighed?.isIdle === true
     const open = [...new Set([...alertsOf(first).map((one) => one.update), ...(news.length > 0 ? [update] : [])])]
     const tickets = open.filter(
-      (one) => first?.tickets?.includes(one) || (one === update && isFailover && target.failovers === 'ticket'),
+      (one) => first?.tickets?.includes(one) || (one === update && news.length > 0 && isMinor),
     )
     // An end or a repetition takes the route of the worst open alert.
     const isTicket = (news.length > 0 ? [update] : open).every((one) => tickets.includes(one))
+    const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
+    const shared =
+      sharing && composeShared({ topic, alert, harms: news }, sharing, { update, isTicket, first, titleOf })
     const context: NoticeContext = {
       update,
+      remarks: shared?.remarks ?? [],
       severity: !isTicket && KINDS[alert.kind].message === 'page' ? 'page' : 'ticket',
       harms: present.map((harm) => {
         const { kind, service, clients } = harm
@@ -167,28 +179,32 @@ export class Courier {
       ...(hasReturned && { series: { first: earlier, last: alert.incident } }),
       seenFrom,
       link: `${dashboardUrl(control)}/#now`,
-      titleOf: (site) => sites.find(({ name }) => name === site)?.title ?? site,
+      titleOf,
       headline: () => this.#reporting.headline(target.team),
       respondsWithErrors: this.#reporting.respondsWithErrors,
     }
     const notice = composeNotice({ ...alert, incident }, context)
-    const describe = (keys: ReadonlySet<string>): string | undefined => describePart(alert, context, keys)
+    const describe = (keys: ReadonlySet<string>): string | undefined =>
+      describePart(alert, { ...context, remarks: shared?.remarksOf(keys) ?? [] }, keys)
     const alerts = keepsAlerts
       ? composeAlerts(notice, { last: first, news: [...newKeys], tickets, repeated, ending, describe })
       : undefined
     const flapping = present.flatMap((harm) => (topic.harms.isFlapping(harm) ? harm.key : [])).join(' ')
     const entry = {
       status: notice.status,
-      harms: present.map((harm) => harm.key).join(' '),
+      harms: present
+        .flatMap((harm) => (topic.shared.has(harm.key) && !newKeys.has(harm.key) ? [] : harm.key))
+        .join(' '),
       ...(flapping !== '' && { flapping }),
       ...(tickets.length > 0 && { tickets }),
       ...(alerts && { alerts: alerts.recorded }),
+      ...(shared?.pages && !isEnd && { pages: shared.pages }),
       update,
       hasNewKeys: first === undefined || first.hasNewKeys === true,
       services: incident.services.length,
       ...(!hasOldLabels && { id: incident.id }),
     }
-    return { notice, entry, alerts }
+    return { notice, entry, alerts, others: shared?.others ?? [] }
   }
 
   /**

@@ -15,6 +15,8 @@ export interface Harm {
   /** For `no_address`: `web over IPv6 in country:DE`. Otherwise the service. */
   readonly clients: string
   readonly isOver: boolean
+  /** Clients have left the pool, because it fails a steady share of its probes. */
+  readonly isUnreliable?: boolean
 }
 
 /** All harm that an incident has done. */
@@ -56,6 +58,7 @@ function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnr
   // A page that says "no users were sent there" does not speak for a pool with users.
   const shared = last?.isUnreliable && {
     key: unreliableKey(service, last.isIdle ? 'idle' : '', last.seenAt - firstUnreliableAt),
+    isUnreliable: true,
   }
   return [
     ...unserved.flatMap((one) =>

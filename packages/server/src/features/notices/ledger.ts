@@ -55,7 +55,10 @@ export class Ledger extends Value<SentNotices> {
   }
 
   /** Records a "down" that a receiver may have got. A few of its harms are enough to tell when it is over. */
-  addAttempt(key: string, { harms = '', flapping: _, alerts: __, ...notice }: Omit<SentNotice, 'at'>): void {
+  addAttempt(
+    key: string,
+    { harms = '', flapping: _, alerts: __, pages: ___, ...notice }: Omit<SentNotice, 'at'>,
+  ): void {
     this.#add([[attemptKey(key, notice.update ?? 0), { ...notice, harms: harms.split(' ', HARMS_MAX).join(' ') }]])
   }
 

@@ -15,6 +15,8 @@ import { nameOf, type Receivers } from './receivers/receivers.ts'
 import { type Draft, type Sender, sendNow } from './send-now.ts'
 import type { OpenAlert, SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
+import type { RecentPage } from './waits/shared-harms.ts'
+import { findRecentPages, sharesPages, Waits } from './waits/waits.ts'
 
 /** One topic at one receiver, at one moment. */
 interface Channel {
@@ -27,6 +29,7 @@ interface Channel {
   /** All topics of the receiver. */
   readonly siblings: Map<string, Topic>
   readonly sent: SentNotice | undefined
+  readonly pages: readonly RecentPage[]
   readonly sender: Sender
 }
 
@@ -44,6 +47,7 @@ export class Notifier {
   readonly #alerts: AlertWatch
   readonly #courier: Courier
   readonly #firing: Firing
+  readonly #waits: Waits
   /** By the names of the receiver and the topic. */
   #topics: ReadonlyMap<string, Map<string, Topic>> = new Map()
   readonly #sending = new Set<Promise<void>>()
@@ -60,6 +64,7 @@ export class Notifier {
     this.sent = new Ledger(server.fleet)
     this.#courier = new Courier(server, this.sent, reporting, receivers)
     this.#firing = new Firing(server.fleet)
+    this.#waits = new Waits(server, alerts)
   }
 
   get counts(): Courier['counts'] {
@@ -79,7 +84,8 @@ export class Notifier {
     const alerts = this.#alerts.poll(incidents)
     for (const channel of this.#channels(() => alerts.keys(), true)) {
       const told = { followed: channel.topic.alert?.incident, sent: channel.sent }
-      this.#step(channel, viewOf(channel.target, alerts.get(channel.name), this.#configuration, told))
+      const view = viewOf(channel.target, alerts.get(channel.name), this.#configuration, told)
+      this.#step(channel, this.#waits.keepsView(channel, view) ? undefined : view)
     }
     this.#publishFiring()
   }
@@ -125,13 +131,15 @@ export class Notifier {
     const senders = new Map<Alert['kind'], Sender>()
     for (const [receiver, target] of receivers) {
       const siblings = this.#topics.get(receiver)!
+      const sentOf = (name: string): SentNotice | undefined => this.sent.current[`${receiver}/${name}`]
+      const pages = findRecentPages(siblings, sentOf, this.#server.fleet.clock.now())
       for (const name of new Set([...present(target), ...(openTopics.get(receiver) ?? []), ...siblings.keys()])) {
         const about = readTopic(name)
         if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
         if (!senders.has(about.kind)) senders.set(about.kind, this.#alerts.senderOf(about.kind))
         if (!siblings.has(name)) siblings.set(name, new Topic())
         const [key, topic, sender] = [`${receiver}/${name}`, siblings.get(name)!, senders.get(about.kind)!]
-        if (!topic.isSending) yield { target, name, key, about, topic, siblings, sent: this.sent.current[key], sender }
+        if (!topic.isSending) yield { target, name, key, about, topic, siblings, sent: sentOf(name), pages, sender }
       }
     }
   }
@@ -168,6 +176,7 @@ export class Notifier {
       now,
       isSettled: isSettled(sender, about.kind),
       canSend: !lacksContact(contact) && !(isInMinority && about.kind === 'site_down'),
+      pages: sharesPages(target, about.kind) ? channel.pages : [],
       isOld: upAt !== undefined && this.#server.fleet.clock.timeMs() - upAt > RECENT_MS,
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key),
@@ -187,11 +196,12 @@ export class Notifier {
       needsRepetition: ending.length > 0 || this.#needsRepetition(channel, alert),
     }
     const sending = sendNow(draft, sender)
-    if (sending === undefined) return
+    if (sending === undefined || (sending.isNews && this.#waits.mayBeOnItsWay(channel))) return
     const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
     const isRepetition = !isNews && ending.length === 0
     const repeated = forgetsAlerts ? topic.review.lasting : isRepetition ? this.#pagesOf(channel, alert) : []
-    const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews, repeated, ending })
+    const sharing = this.#waits.findSharing(channel, isNews)
+    const delivered = this.#courier.deliver({ target, key, topic, alert, seenFrom, isNews, repeated, ending, sharing })
     this.#sending.add(delivered)
     void delivered.finally(() => this.#sending.delete(delivered))
   }
@@ -204,6 +214,7 @@ export class Notifier {
     }
     const sight = {
       here: topic.harms.lasting,
+      shared: topic.shared,
       elsewhere: this.#firing.harmsElsewhere(key, [...this.#topics.keys()]),
       attempts: this.sent.attemptsOf(key),
       isSettled: isSettled(sender, about.kind),
@@ -216,19 +227,20 @@ export class Notifier {
     )
   }
 
-  #findChange({ topic, sent, sender }: Channel): Changed | undefined {
+  #findChange(channel: Channel): Changed | undefined {
+    const { topic, sent, sender } = channel
     if (topic.alert === undefined) return undefined
     const incident = topic.isHeldOpen ? { ...topic.alert.incident, upAt: undefined } : topic.alert.incident
     const alert = { ...topic.alert, incident }
     if (!topic.isPending) return { alert, change: undefined }
     if (incident.upAt !== undefined) return { alert, change: { kind: 'end', since: topic.endedAt } }
     const harm = {
-      since: sender.now - topic.harms.waitedMs,
+      since: sender.now - topic.harms.waitedMsOf(topic.harms.news),
       toldAt: topic.isOpen(sent) ? topic.toldAt : Number.NEGATIVE_INFINITY,
       hasMoves: incident.services.every((one) => one.moved !== undefined || one.now === 'over'),
       grounds: this.#alerts.groundsOf(alert, topic.harms.news),
     }
-    return { alert, change: { kind: 'harm', ...harm } }
+    return { alert, change: this.#waits.delay(channel, { kind: 'harm', ...harm }) }
   }
 
   /** The end of an alert that no server follows any more: a restart has repaired it, or its only witness is gone. */
@@ -247,8 +259,10 @@ export class Notifier {
     const [{ target, topic, sent }, { now }] = [channel, channel.sender]
     if (sent?.status !== statusOf(alert.incident)) return false
     const { forgetsAlerts, repeatMs } = formatOf(target)
+    // A repetition at once would replace the text of a shared page before this server has found what shares it.
+    const sentAt = sent.pages === undefined ? topic.sentAt : Math.max(topic.sentAt, topic.toldAt)
     if (forgetsAlerts)
-      return now >= topic.sentAt + repeatMs && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
+      return now >= sentAt + repeatMs && (sent.status === 'down' || now - topic.endedAt < REPEAT_END_MS)
     return (
       Number.isFinite(repeatMs) &&
       now >= Math.max(topic.sentAt, topic.toldAt) + repeatMs &&

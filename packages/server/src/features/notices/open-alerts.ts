@@ -43,18 +43,20 @@ export function addAlert(
 
 /**
  * The alerts that can end while others stay open. `lasting` has the keys of the harms that any server sees. `attempts` are the updates
- * that the receiver may have got, although a response was lost or the fleet was split.
+ * that the receiver may have got, although a response was lost or the fleet was split. The harms in `shared` need no alert
+ * of their own.
  */
 export function findOver(
   open: readonly OpenAlert[],
   attempts: readonly number[],
   lasting: ReadonlySet<string>,
+  shared?: Pick<ReadonlySet<string>, 'has'>,
 ): readonly OpenAlert[] {
   // The last alerts end with their incident, whose notice says how it has ended.
   if (lasting.size === 0) return []
   // A harm without an alert is about to get one. Until then it may be in any: the sides of a split give one number to different harms.
   const told = keysIn(open)
-  if ([...lasting].some((key) => !told.has(key))) return []
+  if ([...lasting].some((key) => !told.has(key) && !shared?.has(key))) return []
   const unconfirmed = attempts.filter((update) => !open.some((one) => one.update === update))
   return [
     ...open.filter((one) => !keysOf(one).some((key) => lasting.has(key))),

@@ -32,6 +32,8 @@ export interface Draft {
 export interface NewHarm {
   readonly kind: 'harm'
   readonly since: number
+  /** For a receiver with `page_after`: when the harm will have lasted long enough. No deadline shortens that. */
+  readonly dueAt?: number
   /** When the last notice of the same incident was sent; -Infinity if there is none. */
   readonly toldAt: number
   /** It is known where the clients went. */
@@ -74,22 +76,24 @@ export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
   if (!isAboutSender && contact.awaitsPeers) return undefined
   if (change === undefined) return repetition
 
-  const turnMs = draft.isMerged || isAboutSender ? 0 : sender.rank * RANK_MS
+  // Servers that send at once might choose different topics for one shared page.
+  const isMerged = draft.isMerged && (change.kind === 'end' || change.dueAt === undefined)
+  const turnMs = isMerged || isAboutSender ? 0 : sender.rank * RANK_MS
   if (change.kind === 'end' && !sender.isOnlyServer && now < HEARD_MS) return repetition
   if (change.kind === 'end') return now >= change.since + turnMs ? { isNews: true } : repetition
 
   // A minority cannot tell a dead site from a broken link. It sends `isolated` instead.
   if (draft.isAboutSite && sender.isInMinority) return repetition
-  const { since, toldAt, hasMoves, grounds } = change
+  const { since, dueAt = since, toldAt, hasMoves, grounds } = change
   const sureAt = isAboutSender ? since : whenSure(grounds, sender)
   const readyAt = Math.max(sureAt, toldAt + UPDATE_MS, since + (hasMoves ? 0 : MOVES_MS))
-  if (now < Math.min(readyAt, since + DEADLINE_MS) + turnMs) return repetition
+  if (now < Math.max(dueAt, Math.min(readyAt, since + DEADLINE_MS)) + turnMs) return repetition
   const speaksForItself = now < sureAt && grounds.seenFrom.length === 0
   return { isNews: true, seenFrom: speaksForItself ? [sender.vantage] : grounds.seenFrom }
 }
 
 /** When the last doubt about new harm ends. Each doubt gives a time, and none can hold a page beyond its deadline. */
-function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: Sender): number {
+export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: Sender): number {
   const { lastCut, votingSince } = contact
   return Math.max(
     kind === 'outdated' ? Number.POSITIVE_INFINITY : 0,

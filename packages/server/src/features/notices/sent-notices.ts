@@ -23,6 +23,8 @@ export interface SentNotice {
   readonly tickets?: readonly number[]
   /** At PagerDuty and Alertmanager: the updates that are open, or that this end has resolved. Version 0.5.0 only passes them on. */
   readonly alerts?: readonly OpenAlert[]
+  /** For a receiver with `page_after`: the last pages of the incident. Version 0.6.0 only passes them on. */
+  readonly pages?: readonly SharedPage[]
   /** No notice of this incident came from version 0.4.0, which has other keys at PagerDuty. */
   readonly hasNewKeys?: boolean
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
@@ -36,6 +38,15 @@ export interface OpenAlert {
   readonly harms: string
   /** The beginning of its first text, for a server that does not see these harms. */
   readonly text?: string
+}
+
+/** A page that stands for more than its own news. Both lists have spaces between their keys. */
+export interface SharedPage {
+  readonly update: number
+  /** The harms that were its own news. */
+  readonly own: string
+  /** See `waits/claims.ts`. */
+  readonly claims: string
 }
 
 const ID_LENGTH_MAX = 512
@@ -54,6 +65,7 @@ const isSentNotice = guardOf<SentNotice>(
     update: z.int().min(0).optional(),
     tickets: z.array(z.int()).optional(),
     alerts: z.array(z.object({ update: z.int().min(0), harms: z.string(), text: z.string().optional() })).optional(),
+    pages: z.array(z.object({ update: z.int().min(0), own: z.string(), claims: z.string() })).optional(),
     hasNewKeys: z.boolean().optional(),
     isOwn: z.boolean().optional(),
   }),

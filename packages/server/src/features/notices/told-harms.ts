@@ -26,9 +26,9 @@ export class ToldHarms {
   readonly #byKey = new Map<string, Told>()
   #seenAt: LivedTime | undefined
 
-  /** For how long the oldest news has waited. */
-  get waitedMs(): number {
-    return this.news.reduce((most, { key }) => Math.max(most, this.#byKey.get(key)!.waitedMs), 0)
+  /** For how long the oldest of some `news` has waited. */
+  waitedMsOf(news: readonly Harm[]): number {
+    return news.reduce((most, { key }) => Math.max(most, this.#byKey.get(key)!.waitedMs), 0)
   }
 
   get isEmpty(): boolean {
@@ -56,6 +56,16 @@ export class ToldHarms {
     return this.#byKey.get(key)?.isKnown === true
   }
 
+  isPresent(key: string): boolean {
+    return this.#byKey.get(key)?.isPresent === true
+  }
+
+  /** Whether a harm that a notice has named is not over, or flaps. */
+  lasts(key: string): boolean {
+    const told = this.#byKey.get(key)
+    return told !== undefined && (told.isKnown || told.times >= FLAPPING_TIMES)
+  }
+
   /** Whether the open alert has a harm that this server sees, or saw a moment ago. Another alert need not repeat it. */
   covers(key: string, now: LivedTime, isAverage = false): boolean {
     const told = this.#byKey.get(key)
@@ -72,18 +82,38 @@ export class ToldHarms {
     for (const told of flapping.map((key) => this.#of(key, now))) told.times = Math.max(told.times, FLAPPING_TIMES)
   }
 
+  /** Some news needs no notice, because an open page stands for it. */
+  share(keys: readonly string[], now: LivedTime): void {
+    this.tell(keys, [], now)
+    this.news = this.news.filter(({ key }) => !this.isKnown(key))
+  }
+
+  /** The next notice calls some news flapping, however often it was told. */
+  markReturned(key: string): void {
+    const told = this.#byKey.get(key)!
+    told.times = Math.max(told.times, FLAPPING_TIMES - 1)
+  }
+
+  /** The page that stood for a harm has ended, so it is news again if it lasts. */
+  unshare(key: string): void {
+    const told = this.#byKey.get(key)
+    if (told !== undefined) told.isKnown = false
+  }
+
   /**
    * `isOpen`: the last notice was no end. `isSettled`: this server has not just started or been cut off, so it would see what
    * another one has told. Without `canSend`, news does not age: else a repair would send outdated harm at once, as overdue.
-   * `inAlerts` has the harms of the open alerts, if the receiver has one for each update.
+   * `inAlerts` has the harms of the open alerts, if the receiver has one for each update. `shared` has those that share
+   * an open page.
    */
   see(
     harms: readonly Harm[],
     now: LivedTime,
     { isOpen, isSettled, canSend }: Readonly<Record<'isOpen' | 'isSettled' | 'canSend', boolean>>,
     inAlerts?: ReadonlySet<string>,
+    shared?: Pick<ReadonlySet<string>, 'has'>,
   ): void {
-    const isInAlert = (key: string): boolean => isOpen && (inAlerts?.has(key) ?? true)
+    const isInAlert = (key: string): boolean => (isOpen && (inAlerts?.has(key) ?? true)) || shared?.has(key) === true
     const present = harms.filter(({ isOver }) => !isOver)
     const keys = new Set(present.map(({ key }) => key))
     // The previous process may have seen the end of what it had told.
@@ -156,6 +186,6 @@ const COVERED_MS = 12_000
 /** The same for a finding that `isAverage`. */
 const AVERAGE_MS = 180_000
 const FLAPPING_TIMES = 3
-const FLAPPING_MS = 900_000
+export const FLAPPING_MS = 900_000
 /** Another server may see harm, or its end, this much earlier. */
-const AGREE_MS = 30_000
+export const AGREE_MS = 30_000

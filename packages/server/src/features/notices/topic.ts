@@ -7,6 +7,7 @@ import { harmsOf } from './harms.ts'
 import { keysIn } from './open-alerts.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
+import { type RecentPage, SharedHarms } from './waits/shared-harms.ts'
 
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
@@ -19,6 +20,8 @@ export interface TopicMoment {
   readonly isOld: boolean
   readonly isSettled: boolean
   readonly canSend: boolean
+  /** The recent pages of a receiver with `page_after`, if this kind of alert shares them. */
+  readonly pages: readonly RecentPage[]
   /** The last "down" that the receiver may have got, unless an end has followed. */
   readonly unresolved: SentNotice | undefined
   /** Another server still sees harm. */
@@ -32,6 +35,7 @@ export interface TopicMoment {
 export class Topic {
   readonly harms: ToldHarms = new ToldHarms()
   readonly review: AlertReview = new AlertReview()
+  readonly shared: SharedHarms = new SharedHarms(this.harms)
   /** The latest that this server has seen. */
   alert: Alert | undefined
   /** When this server learnt of the last notice. */
@@ -74,7 +78,7 @@ export class Topic {
   }
 
   see(alert: Alert | undefined, sent: SentNotice | undefined, moment: TopicMoment): void {
-    const { now, isOld, unresolved, firesElsewhere } = moment
+    const { now, isOld, unresolved, firesElsewhere, pages } = moment
     const [before, wasHeld] = [this.alert?.incident, this.isHeldOpen || this.#firesElsewhere]
     const wereNews = new Set(this.harms.news.map(({ key }) => key))
     this.alert = alert ?? this.alert
@@ -83,7 +87,9 @@ export class Topic {
     const harms = this.alert === undefined ? [] : harmsIn(this.alert)
     this.seesHarm = harms.some(({ isOver }) => !isOver)
     this.read(sent, now)
-    this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) }, sent?.alerts && keysIn(sent.alerts))
+    const inAlerts = sent?.alerts && keysIn(sent.alerts)
+    this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) }, inAlerts, this.shared)
+    if (this.alert !== undefined) this.shared.see(this.alert, pages, now)
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
     if (hasEnded)
       this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt
@@ -112,6 +118,7 @@ export class Topic {
     const old = new Set(isAmended ? this.#read?.harms?.split(' ') : [])
     const isFresh = (key: string): boolean => !old.has(key)
     this.harms.tell(keys.filter(isFresh), isAmended ? [] : (sent.flapping?.split(' ') ?? []), now)
+    this.shared.release(keys)
     if (!isAmended) this.toldAt = now
     this.#read = sent
   }

@@ -54,6 +54,11 @@ export function listAvoided(fleet: Fleet): readonly string[] {
   return listPools(fleet).flatMap((pool) => (isLeft(pool) ? pool.name : []))
 }
 
+/** The pools that fail a share of their probes now, as `service/site`. Regular probes need not have confirmed that. */
+export function listFailing(fleet: Fleet): readonly string[] {
+  return listPools(fleet).flatMap((pool) => (pool.isFailing ? pool.name : []))
+}
+
 interface NamedPool extends UnreliablePool {
   /** `service/site` */
   readonly name: string

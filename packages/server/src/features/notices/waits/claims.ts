@@ -1,0 +1,57 @@
+/*
+ * One fault shows as many harms: at several sites, in several kinds of alert, again and again. Each has a key that only fits its own
+ * topic. A claim says the same in terms that all topics have: these clients have no address, this pool has failed, or the users of
+ * this service get errors.
+ */
+import type { Alert } from '../alert.ts'
+import { type Harm, harmKey } from '../harms.ts'
+
+type About = Pick<Alert, 'kind' | 'subject'>
+
+/** A harm that a page names. */
+export interface NamedHarm {
+  readonly about: About
+  readonly harm: Harm
+  readonly isFlapping: boolean
+}
+
+/** The claim that an open page must have made to stand for a harm. */
+export function claimOf({ kind, subject }: About, harm: Harm): string {
+  if (harm.kind === 'no_address') return harm.key
+  return kind === 'site_down' ? harmKey(harm.service, harm.kind, subject) : errorsKey(harm.service)
+}
+
+/** A failover that works costs few requests. All other harm means that users get errors. */
+export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {
+  return about.kind !== 'site_down' || harm.kind === 'no_address' || isFlapping
+}
+
+/** The claims of a page. `failingPools` are those that it names as failing a share of their probes, as `service/site`. */
+export function listClaims(named: readonly NamedHarm[], failingPools: readonly string[]): readonly string[] {
+  const ofPools = failingPools.flatMap((pool) => {
+    const [service = '', site = ''] = pool.split('/')
+    return [errorsKey(service), ...poolKeys(service, site)]
+  })
+  return [...new Set([...named.flatMap(claimsOf), ...ofPools])]
+}
+
+/** What a page claims by naming one harm. */
+export function claimsOf(named: NamedHarm): readonly string[] {
+  const { about, harm } = named
+  const hasErrors = causesErrors(named)
+  // It is no worse if such a pool loses its last endpoint.
+  const isLost = about.kind === 'site_down' && (hasErrors || harm.isUnreliable)
+  return [
+    claimOf(about, harm),
+    ...(hasErrors ? [errorsKey(harm.service)] : []),
+    ...(isLost ? poolKeys(harm.service, about.subject) : []),
+  ]
+}
+
+function poolKeys(service: string, site: string): readonly string[] {
+  return [harmKey(service, 'down', site), harmKey(service, 'partial', site)]
+}
+
+function errorsKey(service: string): string {
+  return harmKey(service, 'partial', 'has errors')
+}

@@ -1,0 +1,104 @@
+import { printFirst } from '@windrose/text'
+import type { Alert } from '../alert.ts'
+import { describeAlso } from '../compose-notice.ts'
+import type { Harm } from '../harms.ts'
+import type { SentNotice, SharedPage } from '../sent-notices.ts'
+import type { Topic } from '../topic.ts'
+import { causesErrors, listClaims, type NamedHarm } from './claims.ts'
+import type { WeighedNews } from './weigh-news.ts'
+
+/** What a notice to a receiver with `page_after` may say beside its own news. */
+export interface Sharing {
+  readonly weighed: WeighedNews | undefined
+  /** The harms that wait in other topics, and those that share an earlier page of this one. */
+  readonly waiting: readonly Mention[]
+  readonly shared: readonly Mention[]
+  /** The pools that fail a share of their probes, as `service/site`. */
+  readonly suspects: readonly string[]
+}
+
+/** Some harms of one topic. */
+export interface Mention {
+  readonly topic: Topic
+  readonly alert: Alert
+  readonly harms: readonly Harm[]
+  readonly seenFrom: readonly string[]
+}
+
+interface Context {
+  readonly update: number
+  readonly isTicket: boolean
+  /** The previous notice of the same incident. */
+  readonly first: SentNotice | undefined
+  readonly titleOf: (site: string) => string
+}
+
+export interface SharedNotice {
+  /** The sentences for its news, and for the repetition of an alert with these harms. */
+  readonly remarks: readonly string[]
+  readonly remarksOf: (keys: ReadonlySet<string>) => readonly string[]
+  /** What the ledger keeps. */
+  readonly pages: readonly SharedPage[] | undefined
+  /** The other alerts that it names. */
+  readonly others: readonly Alert[]
+}
+
+/** A page names and claims what waits in other topics. A ticket wakes nobody, so it stands for nothing else. */
+export function composeShared(
+  news: Omit<Mention, 'seenFrom'>,
+  { weighed, waiting, shared, suspects }: Sharing,
+  { update, isTicket, first, titleOf }: Context,
+): SharedNotice {
+  const remarksOf = (keys: ReadonlySet<string>): readonly string[] => {
+    const isOwn = ({ topic }: Mention, { key }: Harm): boolean =>
+      topic.shared.pageOf(key)!.own.some((one) => keys.has(one))
+    const own = shared.map((one) => ({ ...one, harms: one.harms.filter((harm) => isOwn(one, harm)) }))
+    return describeMentions(
+      own.filter(({ harms }) => harms.length > 0),
+      titleOf,
+    )
+  }
+  const held = [...new Set(weighed?.held.map(({ service }) => `${service}/${news.alert.subject}`))]
+  const ofHeld = describePools('Clients do not return until you run windrose failback for', held)
+  if (news.harms.length === 0 || isTicket) return { remarks: ofHeld, remarksOf, pages: first?.pages, others: [] }
+
+  const named = [news, ...waiting].flatMap(({ topic, alert, harms }) =>
+    harms.map((harm): NamedHarm => ({ about: alert, harm, isFlapping: topic.harms.isFlapping(harm) })),
+  )
+  // Probes need minutes to confirm that a pool half works, each pool by chance.
+  const failing = named.some(causesErrors) ? suspects : []
+  const described = new Set(
+    named.map(({ about, harm }) => (about.kind === 'site_down' ? `${harm.service}/${about.subject}` : harm.clients)),
+  )
+  const own = [...new Set(news.harms.map(({ key }) => key))].join(' ')
+  return {
+    remarks: [
+      ...ofHeld,
+      ...describeMentions(waiting, titleOf),
+      ...describePools(
+        'Some probes also fail for',
+        failing.filter((pool) => !described.has(pool)),
+      ),
+    ],
+    remarksOf,
+    pages: [...(first?.pages ?? []), { update, own, claims: listClaims(named, failing).join(' ') }].slice(-PAGES_MAX),
+    others: waiting.map(({ alert }) => alert),
+  }
+}
+
+function describeMentions(mentions: readonly Mention[], titleOf: Context['titleOf']): readonly string[] {
+  const more = mentions.slice(DESCRIBED).map(({ alert }) => titleOf(alert.subject) || alert.kind)
+  return [
+    ...mentions.slice(0, DESCRIBED).map((one) => describeAlso(one, titleOf)),
+    ...describePools('Also affected:', more),
+  ]
+}
+
+function describePools(start: string, names: readonly string[]): readonly string[] {
+  return names.length === 0 ? [] : [`${start} ${printFirst(names, NAMED)}.`]
+}
+
+const DESCRIBED = 3
+const NAMED = 10
+/** What an older page has claimed gets a page of its own. */
+const PAGES_MAX = 10
