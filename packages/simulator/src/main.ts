@@ -28,6 +28,7 @@ was judged and excused. Exits with 1 if one breaks.
                      of sites that half work: gray, bursts, overloads, regret or firewalls;
                      of the share of requests that fail: shares;
                      of deploys on a bad day: deploys;
+                     of a receiver with page_after: waits, wobbles, or night (each seed is one event of a bad night);
                      of manual failback when all tiers fail together: blinks, or database (one blink of 6 s);
                      of alerts that end while a pool stays down: standby
   --without PART     plant a fault that the alarm must survive: incidents (switched off), or verdicts (frozen)

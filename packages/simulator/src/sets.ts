@@ -5,6 +5,8 @@ import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
+import { EVENTS } from './subjects/night/bad-night.ts'
+import { judgedWobble, nightHistory, waitHistory } from './subjects/night/histories.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
 import { badDay } from './subjects/pipelines/bad-days.ts'
 import { regretHistory } from './subjects/regret/histories.ts'
@@ -27,6 +29,9 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   roles: (seed) => rolesHistory(seed),
   blinks: (seed) => blinkHistory(seed),
   database: (seed) => blinkHistory(seed, DATABASE_BLINK),
+  waits: (seed) => waitHistory(seed),
+  night: (seed) => nightHistory(seed, [Object.keys(EVENTS)[seed % Object.keys(EVENTS).length]!]),
+  wobbles: judgedWobble,
   deploys: (seed) => badDay(seed),
   written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
 }

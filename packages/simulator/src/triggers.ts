@@ -9,6 +9,7 @@ import { SURGES } from './subjects/gray/surges.ts'
 import { healthHistory, lasting } from './subjects/health/histories.ts'
 import { addWeb } from './subjects/health/services.ts'
 import { FORGOTTEN_MS, lostMember } from './subjects/members/lost-member.ts'
+import { waitHistory } from './subjects/night/histories.ts'
 import { NoticeJudge } from './subjects/notices/judge-notices.ts'
 import { type Notice, PAGED_MS } from './subjects/notices/notice.ts'
 import { standbyHistory } from './subjects/notices/standby.ts'
@@ -178,6 +179,14 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
         { pools: [[{ failure: { effect: 'errors', share: 1, from: 'ord' } }]], isQuiet: true },
       ]),
     ),
+  'receiver-waits': () =>
+    waitHistory(1, [
+      [/web2/, 0, 6],
+      [/web3/, 20, 40],
+      [/web4/, 70, 14],
+      [/web1\/ams/, 100, 40],
+      [/web1\/ord/, 108, 130],
+    ]),
   'database-blinks': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1 }),
   'only-standby-recovers': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, aloneMs: 35_000 }),
   'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),

@@ -4,6 +4,7 @@ import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray
 import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
 import { deployFigures } from './deploys.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
+import { NIGHT_FIGURES } from './night.ts'
 import { noiseFigures } from './noise.ts'
 import { OVERLOAD_FIGURES } from './overload.ts'
 import { REGRET_FIGURES } from './regret.ts'
@@ -24,6 +25,7 @@ export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   company: companyFigures,
   deploys: deployFigures,
   ...SHARE_FIGURES,
+  ...NIGHT_FIGURES,
 }
 
 /** The first pool of so many services fails for at most ten minutes, and is then repaired. */

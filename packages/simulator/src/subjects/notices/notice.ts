@@ -19,6 +19,7 @@ export interface Notice extends Omit<ReceivedNotice, 'body'> {
     | 'dropped_endpoints_answered'
     | 'lapsed_endpoints_answered'
   readonly subject: string
+  readonly severity: 'page' | 'ticket'
   readonly seenFrom: readonly string[]
   readonly text: string
   readonly harms: readonly NoticedHarm[]

@@ -127,7 +127,8 @@ function* stepsOf(
   }
 }
 
-function callStep(request: Request, atMs: number): Step {
+/** A request to the first server, which must succeed. */
+export function callStep(request: Request, atMs: number): Step {
   const text = `${request.method} ${request.path} ${JSON.stringify(request.body)}`
   return {
     atMs,

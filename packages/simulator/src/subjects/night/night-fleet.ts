@@ -1,0 +1,39 @@
+import { RENEWALS_PER_SECOND } from '@windrose/health'
+import { beginHistory, type History, type Step } from '../../history.ts'
+import { layoutOf } from '../../world/layout.ts'
+import type { World } from '../../world/world.ts'
+import { type Notice, noticesOf } from '../notices/notice.ts'
+
+/** The `page_after` that `init` writes. */
+export const PAGE_AFTER_MS = 15_000
+
+/** The keys of a receiver. */
+export const WAITING: object = { problems: 'ticket', page_after: `${PAGE_AFTER_MS / 1000}s` }
+export const AT_ONCE: object = { problems: 'ticket' }
+
+/** Three sites as `init` sets them up: two have a server and a store, and the third has an agent. */
+export function nightFleet(seed: number, busyMs: number, receiver: object): History {
+  const layout = layoutOf(['ams', 'ord'], { agents: ['sin'], isSigned: false })
+  const history = beginHistory(seed, { ...layout, sites: ['ams', 'ord', 'sin'], hasDownAfter: true }, busyMs)
+  history.preparations.push(({ network }) => Object.assign(network, { renewalsPerSecond: RENEWALS_PER_SECOND }))
+  history.settings.more['notify'] = [{ url: 'http://pager.invalid/', ...receiver }]
+  return history
+}
+
+/** The messages that wake somebody. */
+export function pagesOf(world: World): readonly Notice[] {
+  return noticesOf(world).filter(({ status, severity }) => status === 'down' && severity === 'page')
+}
+
+/** All origins but `active` respond as replicas do. */
+export function electStep(addresses: readonly string[], active: readonly string[], atMs: number): Step {
+  return {
+    atMs,
+    text: `${active.join(' and ') || 'none'} of ${addresses.join(' ')} is active`,
+    run: ({ network: { origins } }) => {
+      for (const address of addresses) origins.passive[active.includes(address) ? 'delete' : 'add'](address)
+    },
+  }
+}
+
+export const REPLICATED: object = { passive_when: { status: [503] } }
