@@ -183,7 +183,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     waitHistory(1, [
       [/web2/, 0, 6],
       [/web3/, 20, 40],
-      [/web4/, 70, 14],
+      [/web4/, 70, 12],
       [/web1\/ams/, 100, 40],
       [/web1\/ord/, 108, 130],
     ]),
