@@ -167,7 +167,14 @@ export class Courier {
     const isTicket = (news.length > 0 ? [update] : open).every((one) => tickets.includes(one))
     const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
     const shared =
-      sharing && composeShared({ topic, alert, harms: news }, sharing, { update, isTicket, first, titleOf })
+      sharing &&
+      composeShared({ topic, alert, harms: news }, sharing, {
+        update,
+        at: fleet.clock.timeMs(),
+        isTicket,
+        first,
+        titleOf,
+      })
     const context: NoticeContext = {
       update,
       remarks: shared?.remarks ?? [],

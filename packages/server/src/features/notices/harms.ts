@@ -15,6 +15,8 @@ export interface Harm {
   /** For `no_address`: `web over IPv6 in country:DE`. Otherwise the service. */
   readonly clients: string
   readonly isOver: boolean
+  /** When a harm of an incident began, in epoch milliseconds. */
+  readonly seenAt?: number
   /** Clients have left the pool, because it fails a steady share of its probes. */
   readonly isUnreliable?: boolean
 }
@@ -52,7 +54,14 @@ const KNOWN = new WeakMap<Incident['services'], readonly Harm[]>()
 
 function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnreliableAt: number): readonly Harm[] {
   const harm = (kind: Harm['kind'], period: Period, clients = service, group = ''): Harm => {
-    return { key: harmKey(service, kind, group), kind, service, clients, isOver: !isOngoing(period) }
+    return {
+      key: harmKey(service, kind, group),
+      kind,
+      service,
+      clients,
+      isOver: !isOngoing(period),
+      seenAt: period.seenAt,
+    }
   }
   const last = outages.at(-1)
   // A page that says "no users were sent there" does not speak for a pool with users.

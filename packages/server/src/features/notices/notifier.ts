@@ -171,13 +171,14 @@ export class Notifier {
   #step(channel: Channel, seen: Alert | undefined): void {
     const { target, key, about, topic, sent, sender } = channel
     const { now, contact, isInMinority } = sender
-    const upAt = seen?.incident.upAt
+    const [upAt, timeMs] = [seen?.incident.upAt, this.#server.fleet.clock.timeMs()]
     topic.see(seen, sent, {
       now,
+      timeMs,
       isSettled: isSettled(sender, about.kind),
       canSend: !lacksContact(contact) && !(isInMinority && about.kind === 'site_down'),
       pages: sharesPages(target, about.kind) ? channel.pages : [],
-      isOld: upAt !== undefined && this.#server.fleet.clock.timeMs() - upAt > RECENT_MS,
+      isOld: upAt !== undefined && timeMs - upAt > RECENT_MS,
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key),
     })

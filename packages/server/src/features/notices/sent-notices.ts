@@ -43,6 +43,8 @@ export interface OpenAlert {
 /** A page that stands for more than its own news. Both lists have spaces between their keys. */
 export interface SharedPage {
   readonly update: number
+  /** Epoch milliseconds. */
+  readonly at: number
   /** The harms that were its own news. */
   readonly own: string
   /** See `waits/claims.ts`. */
@@ -65,7 +67,9 @@ const isSentNotice = guardOf<SentNotice>(
     update: z.int().min(0).optional(),
     tickets: z.array(z.int()).optional(),
     alerts: z.array(z.object({ update: z.int().min(0), harms: z.string(), text: z.string().optional() })).optional(),
-    pages: z.array(z.object({ update: z.int().min(0), own: z.string(), claims: z.string() })).optional(),
+    pages: z
+      .array(z.object({ update: z.int().min(0), at: z.number(), own: z.string(), claims: z.string() }))
+      .optional(),
     hasNewKeys: z.boolean().optional(),
     isOwn: z.boolean().optional(),
   }),

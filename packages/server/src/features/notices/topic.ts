@@ -16,6 +16,8 @@ export function statusOf({ upAt }: Incident): Notice['status'] {
 export interface TopicMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
   readonly now: LivedTime
+  /** The same in epoch milliseconds. */
+  readonly timeMs: number
   /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told before that. */
   readonly isOld: boolean
   readonly isSettled: boolean
@@ -78,7 +80,7 @@ export class Topic {
   }
 
   see(alert: Alert | undefined, sent: SentNotice | undefined, moment: TopicMoment): void {
-    const { now, isOld, unresolved, firesElsewhere, pages } = moment
+    const { now, isOld, unresolved, firesElsewhere } = moment
     const [before, wasHeld] = [this.alert?.incident, this.isHeldOpen || this.#firesElsewhere]
     const wereNews = new Set(this.harms.news.map(({ key }) => key))
     this.alert = alert ?? this.alert
@@ -89,7 +91,7 @@ export class Topic {
     this.read(sent, now)
     const inAlerts = sent?.alerts && keysIn(sent.alerts)
     this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) }, inAlerts, this.shared)
-    if (this.alert !== undefined) this.shared.see(this.alert, pages, now)
+    if (this.alert !== undefined) this.shared.see(this.alert, moment)
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
     if (hasEnded)
       this.#isEnding = before !== undefined || !isOld || sent?.id === incident.id || (sent?.at ?? 0) <= incident.upAt

@@ -27,6 +27,8 @@ export interface Mention {
 
 interface Context {
   readonly update: number
+  /** Epoch milliseconds. */
+  readonly at: number
   readonly isTicket: boolean
   /** The previous notice of the same incident. */
   readonly first: SentNotice | undefined
@@ -47,7 +49,7 @@ export interface SharedNotice {
 export function composeShared(
   news: Omit<Mention, 'seenFrom'>,
   { weighed, waiting, shared, suspects }: Sharing,
-  { update, isTicket, first, titleOf }: Context,
+  { update, at, isTicket, first, titleOf }: Context,
 ): SharedNotice {
   const remarksOf = (keys: ReadonlySet<string>): readonly string[] => {
     const isOwn = ({ topic }: Mention, { key }: Harm): boolean =>
@@ -81,7 +83,9 @@ export function composeShared(
       ),
     ],
     remarksOf,
-    pages: [...(first?.pages ?? []), { update, own, claims: listClaims(named, failing).join(' ') }].slice(-PAGES_MAX),
+    pages: [...(first?.pages ?? []), { update, at, own, claims: listClaims(named, failing).join(' ') }].slice(
+      -PAGES_MAX,
+    ),
     others: waiting.map(({ alert }) => alert),
   }
 }

@@ -14,6 +14,8 @@ export interface RecentPage {
   /** The keys of its own news. It is open while one of them lasts, or a harm of its topic that shares it. */
   readonly own: readonly string[]
   readonly claims: ReadonlySet<string>
+  /** When it was sent, in epoch milliseconds. */
+  readonly at: number
   /** When this process learnt of it, and when it was last open. */
   readonly knownAt: LivedTime
   openAt: LivedTime
@@ -53,12 +55,13 @@ export class SharedHarms {
 
   /** `recorded` are the pages that the ledger has for this topic. Returns them, and those that were resolved lately. */
   readPages(topic: string, recorded: readonly SharedPage[], now: LivedTime): readonly RecentPage[] {
-    const present = recorded.map(({ update, own, claims }): RecentPage => {
+    const present = recorded.map(({ update, at, own, claims }): RecentPage => {
       const known = this.#recorded.find((one) => one.update === update)
       return (
         known ?? {
           topic,
           update,
+          at,
           own: own.split(' '),
           claims: new Set(claims.split(' ')),
           knownAt: now,
@@ -82,7 +85,7 @@ export class SharedHarms {
   }
 
   /** Call it after the harms have seen the alert. `pages` are those of all topics. */
-  see(alert: Alert, pages: readonly RecentPage[], now: LivedTime): void {
+  see(alert: Alert, { pages, now, timeMs }: { pages: readonly RecentPage[]; now: LivedTime; timeMs: number }): void {
     for (const [key, { openAt, topic }] of this.#pageOf) {
       // The harms of one fault end a little apart.
       if (this.#harms.lasts(key) && elapsedMs(openAt, now) <= AGREE_MS) continue
@@ -93,11 +96,13 @@ export class SharedHarms {
     for (const key of this.#outlasting) if (!this.#harms.isPresent(key)) this.#outlasting.delete(key)
     const recent = pages.filter(({ openAt }) => elapsedMs(openAt, now) < FLAPPING_MS)
     if (recent.length === 0) return
-    // Harm that begins long after a page has a cause of its own.
+    // Harm that begins long after a page has a cause of its own. One test survives a wrong clock, and the other a restart.
     const open = recent.filter(({ isOpen, knownAt }) => isOpen && elapsedMs(knownAt, now) < FLAPPING_MS)
     const claimed: string[] = []
     for (const [key, same] of groupBy(this.#harms.news, (harm) => harm.key)) {
-      const page = open.find(({ claims }) => same.every((harm) => claims.has(claimOf(alert, harm))))
+      const page = open.find(({ at, claims }) =>
+        same.every((harm) => (harm.seenAt ?? timeMs) - at < FLAPPING_MS && claims.has(claimOf(alert, harm))),
+      )
       if (page !== undefined) {
         this.#pageOf.set(key, page)
         claimed.push(key)

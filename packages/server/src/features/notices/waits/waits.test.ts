@@ -164,16 +164,21 @@ test.each([
   expect(messages()).toEqual(['down page fra', `down page ${subject}`])
 })
 
-test('a site that has shared a page pages if it fails again much later', async () => {
-  fail('iad')
-  fail('fra')
-  await world.pass(60)
-  repair('iad')
-  await world.pass(1000)
-  fail('iad')
-  await world.pass(20)
-  expect(messages()).toEqual(['down page fra', 'down page iad'])
-})
+test.each([[[]], [['ns1', 'ns2', 'ns3']]])(
+  'a site that has shared a page pages if it fails much later, after a restart of %j',
+  async (names) => {
+    fail('iad')
+    fail('fra')
+    await world.pass(60)
+    repair('iad')
+    await world.pass(1000)
+    for (const name of names) world.notifiers.set(name, world.start(name))
+    await world.pass(10)
+    fail('iad')
+    await world.pass(20)
+    expect(messages()).toEqual(['down page fra', 'down page iad'])
+  },
+)
 
 test('a harm that is still in doubt shares no page', async () => {
   world.groundsByKind = { site_down: { kind: 'outdated', seenFrom: [] } }
