@@ -38,7 +38,7 @@ const SCENES = {
 function drawShare(draw = () => 0) {
   const shares = ['fra', 'iad', 'sin'].map((site) => [site, draw()])
   const sites = new Map(shares.map(([site, own]) => [site, { own, caused: own / 3 }]))
-  return { share: shares.reduce((sum, [, own]) => sum + own / 3, 0), isAnnounced: false, sites }
+  return { share: shares.reduce((sum, [, own]) => sum + own / 3, 0), lastResort: 0, isAnnounced: false, sites }
 }
 
 /** Of all threads, so compression and garbage collection count. */
@@ -55,7 +55,7 @@ async function recordDay(files, draw) {
   const hurt = [...NAMES].map((service) => ({ service }))
   const incidents = { all: draw ? [{ id: 'fra-20260309T115000Z', site: 'fra', services: hurt, ...times }] : [] }
   const around = { clock: { wallMs: () => now }, incidents, teamOf: (name) => `team-${name.at(-1)}` }
-  const recorder = new ShareRecorder(new Days(files, console), around)
+  const recorder = new ShareRecorder(new Days(files, console, realMachine.clock), around)
   const services = new Map()
   const step = (elapsedMs) => {
     const changed = now === DAY || (draw && now % 10_000 === 0) ? NAMES : new Set()
@@ -90,8 +90,14 @@ async function report(files, days) {
     last = cpuMs()
   }
   const timer = setInterval(tick, 1)
-  const question = { from: DAY - days * DAY_MS, to: DAY + DAY_MS, present: NAMES, isWanted: () => true }
-  JSON.stringify(await sumServices(new Days(files, console), realMachine.clock, question))
+  const question = {
+    from: DAY - days * DAY_MS,
+    to: DAY + DAY_MS,
+    present: NAMES,
+    isWanted: () => true,
+    aliases: new Map(),
+  }
+  JSON.stringify(await sumServices(new Days(files, console, realMachine.clock), realMachine.clock, question))
   clearInterval(timer)
   tick()
   return { ms: last - before, stallMs }

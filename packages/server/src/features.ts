@@ -69,10 +69,10 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
   const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
-  const { incidents, recorder, costs } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
+  const { incidents, recorder, listAliases, costs } = startIncidents(server, { history, clientShares }) // outages of sites, and their reports
   const isOnTrial = (endpoint: string): boolean => server.fleet.verdicts.isOnTrial(endpoint)
   const { alarms, shares } = startAlarm(server, isOnTrial, traffic.countAnswers) // answers and requests that fail
-  startAvailability(server, { shares, incidents, costs }) // 13 months of the share of requests that fail
+  startAvailability(server, { shares, incidents, listAliases, costs }) // 13 months of the share of requests that fail
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
   const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
   const lostServers = startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages

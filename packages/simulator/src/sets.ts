@@ -1,6 +1,7 @@
 import type { History } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
+import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
@@ -26,6 +27,7 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   regret: regretHistory,
   firewalls: firewallHistory,
   shares: shareHistory,
+  availability: (seed) => availabilityHistory(seed),
   roles: (seed) => rolesHistory(seed),
   blinks: (seed) => blinkHistory(seed),
   database: (seed) => blinkHistory(seed, DATABASE_BLINK),

@@ -1,6 +1,7 @@
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
+import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
 import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
@@ -187,6 +188,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
       [/web1\/ams/, 100, 40],
       [/web1\/ord/, 108, 130],
     ]),
+  'gaps-on-both-servers': () => availabilityHistory(1, 'both have gaps while they are split'),
   'database-blinks': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1 }),
   'only-standby-recovers': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, aloneMs: 35_000 }),
   'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),

@@ -6,7 +6,7 @@ import { count, moment, share, textFor, time, wholeNumber } from './fields.ts'
 const figures = () =>
   z.object({
     availability: share.nullable().describe('1 - lostSeconds / measuredSeconds; null if no time was measured'),
-    measuredSeconds: z.number().describe('the time with probe results, without announced outages'),
+    measuredSeconds: z.number().describe('the time with probe results, without announced outages and the last resort'),
     lostSeconds: z.number().describe('the failed share times its duration: 25 % for 60 s is 15'),
   })
 
@@ -14,9 +14,13 @@ export type AvailabilityFiguresBody = BodyOf<typeof AvailabilityFiguresBody>
 export const AvailabilityFiguresBody = named('AvailabilityFiguresBody', () =>
   figures()
     .extend({
+      lastResortSeconds: z
+        .number()
+        .exactOptional()
+        .describe('the share that the service of on_all_down served, times its duration; servers of 0.6.0 lack it'),
       announcedSeconds: z.number().describe('the time in which an override announced an outage'),
       announcedLostSeconds: z.number().describe('the time lost in announced outages; not part of lostSeconds'),
-      noDataSeconds: z.number().describe('the time that is neither measured nor announced'),
+      noDataSeconds: z.number().describe('the time that is not measured, announced or on the last resort'),
     })
     .describe('What new connections to a service got in some time: an estimate from probes.'),
 )
@@ -25,7 +29,7 @@ const origin = () => ({
   basis: z
     .literal('probes')
     .describe('all figures are estimates for new connections from probes, not counts of real requests'),
-  estimatedBy: z.string().describe('the server, as vantage/name; clients are weighted by its answers'),
+  estimatedBy: z.string().describe('the server, as vantage/name; it fills its gaps with the estimates of the others'),
 })
 
 const range = () => ({

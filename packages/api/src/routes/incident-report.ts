@@ -53,9 +53,12 @@ const service = () =>
       .number()
       .nullable()
       .exactOptional()
-      .describe(
-        'the failed share times its duration, an estimate from probes; null if this server has not measured it',
-      ),
+      .describe('the failed share times its duration, an estimate from probes; null if this server has no data for it'),
+    lastResortSeconds: z
+      .number()
+      .nullable()
+      .exactOptional()
+      .describe('the share that the service of on_all_down served, times its duration; null like lostSeconds'),
     endedAs: endedAs().exactOptional(),
   })
 

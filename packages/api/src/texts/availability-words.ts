@@ -22,13 +22,14 @@ export function secondsWords(seconds: number): string {
 
 const UNITS = ['d', 'h', 'min', 's']
 
-/** `99.95 %, 43 s lost, announced outage for 1 h, no data for 5 min` */
+/** `99.95 %, 43 s lost, last resort for 5 min, announced outage for 1 h, no data for 5 min` */
 export function figuresWords(figures: AvailabilityFiguresBody): string {
-  const { availability, lostSeconds, announcedSeconds, noDataSeconds } = figures
-  if (availability === null && announcedSeconds === 0) return 'no data'
+  const { availability, lostSeconds, lastResortSeconds = 0, announcedSeconds, noDataSeconds } = figures
+  if (availability === null && announcedSeconds + lastResortSeconds === 0) return 'no data'
   return [
     availability !== null && availabilityWords(availability),
     lostSeconds > 0 && `${secondsWords(lostSeconds)} lost`,
+    lastResortSeconds > 0 && `last resort for ${secondsWords(lastResortSeconds)}`,
     announcedSeconds > 0 && `announced outage for ${secondsWords(announcedSeconds)}`,
     noDataSeconds > 0 && `no data for ${secondsWords(noDataSeconds)}`,
   ]

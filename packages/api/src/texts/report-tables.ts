@@ -66,15 +66,21 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
 function lostTable({ services, servers, estimatedBy }: IncidentReportBody): readonly ReportTable[] {
   if (estimatedBy === undefined || services.every(({ lostSeconds }) => lostSeconds === null)) return []
   const isWhole = servers.some(({ server, record }) => server === estimatedBy && record === 'whole')
+  const hasLastResort = services.some(({ lastResortSeconds }) => lastResortSeconds)
+  const cellOf = (seconds: number | null = null): string => (seconds === null ? 'no data' : secondsWords(seconds))
   const rows = [...services]
     .sort((a, b) => (b.lostSeconds ?? -1) - (a.lostSeconds ?? -1))
-    .map(({ service, lostSeconds = null }) => [service, lostSeconds === null ? 'no data' : secondsWords(lostSeconds)])
+    .map((one) => [one.service, cellOf(one.lostSeconds), ...(hasLastResort ? [cellOf(one.lastResortSeconds)] : [])])
   const notes = [
     'Time lost: the share of requests that failed, times its duration.',
+    ...(hasLastResort ? ['Last resort: the same for the requests that the service of on_all_down served.'] : []),
     estimateWords({ estimatedBy }),
-    ...(isWhole ? [] : ['That server has missed a part of the incident, so the loss may be larger.']),
+    ...(isWhole
+      ? []
+      : ['That server has missed a part of the incident. Unless another has filled that gap, the loss may be larger.']),
   ]
-  return [{ title: 'Availability', headings: ['Service', 'Time lost'], rows, notes }]
+  const headings = ['Service', 'Time lost', ...(hasLastResort ? ['Last resort'] : [])]
+  return [{ title: 'Availability', headings, rows, notes }]
 }
 
 const SERVICE_HEADINGS = [

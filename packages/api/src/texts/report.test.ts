@@ -83,6 +83,16 @@ test('a service that had the site only as a standby does not count as failed ove
   )
 })
 
+test('time on the last resort stands beside the time lost', () => {
+  const services = [295, 0].map((lastResortSeconds, i) => ({
+    ...stranded(`s${i}`),
+    lostSeconds: 11,
+    lastResortSeconds,
+  }))
+  const lines = linesOf('Availability', { services, estimatedBy: 'ns1', servers: [] })
+  expect(lines.slice(0, 2)).toEqual(['s0 | 11 s | 4 min 55 s', 's1 | 11 s | 0 s'])
+})
+
 test('the time lost names its server, and says what that server has not measured', () => {
   const services = [null, 75].map((lostSeconds, i) => ({ ...stranded(`s${i}`), lostSeconds }))
   const lines = (record) =>

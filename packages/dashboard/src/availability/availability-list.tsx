@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { availabilityWords } from '@windrose/api'
+import { availabilityWords, secondsWords } from '@windrose/api'
 import { printCount, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -48,6 +48,9 @@ export function AvailabilityList({ status }: { readonly status: StatusBody }): J
                     <span class="faint"> of {printRoughDuration(one.measuredSeconds * 1000)}</span>
                   )}
                 </span>
+                {Boolean(one.lastResortSeconds) && (
+                  <span class="resort-time">last resort for {secondsWords(one.lastResortSeconds!)}</span>
+                )}
                 <DayStrip service={one} from={body.from} />
               </li>
             ))}

@@ -16,3 +16,15 @@ test.each([
     expect(gradeDay({ availability, measuredSeconds, announcedSeconds, noDataSeconds })).toEqual({ grade, known })
   },
 )
+
+test.each([
+  [null, 0, 'resort'],
+  [1, 40, 'resort'],
+  [0.9, 40, 'poor'],
+])(
+  'a day with availability %p in %p s, and the rest on the last resort, is %s',
+  (availability, measuredSeconds, grade) => {
+    const day = { availability, measuredSeconds, lastResortSeconds: 100 - measuredSeconds }
+    expect(gradeDay({ ...day, announcedSeconds: 0, noDataSeconds: 100 })).toEqual({ grade, known: 0.5 })
+  },
+)

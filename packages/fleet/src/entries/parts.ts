@@ -26,6 +26,7 @@ export type PartName =
   | 'missed'
   | 'renewals'
   | 'moves'
+  | 'days'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -85,6 +86,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   renewals: { writers: 'servers', maxOctets: MIB },
   // The last move of each pool or machine that has half worked.
   moves: { writers: 'servers', maxOctets: 4 * MIB },
+  // How much the server has of each day of availability, and some days that another one has requested.
+  days: { writers: 'servers', maxOctets: 12 * MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),

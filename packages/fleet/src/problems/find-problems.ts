@@ -83,7 +83,7 @@ function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefore: numb
   const clocks = peers.flatMap(({ kind, vantage, name, isAlive, ageMs, body: { time } }) =>
     isAlive && time !== undefined ? [{ kind, name: `${vantage}/${name}`, aheadMs: time + ageMs - timeMs }] : [],
   )
-  const differing = clocks.filter(({ aheadMs }) => Math.abs(aheadMs) > TOLERANCE_MS)
+  const differing = clocks.filter(({ aheadMs }) => Math.abs(aheadMs) > CLOCK_TOLERANCE_MS)
   const [first] = differing
   if (first !== undefined && 2 * differing.length > clocks.length) {
     const own = warn('', `the clock of this server is ${printLead(-first.aheadMs)} that of ${first.name}`)
@@ -98,6 +98,7 @@ function printLead(ms: number): string {
   return `${printSpan(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 }
 
-const TOLERANCE_MS = 60_000
+/** Clocks that differ by more are wrong. */
+export const CLOCK_TOLERANCE_MS = 60_000
 /** After a pause of this process, the entries that it has read are old. */
 const SETTLE_MS = 4000

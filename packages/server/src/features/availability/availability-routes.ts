@@ -1,31 +1,50 @@
 import { matchGlob } from '@windrose/health'
+import { printCount } from '@windrose/text'
 import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import type { Server } from '../../core/server.ts'
+import type { AliasLister } from '../incidents/reports/report-routes.ts'
 import { DAYS_KEPT } from './day-files.ts'
 import { DayStrips, USUAL_MS } from './day-strips.ts'
 import type { ShareRecorder } from './share-recorder.ts'
+import type { DayExchange } from './sharing/day-exchange.ts'
 import { sumServices } from './sum-days.ts'
 import { DAY_MS, MINUTE_MS, startOfDay } from './tally.ts'
 
+interface Sources {
+  readonly recorder: ShareRecorder
+  readonly exchange: DayExchange
+  readonly listAliases: AliasLister
+}
+
 /** The report of the command, and the days and minutes of the dashboard. */
-export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Server, recorder: ShareRecorder): void {
+export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Server, sources: Sources): void {
+  const { recorder, exchange, listAliases } = sources
   const origin = { basis: 'probes', estimatedBy: id } as const
   const strips = new DayStrips(recorder.days)
   const listPresent = (): ReadonlySet<string> =>
     new Set(served.current.compiled.configuration.services.map(({ name }) => name))
   const frame = (from: number, to: number, notes: readonly string[]) => {
     const isClockWrong = fleet.problems.all.some(({ kind, subject }) => kind === 'clock_wrong' && subject === '')
-    return { ...origin, from: printTime(from), to: printTime(to), notes: isClockWrong ? [...notes, CLOCK] : notes }
+    const lacking = exchange.lacking.filter((day) => day >= from && day < to).length
+    const all = [
+      ...notes,
+      ...(lacking > 0
+        ? [`Another server has more data for ${printCount(lacking, 'day')}, which this server is still fetching.`]
+        : []),
+      ...(isClockWrong ? [CLOCK] : []),
+    ]
+    return { ...origin, from: printTime(from), to: printTime(to), notes: all }
   }
 
   routes.add('GET /api/v1/availability', async ({ service, team, limit, ...asked }, { signal }) => {
     const isOfTeam = chooseServices(served.current.compiled.configuration, team)
     const isWanted = (name: string): boolean => (service === undefined || matchGlob(service, name)) && isOfTeam(name)
     const { from, to } = wholeDays(asked.from, asked.to, host.clock.wallMs())
+    const aliases = await listAliases()
     recorder.settle()
-    const question = { from, to, signal, present: listPresent(), isWanted, team }
+    const question = { from, to, signal, present: listPresent(), isWanted, team, aliases }
     const { services, notes } = await sumServices(recorder.days, host.clock, question)
     if (service !== undefined && services.length === 0) throw unknownService(service, team)
     const servicesLeftOut = Math.max(0, services.length - limit)
@@ -49,7 +68,7 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
   })
 }
 
-const CLOCK = 'The clock of this server is wrong, so it may count time for the wrong day.'
+const CLOCK = 'The clock of this server is wrong, so it may count time for the wrong day, and cannot fill its gaps.'
 
 /** Widens a range to whole days, and cuts it to those that are kept. Throws an ApiError if nothing is left. */
 function wholeDays(from: number | undefined, to: number | undefined, now: number): { from: number; to: number } {

@@ -31,7 +31,7 @@ async function start({ ownsState = true, disk = realDisk } = {}) {
   const [lifecycle, host] = [new Lifecycle(clock, ownsState), { ...teams.server.host, clock, disk }]
   const server = { ...teams.server, stateDir, lifecycle, host, routes: new Routes() }
   const inputs = { shares: new Value({ services: new Map() }), incidents: { all: [] }, costs: new Value(undefined) }
-  startAvailability(server, inputs)
+  startAvailability(server, { ...inputs, listAliases: async () => new Map() })
   const api = await openApi({ ...server, host: teams.server.host })
   apis.push(api)
   const get = async (path = '') => (await api.get(`/api/v1/availability${path}`)).json()
@@ -41,7 +41,7 @@ async function start({ ownsState = true, disk = realDisk } = {}) {
 
 function failing(share, own = share) {
   const sites = { fra: { own, caused: share }, iad: { own: 0, caused: 0 } }
-  return { share, isAnnounced: false, sites: new Map(Object.entries(sites)) }
+  return { share, lastResort: 0, isAnnounced: false, sites: new Map(Object.entries(sites)) }
 }
 
 function pass(processes, seconds, byService = { web: failing(0) }, elapsedMs = 2000) {
@@ -75,6 +75,46 @@ test('the report has what users got, each site without steering, and announced a
     costliest: [{ from: '2026-03-09T12:00:00.000Z', to: '2026-03-09T12:00:20.000Z', site: 'fra', incident: null }],
   })
   expect(report.services[1]).toMatchObject({ availability: null, noDataSeconds: 43_510 })
+})
+
+test('time on the last resort is neither measured nor missing, and its incident has it after a restart', async () => {
+  const one = await start()
+  pass(one, 100)
+  const services = [{ service: 'web' }]
+  one.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
+  pass(one, 20, { web: { ...failing(0.5, 1), lastResort: 0.5 } })
+  pass(one, 300, { web: { ...failing(0, 1), lastResort: 1 } })
+  pass(one, 60, { web: { ...failing(0, 1), lastResort: 1, isAnnounced: true } })
+  expect((await one.get('/minutes?service=web')).failedShares.slice(-9, -6)).toEqual([0, 0.1667, 0])
+  await one.lifecycle.stop()
+  const later = await start()
+  expect(await later.web('&from=2026-03-09T00:00:00Z')).toMatchObject({
+    ...{ measuredSeconds: 110, lostSeconds: 10, lastResortSeconds: 310, announcedSeconds: 60, noDataSeconds: 43_200 },
+    costliest: [{ from: '2026-03-09T12:01:40.000Z', to: '2026-03-09T12:02:00.000Z', incident: 'fra-1' }],
+  })
+  const incident = { ids: new Set(['fra-1']), services: new Set(['web']), from: now, to: now }
+  expect((await later.costs.current(incident)).services.get('web')).toEqual({ lostSeconds: 10, lastResortSeconds: 310 })
+})
+
+test('the incident of an unreliable pool has the failures that led up to it, but not those before a long pause', async () => {
+  const one = await start()
+  for (const [seconds, share] of [
+    [10, 1],
+    [400, 0],
+    [120, 0.1],
+    [200, 0],
+    [20, 0.5],
+    [150, 0],
+  ]) {
+    pass(one, seconds, { web: failing(share) })
+    await one.save()
+  }
+  const services = [{ service: 'web', outages: [{ began: { earliest: null, latest: now } }] }]
+  one.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
+  expect((await one.web()).costliest).toMatchObject([
+    { incident: 'fra-1', lostSeconds: 22 },
+    { incident: null, lostSeconds: 10 },
+  ])
 })
 
 test('a long pause of the process is time without data', async () => {
@@ -124,12 +164,13 @@ test('an incident at midnight has the same cost in both reports months later, wi
   const incident = { ids: new Set(['fra-1']), services: new Set(names), from: now, to: now }
   now += 200 * DAY_MS
   const later = await start()
-  expect(Object.fromEntries((await later.costs.current(incident)).lostSeconds)).toEqual({ web: 30, shop: 0 })
+  const [web, shop] = [30, 0].map((lostSeconds) => ({ lostSeconds, lastResortSeconds: 0 }))
+  expect(Object.fromEntries((await later.costs.current(incident)).services)).toEqual({ web, shop })
   expect((await later.web('&from=2026-03-01T00:00:00Z')).costliest).toMatchObject([
     { incident: 'fra-1', lostSeconds: 30 },
     { incident: null, lostSeconds: 17.4 },
   ])
-  expect(await later.web('&to=2026-03-10T00:00:00Z')).toMatchObject({ lostSeconds: 25.4 })
+  expect(await later.web('&to=2026-03-10T00:00:00Z')).toMatchObject({ lostSeconds: 27.4 })
 })
 
 test('a killed process loses only the time since its last save, and its draft is removed', async () => {
@@ -246,10 +287,10 @@ test('a polled strip reads no file, moves on at midnight, and agrees with the re
 
 test('the minutes have the failed share of the last hour, and null without data', async () => {
   const one = await start()
-  pass(one, 4198, { web: failing(0.25) })
+  pass(one, 4200, { web: failing(0.25) })
   pass(one, 60, {})
   pass(one, 60)
-  now += 60_000
+  now += 59_000
   const failedShares = [...Array(57).fill(0.25), null, 0, null]
   expect(await one.get('/minutes?service=web')).toMatchObject({ from: '2026-03-09T12:13:00.000Z', failedShares })
 })

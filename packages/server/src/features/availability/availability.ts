@@ -1,33 +1,38 @@
 import { teamOfService } from '@windrose/config'
+import { BEAT_MS } from '@windrose/health'
 import type { Source, Value } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import type { ShareStep } from '../alarm/share/share-step.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import type { CostReader } from '../incidents/reports/report-routes.ts'
+import type { AliasLister, CostReader } from '../incidents/reports/report-routes.ts'
 import { addAvailabilityRoutes } from './availability-routes.ts'
 import { DayFiles } from './day-files.ts'
 import { Days } from './days.ts'
 import { ShareRecorder } from './share-recorder.ts'
+import { DayExchange } from './sharing/day-exchange.ts'
 import { sumIncident } from './sum-days.ts'
 
 interface Inputs {
   readonly shares: Source<ShareStep>
   readonly incidents: IncidentTracker
+  readonly listAliases: AliasLister
   /** This feature sets it, for the reports of incidents. */
   readonly costs: Value<CostReader | undefined>
 }
 
 /**
  * Keeps the failed shares (A9) for 13 months, and reports them as availability. `share-meter.ts` adds up the steps of the alarm,
- * `days.ts` keeps the sums of each day, and `losses.ts` decides which incident has cost what. Servers do not share these counts.
+ * `days.ts` keeps the sums of each day, and `losses.ts` decides which incident has cost what. `sharing/` fills the gaps of this
+ * server from the others (A14).
  */
-export function startAvailability(server: Server, { shares, incidents, costs }: Inputs): void {
+export function startAvailability(server: Server, { shares, incidents, listAliases, costs }: Inputs): void {
   const { host, lifecycle, served, stateDir, log } = server
   const { clock } = host
   const { ownsState } = lifecycle
   let { configuration } = served.configured
   const teamOf = (service: string): string | undefined => teamOfService(configuration, service)?.name
-  const recorder = new ShareRecorder(new Days(new DayFiles(host, stateDir), log), { clock, incidents, teamOf })
+  const days = new Days(new DayFiles(host, stateDir), log, clock)
+  const recorder = new ShareRecorder(days, { clock, incidents, teamOf })
   served.followFiles(() => {
     // The time until now belongs to the team that had the service.
     recorder.collect()
@@ -47,10 +52,13 @@ export function startAvailability(server: Server, { shares, incidents, costs }: 
   lifecycle.onLeave(() => recorder.save())
   lifecycle.onStop(() => ownsState.current && recorder.save())
 
-  addAvailabilityRoutes(server, recorder)
+  const exchange = new DayExchange(server, recorder)
+  clock.every(BEAT_MS, () => exchange.beat())
+
+  addAvailabilityRoutes(server, { recorder, exchange, listAliases })
   costs.set((incident) => {
     recorder.settle()
-    return sumIncident(recorder.days, incident)
+    return sumIncident(days, incident)
   })
 }
 

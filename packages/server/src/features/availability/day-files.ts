@@ -3,12 +3,14 @@ import { TimeSlice } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Host } from '../../core/host.ts'
 import { dayOf } from '../history/history-files.ts'
-import { printRow, readRow, serviceOfLine } from './row-lines.ts'
+import type { BlockRow } from './blocks.ts'
+import { printRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 import type { Row } from './tally.ts'
 
 /** Thirteen months have at most 397 days. */
 export const DAYS_KEPT = 400
 const UNPACKED_OCTETS_MAX = 256 * 1024 * 1024
+const FOREIGN_OCTETS_MAX = 64 * 1024 * 1024
 
 /** One compressed file for each day, with a line for each row. The methods reject if the disk fails. */
 export class DayFiles {
@@ -31,34 +33,41 @@ export class DayFiles {
     return days.filter(Number.isFinite).sort((a, b) => a - b)
   }
 
-  /** The checksum of gzip finds damage. A day without a file has no rows. */
+  /** The sums of some services. A day without a file has no rows. */
   async read(day: number, isWanted: ServiceChoice): Promise<readonly Row[] | 'damaged'> {
-    const { clock, disk, compression } = this.#host
-    const packed = await disk.read(this.fileOf(day)).catch(allowMissing)
-    if (packed === undefined) return []
-    const text = await compression.gunzip(packed, UNPACKED_OCTETS_MAX).then(String, () => '')
-    if (text === '') return 'damaged'
-    const [rows, slice] = [[] as Row[], new TimeSlice(clock)]
-    for (const line of text.trimEnd().split('\n')) {
-      if (!isWanted(serviceOfLine(line))) continue
-      const row = readRow(line, day)
-      if (row === undefined) return 'damaged'
-      rows.push(row)
-      if (slice.isOver) await slice.next()
-    }
-    return rows
+    return this.#unpack(await this.readPacked(day), UNPACKED_OCTETS_MAX, isWanted, (line) => readRow(line, day))
   }
 
-  async write(day: number, rows: Iterable<Row>): Promise<void> {
-    const { clock, disk, compression } = this.#host
-    const slice = new TimeSlice(clock)
+  /** All rows with their blocks. */
+  async readBlocks(day: number): Promise<readonly BlockRow[] | 'damaged'> {
+    return this.#unpack(await this.readPacked(day), UNPACKED_OCTETS_MAX, isAny, (line) => readBlockRow(line, day))
+  }
+
+  /** The same for the file of another server. */
+  unpackForeign(packed: Uint8Array, day: number): Promise<readonly BlockRow[] | 'damaged'> {
+    return this.#unpack(packed, FOREIGN_OCTETS_MAX, isAny, (line) => readBlockRow(line, day))
+  }
+
+  /** Undefined if the day has no file. */
+  readPacked(day: number): Promise<Uint8Array | undefined> {
+    return this.#host.disk.read(this.fileOf(day)).catch(allowMissing)
+  }
+
+  /** The content of a day's file. */
+  async pack(day: number, rows: Iterable<BlockRow>): Promise<Uint8Array> {
+    const slice = new TimeSlice(this.#host.clock)
     let text = ''
     for (const row of rows) {
       text += `${printRow(row, day)}\n`
       if (slice.isOver) await slice.next()
     }
-    await disk.makePrivateFolder(this.folder)
-    await disk.replace(this.fileOf(day), await compression.gzip(text), 0o600)
+    return this.#host.compression.gzip(text)
+  }
+
+  async write(day: number, rows: Iterable<BlockRow>): Promise<void> {
+    const packed = await this.pack(day, rows)
+    await this.#host.disk.makePrivateFolder(this.folder)
+    await this.#host.disk.replace(this.fileOf(day), packed, 0o600)
   }
 
   /**
@@ -72,6 +81,37 @@ export class DayFiles {
     for (const name of await disk.list(this.folder))
       if (name.includes('.jsonl.gz.new-')) await disk.remove(join(this.folder, name))
   }
+
+  /** The checksum of gzip finds damage. */
+  async #unpack<One>(
+    packed: Uint8Array | undefined,
+    maxOctets: number,
+    isWanted: ServiceChoice,
+    readLine: (line: string) => One | undefined,
+  ): Promise<readonly One[] | 'damaged'> {
+    if (packed === undefined) return []
+    const { clock, compression } = this.#host
+    const text = await compression.gunzip(packed, maxOctets).then(String, () => '')
+    if (text === '') return 'damaged'
+    const [rows, slice] = [[] as One[], new TimeSlice(clock)]
+    for (const line of text.trimEnd().split('\n')) {
+      if (!isWanted(serviceOfLine(line))) continue
+      const row = readLine(line)
+      if (row === undefined) return 'damaged'
+      rows.push(row)
+      if (slice.isOver) await slice.next()
+    }
+    return rows
+  }
+}
+
+function isAny(): boolean {
+  return true
+}
+
+/** For work that is tried again later. A disk that fails is a problem of its own. */
+export function allowDiskError(error: NodeJS.ErrnoException): undefined {
+  if (error.code === undefined) throw error
 }
 
 function allowMissing(error: NodeJS.ErrnoException): undefined {

@@ -1,18 +1,27 @@
-import type { Log } from '@windrose/system'
+import { type Clock, groupBy, type Log, TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import { dayOf, type TimeRange } from '../history/history-files.ts'
+import { addBlock, type Block, type BlockRow, SLOT_MS, slotOf, sumBlocks } from './blocks.ts'
 import type { DayFiles } from './day-files.ts'
-import { SETTLED_MS } from './losses.ts'
-import { addTally, DAY_MS, newTally, type Row, startOfDay } from './tally.ts'
+import { SETTLED_MS, thinLosses } from './losses.ts'
+import { countedMsOf, DAY_MS, type Row, startOfDay, type Tally } from './tally.ts'
+
+/** The rows of a day, by `keyOf`. */
+type Rows = Map<string, BlockRow>
 
 /** A day that is still counted, or not written yet. */
 interface OpenDay {
-  rows: Map<string, Row>
+  readonly rows: Rows
+  /** The end of the first slot that this process has counted, in milliseconds of the day. */
+  readonly openedAt: number
   /** Until the file is loaded, `rows` has only the counts of this process, and must not replace the file. */
   isLoaded: boolean
   isSaved: boolean
 }
+
+/** Combines the rows of one service with those of another server. Undefined if they stay as they are. */
+type Combine = (own: readonly BlockRow[], other: readonly BlockRow[]) => readonly BlockRow[] | undefined
 
 /** What a reader has not got. */
 export interface Gaps {
@@ -27,36 +36,48 @@ const ROWS_MAX = 100_000
 
 /** The rows of all days, from memory and from files. A file is always replaced as a whole, so a repeated write counts nothing twice. */
 export class Days {
-  /** Grows whenever the counting moves to another day. In between, the totals of all other days stay the same. */
+  /** Grows whenever the counting moves to another day, or another day changes. In between, the totals of those days stay the same. */
   moves = 0
-  readonly #files: DayFiles
+  /** The days that have changed, or were found damaged. The index of the days removes them from here. */
+  readonly changed: Set<number> = new Set()
+  readonly files: DayFiles
   readonly #log: Log
+  readonly #clock: Pick<Clock, 'monotonicMs' | 'sleep'>
   readonly #open = new Map<number, OpenDay>()
   #counted: number | undefined
-  #saving: Promise<void> = Promise.resolve()
+  /** Whatever loads or writes a day waits here for its turn. */
+  #queue: Promise<unknown> = Promise.resolve()
   #isFailing = false
 
-  constructor(files: DayFiles, log: Log) {
-    this.#files = files
+  constructor(files: DayFiles, log: Log, clock: Pick<Clock, 'monotonicMs' | 'sleep'>) {
+    this.files = files
     this.#log = log
+    this.#clock = clock
   }
 
-  add(day: number, row: Row): void {
+  /** Adds counts to the slot that begins at this time, in epoch milliseconds. */
+  add(slot: number, { service, team, tally }: Row): void {
+    const day = startOfDay(slot)
+    const [from, to] = [slot - day, slot - day + SLOT_MS]
     if (day !== this.#counted) this.moves++
     this.#counted = day
-    const open = this.#open.get(day) ?? { rows: new Map(), isLoaded: false, isSaved: false }
+    const open = this.#open.get(day) ?? { rows: new Map(), openedAt: to, isLoaded: false, isSaved: false }
     this.#open.set(day, open)
     if (this.#open.size > OPEN_DAYS_MAX) this.#open.delete(this.#open.keys().next().value!)
-    addRow(open.rows, row)
+    addRow(open.rows, { service, team, blocks: [{ from, to, tally }] })
     open.isSaved = false
+    this.changed.add(day)
   }
 
-  /** Lets `change` edit each row in memory that has losses. */
-  editLosses(change: (row: Row) => void): void {
+  /** Lets `change` edit the tallies with losses, of each row in memory. */
+  editLosses(change: (service: string, tallies: readonly Tally[]) => void): void {
     for (const open of this.#open.values()) {
-      for (const row of open.rows.values()) {
-        if (row.tally.losses.length === 0) continue
-        change(row)
+      for (const { service, blocks } of open.rows.values()) {
+        if (!blocks.some(hasLosses)) continue
+        change(
+          service,
+          blocks.filter(hasLosses).map(({ tally }) => tally),
+        )
         open.isSaved = false
       }
     }
@@ -75,15 +96,20 @@ export class Days {
     }
     const first = startOfDay(from)
     // The dashboard polls the present day, which needs no disk.
-    const known = first === startOfDay(to) ? [first] : await this.#files.list().catch(fail)
+    const known = first === startOfDay(to) ? [first] : await this.files.list().catch(fail)
     const damaged: string[] = []
     for (const day of [...new Set([...known, ...this.#open.keys()])].sort((a, b) => a - b)) {
       if (day < first || day > to) continue
       signal?.throwIfAborted()
       const open = this.#open.get(day)
-      const saved = open?.isLoaded ? [] : await this.#files.read(day, isWanted).catch(fail)
-      const own = [...(open?.rows.values() ?? [])].filter(({ service }) => isWanted(service))
-      if (saved === 'damaged') damaged.push(dayOf(day))
+      const saved = open?.isLoaded ? [] : await this.files.read(day, isWanted).catch(fail)
+      const own = [...(open?.rows.values() ?? [])]
+        .filter(({ service }) => isWanted(service))
+        .map(({ service, team, blocks }) => ({ service, team, tally: sumBlocks(blocks) }))
+      if (saved === 'damaged') {
+        damaged.push(dayOf(day))
+        this.changed.add(day)
+      }
       // A save may have loaded the file meanwhile.
       await visit(saved === 'damaged' || open?.isLoaded ? own : [...saved, ...own], day)
     }
@@ -96,8 +122,78 @@ export class Days {
 
   /** Resolves when everything is written, or cannot be written. */
   save(now: number): Promise<void> {
-    this.#saving = this.#saving.then(() => this.#saveAll(now))
-    return this.#saving
+    return this.#inTurn(() => this.#saveAll(now))
+  }
+
+  /** What `look` finds in the rows of a day. This method and the next three reject if the disk fails. */
+  inspect<Found>(day: number, look: (rows: readonly BlockRow[]) => Found): Promise<Found> {
+    return this.#inTurn(async () => look([...(await this.#rowsOf(day)).values()]))
+  }
+
+  /** The file of a day, with the latest counts. Undefined if there is none. */
+  pack(day: number): Promise<Uint8Array | undefined> {
+    return this.#inTurn(async () =>
+      this.#open.has(day) ? this.files.pack(day, (await this.#rowsOf(day)).values()) : this.files.readPacked(day),
+    )
+  }
+
+  /** Combines a day with the rows of another server, service by service. */
+  merge(day: number, others: readonly BlockRow[], combine: Combine): Promise<void> {
+    return this.#change(day, async (rows) => {
+      const [owned, slice] = [groupBy([...rows.values()], ({ service }) => service), new TimeSlice(this.#clock)]
+      let hasChanged = false
+      for (const [service, other] of groupBy(others, (row) => row.service)) {
+        if (slice.isOver) await slice.next()
+        const own = owned.get(service) ?? []
+        const combined = combine(own, other)
+        if (combined === undefined) continue
+        for (const row of own) rows.delete(keyOf(row))
+        for (const row of combined) addRow(rows, row)
+        hasChanged = true
+      }
+      return hasChanged
+    })
+  }
+
+  /** Makes each row of a day one block, which saves room. From then on another server can only replace it as a whole. */
+  dropBlocks(day: number): Promise<void> {
+    return this.#change(day, (rows) => {
+      for (const [key, row] of rows)
+        rows.set(key, { ...row, blocks: [{ from: 0, to: DAY_MS, tally: sumBlocks(row.blocks) }] })
+      return rows.size > 0
+    })
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(work)
+    this.#queue = result.catch(() => undefined)
+    return result
+  }
+
+  /** `edit` returns whether it has changed anything. A day that is not counted is written at once, and takes no memory afterwards. */
+  #change(day: number, edit: (rows: Rows) => boolean | Promise<boolean>): Promise<void> {
+    return this.#inTurn(async () => {
+      const open = this.#open.get(day)
+      const rows = await this.#rowsOf(day)
+      this.changed.add(day)
+      if (!(await edit(rows))) return
+      if (open === undefined) {
+        for (const { blocks } of rows.values()) for (const { tally } of blocks) tally.losses = thinLosses(tally.losses)
+        await this.files.write(day, rows.values())
+      } else open.isSaved = false
+      if (day !== this.#counted) this.moves++
+    })
+  }
+
+  async #rowsOf(day: number): Promise<Rows> {
+    const open = this.#open.get(day)
+    if (open === undefined) {
+      const rows: Rows = new Map()
+      for (const row of await this.#readFile(day)) addRow(rows, row)
+      return rows
+    }
+    if (!open.isLoaded) await this.#load(day, open)
+    return open.rows
   }
 
   async #saveAll(now: number): Promise<void> {
@@ -107,7 +203,7 @@ export class Days {
         if (!open.isLoaded) await this.#load(day, open)
         if (!open.isSaved) {
           open.isSaved = true
-          await this.#files.write(day, open.rows.values())
+          await this.files.write(day, open.rows.values())
         }
         if (open.isSaved && (now < day || now > day + DAY_MS + SETTLED_MS)) this.#open.delete(day)
       } catch (error) {
@@ -117,31 +213,44 @@ export class Days {
     }
     if (failure !== undefined && !this.#isFailing) {
       const message = `availability not written: ${failure.message}; up to ${OPEN_DAYS_MAX} days are kept in memory`
-      this.#log.warn({ event: 'history_not_written', folder: this.#files.folder }, message)
+      this.#log.warn({ event: 'history_not_written', folder: this.files.folder }, message)
     }
     this.#isFailing = failure !== undefined
   }
 
   async #load(day: number, open: OpenDay): Promise<void> {
-    const saved = await this.#files.read(day, () => true)
-    if (saved === 'damaged') {
-      const file = this.#files.fileOf(day)
-      this.#log.warn({ event: 'state_unreadable', file }, `state file ${file} ignored: it is damaged`)
-    } else {
-      // The rows are copied, because a reader may hold them together with those of the file.
-      const rows = new Map<string, Row>()
-      for (const row of [...saved, ...open.rows.values()]) addRow(rows, row)
-      open.rows = rows
-    }
+    for (const row of await this.#readFile(day))
+      addRow(open.rows, { ...row, blocks: row.blocks.map((block) => endBefore(block, open.openedAt)) })
     open.isLoaded = true
     // An old file that cannot be removed must not stop new ones.
-    await this.#files.prune(day).catch(() => undefined)
+    await this.files.prune(day).catch(() => undefined)
+  }
+
+  async #readFile(day: number): Promise<readonly BlockRow[]> {
+    const saved = await this.files.readBlocks(day)
+    if (saved !== 'damaged') return saved
+    const file = this.files.fileOf(day)
+    this.#log.warn({ event: 'state_unreadable', file }, `state file ${file} ignored: it is damaged`)
+    return []
   }
 }
 
-function addRow(rows: Map<string, Row>, { service, team, tally }: Row): void {
-  const key = team === null ? service : `${service} ${team}`
-  if (!rows.has(key) && rows.size < ROWS_MAX) rows.set(key, { service, team, tally: newTally() })
-  const sum = rows.get(key)
-  if (sum !== undefined) addTally(sum.tally, tally)
+/** Version 0.6.0 has one block for the whole day. On the day of the upgrade, it ends where this process has begun. */
+function endBefore(block: Block, openedAt: number): Block {
+  if (block.to - block.from < DAY_MS) return block
+  return { ...block, to: Math.min(DAY_MS, Math.max(openedAt, slotOf(countedMsOf(block.tally)) + SLOT_MS)) }
+}
+
+function hasLosses({ tally }: Block): boolean {
+  return tally.losses.length > 0
+}
+
+function keyOf({ service, team }: BlockRow): string {
+  return team === null ? service : `${service} ${team}`
+}
+
+function addRow(rows: Rows, row: BlockRow): void {
+  const known = rows.get(keyOf(row))
+  if (known !== undefined) for (const block of row.blocks) addBlock(known.blocks, block)
+  else if (rows.size < ROWS_MAX) rows.set(keyOf(row), row)
 }

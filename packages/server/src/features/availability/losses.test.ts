@@ -1,4 +1,4 @@
-import { listSpans, settleLosses } from './losses.ts'
+import { listSpans, reachBack, settleLosses } from './losses.ts'
 
 const HOUR = 3_600_000
 const lossAt = (from, more) => ({ site: 'fra', incident: null, from, to: from + 2000, lostMs: 1, ...more })
@@ -8,6 +8,15 @@ test('a day keeps its 50 costliest incidents, its 5 costliest other periods, and
   const incidents = Array.from({ length: 60 }, (_, i) => lossAt(0, { incident: `fra-${i}`, lostMs: 100 + i }))
   const kept = settleLosses([...periods, ...incidents], [], 19 * HOUR + 60_000)
   expect(kept.slice(49).map(({ lostMs }) => lostMs)).toEqual([110, 20, 19, 18, 17, 16, 1])
+})
+
+test('an incident with an unknown start reaches back for at most 30 minutes, and only at its own site', () => {
+  const span = { incident: 'fra-1', site: 'fra', from: HOUR, to: 2 * HOUR, mayBeLate: true }
+  const noise = (more) => Array.from({ length: 60 }, (_, minute) => lossAt(minute * 60_000, more))
+  expect(reachBack(span, noise()).from).toBe(HOUR / 2)
+  for (const other of [{ site: 'iad' }, { incident: 'fra-0' }, { lostMs: 0 }])
+    expect(reachBack(span, noise(other)).from).toBe(HOUR)
+  expect(reachBack({ ...span, mayBeLate: false }, noise()).from).toBe(HOUR)
 })
 
 test.each([
@@ -21,4 +30,18 @@ test.each([
   const services = [{ service: 'web', outages: [{ began: { earliest: HOUR }, ended: { latest: 3 * HOUR } }] }]
   const spans = listSpans([{ id: 'fra-1', site: 'fra', firstFailureAt: 0, cachesExpireAt: HOUR, services }], 5 * HOUR)
   expect(settleLosses([loss], spans.get('web'), 5 * HOUR)).toMatchObject([{ incident }])
+})
+
+test('an incident keeps its last losses if another begins seconds after it', () => {
+  const incidentFrom = (id, earliest, latest) => {
+    return {
+      id,
+      site: 'fra',
+      cachesExpireAt: 0,
+      services: [{ service: 'web', outages: [{ began: { earliest }, ended: { latest } }] }],
+    }
+  }
+  const spans = listSpans([incidentFrom('fra-2', 65_000, 90_000), incidentFrom('fra-1', 0, 60_000)], 90_000)
+  const losses = [lossAt(56_000, { lostMs: 2 }), lossAt(66_000)]
+  expect(settleLosses(losses, spans.get('web'), 90_000)).toMatchObject([{ incident: 'fra-1' }, { incident: 'fra-2' }])
 })

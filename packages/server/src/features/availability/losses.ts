@@ -10,6 +10,8 @@ export interface Loss {
   readonly to: number
   /** With 0, the loss only records that this server has measured the service during the incident. */
   readonly lostMs: number
+  /** The time on the last resort. It is kept here so that an incident can report it. */
+  readonly lastResortMs?: number
 }
 
 /** The time in which an incident has hurt one service. */
@@ -18,6 +20,10 @@ export interface IncidentSpan {
   readonly site: string
   readonly from: number
   readonly to: number
+  /** When it began by this server's record. `from` is earlier. */
+  readonly beganAt: number
+  /** The failures may have begun long before that, as those of an unreliable pool do. */
+  readonly mayBeLate: boolean
 }
 
 /** An incident opens some time after its first failure. Until then its minutes must not be joined with the noise before them. */
@@ -30,6 +36,8 @@ export const SETTLED_MS: number = UNDECIDED_MS + PAUSE_MS
 const PIECE_MS = 60_000
 /** Other vantages may have seen the first failure this much earlier. */
 const EARLIER_MS = 10_000
+/** The first failure of an unreliable pool is looked for this long before its incident. */
+const FIRST_FAILURE_MS = 1_800_000
 const COSTLIEST = 5
 const INCIDENTS_MAX = 50
 
@@ -39,11 +47,29 @@ export function listSpans(incidents: readonly Incident[], now: number): Readonly
     .filter(({ upAt = now, cachesExpireAt }) => Math.max(upAt, cachesExpireAt) > now - SETTLED_MS)
     .flatMap(({ id: incident, site, services, firstFailureAt, upAt = Infinity, cachesExpireAt }) =>
       services.map(({ service, outages = [] }) => {
-        const from = (outages[0]?.began.earliest ?? outages[0]?.began.latest ?? firstFailureAt) - EARLIER_MS
-        return { service, incident, site, from, to: Math.max(outages.at(-1)?.ended?.latest ?? upAt, cachesExpireAt) }
+        const beganAt = outages[0]?.began.earliest ?? outages[0]?.began.latest ?? firstFailureAt
+        const to = Math.max(outages.at(-1)?.ended?.latest ?? upAt, cachesExpireAt)
+        const mayBeLate = outages[0]?.began.earliest === null
+        return { service, incident, site, from: beganAt - EARLIER_MS, to, beganAt, mayBeLate }
       }),
     )
   return groupBy(spans, ({ service }) => service)
+}
+
+/** Moves the start of a span back to the first of the failures that have led up to it without a long pause. */
+export function reachBack(span: IncidentSpan, losses: readonly Loss[]): IncidentSpan {
+  if (!span.mayBeLate) return span
+  const earlier = losses.filter(
+    ({ site, incident, from, lostMs }) =>
+      site === span.site &&
+      (incident ?? span.incident) === span.incident &&
+      lostMs > 0 &&
+      from >= span.from - FIRST_FAILURE_MS,
+  )
+  let { from } = span
+  for (const loss of earlier.sort((a, b) => b.to - a.to))
+    if (loss.to >= from - PAUSE_MS) from = Math.min(from, loss.from)
+  return { ...span, from }
 }
 
 /** Gives the losses of a service to its incidents, joins those that belong together, and drops those that no report would show. */
@@ -58,17 +84,24 @@ export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSp
     )
 }
 
+/** The same for losses that no longer change. */
+export function thinLosses(losses: readonly Loss[]): Loss[] {
+  return settleLosses(losses, [], Infinity)
+}
+
 /** The incidents and other periods that have lost most, the worst first. */
 export function costliestOf(losses: readonly Loss[]): readonly Loss[] {
-  return settleLosses(losses, [], Infinity).filter(({ lostMs }, i) => i < COSTLIEST && lostMs > 0)
+  return thinLosses(losses).filter(({ lostMs }, i) => i < COSTLIEST && lostMs > 0)
 }
 
 function assign(loss: Loss, spans: readonly IncidentSpan[]): Loss {
   if (loss.incident !== null) return loss
-  const span = spans.find(
+  const fitting = spans.filter(
     ({ site, from, to }) =>
       (loss.site ?? site) === site && loss.to >= from && loss.from <= to && loss.from >= from - PIECE_MS,
   )
+  // A relapse must not take the last losses of the incident before it.
+  const span = fitting.find(({ beganAt }) => beganAt < loss.to) ?? fitting.at(-1)
   return span === undefined ? loss : { ...loss, site: span.site, incident: span.incident }
 }
 
@@ -90,8 +123,11 @@ function continues(earlier: Loss, later: Loss, now: number): boolean {
 }
 
 function join(earlier: Loss, later: Loss): Loss {
-  if (later.lostMs === 0) return earlier
-  if (earlier.lostMs === 0) return later
-  const { site, incident, from } = earlier
-  return { site, incident, from, to: Math.max(earlier.to, later.to), lostMs: earlier.lostMs + later.lostMs }
+  const lastResortMs = (earlier.lastResortMs ?? 0) + (later.lastResortMs ?? 0)
+  const [hasEarlier, hasLater] = [earlier.lostMs > 0, later.lostMs > 0]
+  // The times are those in which requests have failed, if any have.
+  const from = hasLater && !hasEarlier ? later.from : earlier.from
+  const to = hasEarlier === hasLater ? Math.max(earlier.to, later.to) : (hasEarlier ? earlier : later).to
+  const { site, incident } = earlier
+  return { site, incident, from, to, lostMs: earlier.lostMs + later.lostMs, ...(lastResortMs > 0 && { lastResortMs }) }
 }

@@ -1,4 +1,4 @@
-import { MINUTE_MS, type Totals } from './tally.ts'
+import { countedMsOf, MINUTE_MS, type Totals } from './tally.ts'
 
 const MINUTES = 60
 
@@ -14,7 +14,7 @@ export class RecentMinutes {
     if (minute < ring.minute || minute >= ring.minute + MINUTES) ring.times.fill(0)
     else for (let next = ring.minute + 1; next <= minute; next++) ring.times.fill(0, slotOf(next), slotOf(next) + 2)
     ring.minute = minute
-    ring.times[slotOf(minute)]! += totals.measuredMs + totals.announcedMs
+    ring.times[slotOf(minute)]! += countedMsOf(totals)
     ring.times[slotOf(minute) + 1]! += totals.lostMs + totals.announcedLostMs
   }
 
@@ -37,7 +37,7 @@ export class RecentMinutes {
   }
 }
 
-export function minuteOf(timeMs: number): number {
+function minuteOf(timeMs: number): number {
   return Math.floor(timeMs / MINUTE_MS)
 }
 

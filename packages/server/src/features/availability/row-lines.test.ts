@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { printRow, readRow, serviceOfLine } from './row-lines.ts'
+import { printRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 
 const DAY = Date.parse('2026-03-09')
 const [name, ms] = [fc.stringMatching(/^[\w.*-]{1,20}$/), fc.nat(86_400_000)]
@@ -12,10 +12,67 @@ const anyLine = fc.tuple(name, fc.option(name), fc.tuple(ms, ms, ms, ms), sites,
 test('reading and printing a line does not change it', () => {
   fc.assert(
     fc.property(anyLine, (line) => {
-      const row = readRow(line, DAY)
+      const row = readBlockRow(line, DAY)
       assert.deepEqual([printRow(row, DAY), serviceOfLine(line)], [line, row.service])
     }),
   )
+})
+
+const anyBlocks = fc
+  .tuple(
+    fc.uniqueArray(fc.nat(8639), { minLength: 1, maxLength: 4 }),
+    fc.tuple(
+      ms,
+      ms,
+      ms,
+      ms,
+      ms.map((one) => one + 1),
+    ),
+    sites,
+  )
+  .map(([slots, totals, bySite]) =>
+    slots.sort((a, b) => a - b).map((slot) => [10 * slot, 10 * slot + 10, totals, bySite, []]),
+  )
+const lineWith = (blocks) => JSON.stringify(['web', null, [0, 0, 0, 0], [], [], blocks])
+
+test('a printed line keeps its blocks, and begins with their sums as version 0.6.0 reads them', () => {
+  fc.assert(
+    fc.property(anyBlocks, (blocks) => {
+      const line = printRow(readBlockRow(lineWith(blocks), DAY), DAY)
+      const [, , totals, , , printed] = JSON.parse(line)
+      assert.deepEqual([totals, printed], [blocks[0][2].map((one) => one * blocks.length), blocks])
+      assert.equal(readRow(line, DAY).tally.lastResortMs, totals[4])
+    }),
+  )
+})
+
+test('blocks with any value replaced are refused, or lie in order within their day', () => {
+  fc.assert(
+    fc.property(anyBlocks, fc.nat(40), fc.oneof(fc.json(), fc.nat(90_000)), (blocks, position, other) => {
+      let i = 0
+      const changed = lineWith(blocks).replace(/[^,[\]]+/g, (value) => (i++ === position ? other : value))
+      const times = readBlockRow(changed, DAY)?.blocks.flatMap(({ from, to }) => [from, to]) ?? []
+      assert.ok(times.every((time, k) => time % 10_000 === 0 && time >= (times[k - 1] ?? 0) && time <= 86_400_000))
+    }),
+  )
+})
+
+test.each([
+  ['no block', []],
+  ['an empty block', [[10, 10]]],
+  ['a block that begins within a slot', [[5, 20]]],
+  ['a block that ends within a slot', [[10, 25]]],
+  ['a block beyond the day', [[86_400, 86_410]]],
+  [
+    'blocks that overlap',
+    [
+      [0, 20],
+      [10, 30],
+    ],
+  ],
+  ['33 blocks', Array.from({ length: 33 }, (_, i) => [10 * i, 10 * i + 10])],
+])('a line with %s is refused', (_, times) => {
+  expect(readBlockRow(lineWith(times.map((one) => [...one, [1, 0, 0, 0], [], []])), DAY)).toBeUndefined()
 })
 
 test('a line with any value replaced is refused, or has only numbers that a report can print', () => {
@@ -32,5 +89,9 @@ test('a line with any value replaced is refused, or has only numbers that a repo
 })
 
 test('fields that a later release has added are skipped', () => {
-  expect(readRow('["web",null,[9,1,0,0,5],[["fra",9,2,5]],[],{}]', DAY).tally).toMatchObject({ lostMs: 1 })
+  const line = '["web",null,[9,1,0,0,0,5],[["fra",9,2,5]],[]\t,[[0,10,[9,1,0,0],[],[],5]],{}]'
+  expect([readRow(line, DAY), ...readBlockRow(line, DAY).blocks]).toMatchObject([
+    { tally: { lostMs: 1 } },
+    { to: 10_000 },
+  ])
 })

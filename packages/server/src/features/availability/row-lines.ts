@@ -1,24 +1,53 @@
-import { type Row, type Tally, wholeMs } from './tally.ts'
+import { BLOCKS_MAX, type Block, type BlockRow, SLOT_MS, sumBlocks } from './blocks.ts'
+import { type Loss, thinLosses } from './losses.ts'
+import { DAY_MS, type Row, type Tally, wholeMs } from './tally.ts'
 
 /*
  * A row is stored as a line of JSON. It has arrays, because a year has hundreds of thousands of lines. A later release may add to the
- * end of each array. The times of a loss are seconds since the start of the day.
+ * end of each array. Times are seconds since the start of the day.
+ *
+ * The sums of the day come first, as version 0.6.0 reads them. Unless the row is one block for the whole day, its blocks follow after a
+ * tab. To JSON that is a space, and a report stops there.
  */
 
-type Line = [service: string, team: string | null, totals: StoredTotals, sites: StoredSite[], losses: StoredLoss[]]
-type StoredTotals = [measuredMs: number, lostMs: number, announcedMs: number, announcedLostMs: number]
+type Line = [service: string, team: string | null, ...StoredTally, blocks?: StoredBlock[]]
+type StoredBlock = [from: number, to: number, ...StoredTally]
+type StoredTally = [totals: StoredTotals, sites: StoredSite[], losses: StoredLoss[]]
+type StoredTotals = [measuredMs: number, lostMs: number, announcedMs: number, announcedLostMs: number, ...LastResort]
 type StoredSite = [site: string, measuredMs: number, lostMs: number]
-type StoredLoss = [site: string | null, incident: string | null, from: number, to: number, lostMs: number]
+type StoredLoss = [
+  site: string | null,
+  incident: string | null,
+  from: number,
+  to: number,
+  lostMs: number,
+  ...LastResort,
+]
+type LastResort = [lastResortMs?: number]
 
-export function printRow({ service, team, tally }: Row, day: number): string {
+export function printRow({ service, team, blocks }: BlockRow, day: number): string {
+  const sum = sumBlocks(blocks)
+  if (blocks.length > 1) sum.losses = thinLosses(sum.losses)
+  const line = JSON.stringify([service, team, ...storeTally(sum, day)] satisfies Line)
+  if (blocks[0]!.to - blocks[0]!.from === DAY_MS) return line
+  const stored = blocks.map(({ from, to, tally }): StoredBlock => [from / 1000, to / 1000, ...storeTally(tally, day)])
+  return `${line.slice(0, -1)}\t,${JSON.stringify(stored)}]`
+}
+
+function storeTally(tally: Tally, day: number): StoredTally {
   const second = (time: number): number => Math.max(0, Math.round((time - day) / 1000))
-  return JSON.stringify([
-    service,
-    team,
-    [wholeMs(tally.measuredMs), wholeMs(tally.lostMs), wholeMs(tally.announcedMs), wholeMs(tally.announcedLostMs)],
-    [...tally.sites].map(([site, { measuredMs, lostMs }]) => [site, wholeMs(measuredMs), wholeMs(lostMs)]),
-    tally.losses.map((one) => [one.site, one.incident, second(one.from), second(one.to), wholeMs(one.lostMs)]),
-  ] satisfies Line)
+  const { measuredMs, lostMs, announcedMs, announcedLostMs } = tally
+  return [
+    [wholeMs(measuredMs), wholeMs(lostMs), wholeMs(announcedMs), wholeMs(announcedLostMs), ...storeLastResort(tally)],
+    [...tally.sites].map(([site, one]) => [site, wholeMs(one.measuredMs), wholeMs(one.lostMs)]),
+    tally.losses.map((one) => {
+      return [one.site, one.incident, second(one.from), second(one.to), wholeMs(one.lostMs), ...storeLastResort(one)]
+    }),
+  ]
+}
+
+function storeLastResort({ lastResortMs = 0 }: Pick<Loss, 'lastResortMs'>): LastResort {
+  return lastResortMs > 0 ? [wholeMs(lastResortMs)] : []
 }
 
 /** Finds the service without parsing the line. Its name has no character that JSON escapes. */
@@ -26,29 +55,52 @@ export function serviceOfLine(text: string): string {
   return text.slice(2, text.indexOf('"', 2))
 }
 
-/** Undefined if the line is malformed. A report reads a million values, so they are checked without a schema. */
+/** The sums of a line. Undefined if they are malformed. A report reads a million values, so they are checked without a schema. */
 export function readRow(text: string, day: number): Row | undefined {
   try {
-    const [service, team, totals, sites, losses] = JSON.parse(text) as Line
-    const tally: Tally = {
-      measuredMs: count(totals[0]),
-      lostMs: count(totals[1]),
-      announcedMs: count(totals[2]),
-      announcedLostMs: count(totals[3]),
-      sites: new Map(),
-      losses: losses.map((loss) => ({
-        site: nameOrNull(loss[0]),
-        incident: nameOrNull(loss[1]),
-        from: day + count(loss[2]) * 1000,
-        to: day + count(loss[3]) * 1000,
-        lostMs: count(loss[4]),
-      })),
-    }
-    for (const site of sites) tally.sites.set(name(site[0]), { measuredMs: count(site[1]), lostMs: count(site[2]) })
-    return { service: name(service), team: nameOrNull(team), tally }
+    const tab = text.indexOf('\t')
+    const [service, team, totals, sites, losses] = JSON.parse(tab < 0 ? text : `${text.slice(0, tab)}]`) as Line
+    return { service: name(service), team: nameOrNull(team), tally: readTally(totals, sites, losses, day) }
   } catch {
     return undefined
   }
+}
+
+/** The blocks of a line. Undefined if they are malformed, out of order or too many. */
+export function readBlockRow(text: string, day: number): BlockRow | undefined {
+  try {
+    const [service, team, totals, sites, losses, stored] = JSON.parse(text) as Line
+    const blocks = (stored ?? [[0, DAY_MS / 1000, totals, sites, losses]]).map((one): Block => {
+      return { from: count(one[0]) * 1000, to: count(one[1]) * 1000, tally: readTally(one[2], one[3], one[4], day) }
+    })
+    const isInOrder = ({ from, to }: Block, i: number): boolean =>
+      from % SLOT_MS === 0 && to % SLOT_MS === 0 && from < to && to <= (blocks[i + 1]?.from ?? DAY_MS)
+    if (blocks.length === 0 || blocks.length > BLOCKS_MAX || !blocks.every(isInOrder)) return undefined
+    return { service: name(service), team: nameOrNull(team), blocks }
+  } catch {
+    return undefined
+  }
+}
+
+function readTally(totals: StoredTotals, sites: StoredSite[], losses: StoredLoss[], day: number): Tally {
+  const tally: Tally = {
+    measuredMs: count(totals[0]),
+    lostMs: count(totals[1]),
+    announcedMs: count(totals[2]),
+    announcedLostMs: count(totals[3]),
+    lastResortMs: count(totals[4] ?? 0),
+    sites: new Map(),
+    losses: losses.map((loss) => ({
+      site: nameOrNull(loss[0]),
+      incident: nameOrNull(loss[1]),
+      from: day + count(loss[2]) * 1000,
+      to: day + count(loss[3]) * 1000,
+      lostMs: count(loss[4]),
+      lastResortMs: count(loss[5] ?? 0),
+    })),
+  }
+  for (const site of sites) tally.sites.set(name(site[0]), { measuredMs: count(site[1]), lostMs: count(site[2]) })
+  return tally
 }
 
 function count(value: unknown): number {

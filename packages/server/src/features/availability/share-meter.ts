@@ -1,5 +1,5 @@
 import type { ServiceShare, ShareStep } from '../alarm/share/share-step.ts'
-import { addToSite, newTally, type Tally } from './tally.ts'
+import { addToSite, countedMsOf, newTally, type Tally } from './tally.ts'
 
 interface Counter {
   /** Undefined if the service has no results now. */
@@ -35,7 +35,7 @@ export class ShareMeter {
       this.#count(counter)
       if (counter.share === undefined) this.#counters.delete(name)
       const { tally } = counter
-      if (tally.measuredMs + tally.announcedMs === 0) continue
+      if (countedMsOf(tally) === 0) continue
       counter.tally = newTally()
       yield [name, tally]
     }
@@ -48,13 +48,16 @@ export class ShareMeter {
   }
 }
 
-function addShare(tally: Tally, { share, isAnnounced, sites }: ServiceShare, ms: number, to: number): void {
+function addShare(tally: Tally, { share, lastResort, isAnnounced, sites }: ServiceShare, ms: number, to: number): void {
   if (isAnnounced) {
     tally.announcedMs += ms
     tally.announcedLostMs += share * ms
     return
   }
-  tally.measuredMs += ms
+  // Whole milliseconds keep the sum of both exact, also in a file. A day of a service is complete only if that sum is.
+  const lastResortMs = Math.min(ms - Math.ceil(share * ms), Math.round(lastResort * ms))
+  tally.lastResortMs += lastResortMs
+  tally.measuredMs += ms - lastResortMs
   tally.lostMs += share * ms
   const lose = (site: string | null, part: number): void => {
     if (part > ROUNDING_ERROR) tally.losses.push({ site, incident: null, from: to - ms, to, lostMs: part * ms })
@@ -66,6 +69,7 @@ function addShare(tally: Tally, { share, isAnnounced, sites }: ServiceShare, ms:
     withoutAddress -= caused
   }
   lose(null, withoutAddress)
+  if (lastResortMs > 0) tally.losses.push({ site: null, incident: null, from: to - ms, to, lostMs: 0, lastResortMs })
 }
 
 const ROUNDING_ERROR = 1e-6

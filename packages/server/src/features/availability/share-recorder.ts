@@ -1,11 +1,11 @@
 import type { Clock } from '@windrose/system'
 import type { ShareStep } from '../alarm/share/share-step.ts'
 import type { Incident } from '../incidents/incident.ts'
+import { SLOT_MS, slotOf } from './blocks.ts'
 import type { Days } from './days.ts'
-import { listSpans, settleLosses } from './losses.ts'
-import { minuteOf, RecentMinutes } from './recent-minutes.ts'
+import { listSpans, reachBack, settleLosses } from './losses.ts'
+import { RecentMinutes } from './recent-minutes.ts'
 import { ShareMeter } from './share-meter.ts'
-import { startOfDay } from './tally.ts'
 
 interface Surroundings {
   readonly clock: Pick<Clock, 'wallMs'>
@@ -13,10 +13,18 @@ interface Surroundings {
   readonly teamOf: (service: string) => string | undefined
 }
 
-/** Moves the counts from the meter to their minute and their day: at the end of each minute, and before somebody reads them. */
+/** A longer time between two steps is a gap. */
+const JITTER_MS = 5000
+const NONE: ReadonlySet<string> = new Set()
+
+/** Moves the counts from the meter to their minute and their day: at the end of each slot, and before somebody reads them. */
 export class ShareRecorder {
   readonly days: Days
   readonly minutes: RecentMinutes = new RecentMinutes()
+  /** The start of the slot that is being counted, in epoch milliseconds. All time before it is in `days`. 0 before the first step. */
+  slot = 0
+  /** The number of services with data in the latest step. */
+  measuring = 0
   readonly #meter = new ShareMeter()
   readonly #around: Surroundings
 
@@ -25,10 +33,23 @@ export class ShareRecorder {
     this.#around = around
   }
 
-  step(step: ShareStep): void {
-    const now = this.#around.clock.wallMs()
-    if (minuteOf(now) !== minuteOf(this.#meter.steppedAt)) this.collect()
-    this.#meter.step(step, now)
+  /** Divides the time of a step among its slots. */
+  step({ elapsedMs, services, changed }: ShareStep): void {
+    const now = Math.round(this.#around.clock.wallMs())
+    const { steppedAt } = this.#meter
+    const start = now - Math.round(elapsedMs)
+    // Steps are timed by another clock, and arrive after a varying delay. That must leave neither gaps nor overlaps.
+    let from = steppedAt <= now && start - steppedAt < JITTER_MS ? steppedAt : start
+    let fresh = changed
+    do {
+      if (slotOf(from) !== this.slot) this.collect()
+      this.slot = slotOf(from)
+      const to = Math.min(now, this.slot + SLOT_MS)
+      this.#meter.step({ elapsedMs: to - from, services, changed: fresh }, to)
+      fresh = NONE
+      from = to
+    } while (from < now)
+    this.measuring = services.size
   }
 
   /** Brings the totals of these services, or of all, up to the latest step. */
@@ -41,8 +62,8 @@ export class ShareRecorder {
       for (const { site, incident, from, to } of spans.get(service) ?? [])
         if (from <= at && to >= at - tally.measuredMs)
           tally.losses.push({ site, incident, from: at, to: at, lostMs: 0 })
-      this.minutes.add(service, tally, at)
-      this.days.add(startOfDay(at), { service, team: teamOf(service) ?? null, tally })
+      this.minutes.add(service, tally, this.slot)
+      this.days.add(this.slot, { service, team: teamOf(service) ?? null, tally })
     }
   }
 
@@ -51,8 +72,14 @@ export class ShareRecorder {
     this.collect()
     const now = this.#around.clock.wallMs()
     const spans = listSpans(this.#around.incidents.all, now)
-    this.days.editLosses(({ service, tally }) => {
-      tally.losses = settleLosses(tally.losses, spans.get(service) ?? [], now)
+    this.days.editLosses((service, tallies) => {
+      const own = (spans.get(service) ?? []).map((span) =>
+        reachBack(
+          span,
+          tallies.flatMap(({ losses }) => losses),
+        ),
+      )
+      for (const tally of tallies) tally.losses = settleLosses(tally.losses, own, now)
     })
   }
 

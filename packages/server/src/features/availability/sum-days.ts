@@ -15,6 +15,8 @@ interface Question extends TimeRange {
   readonly isWanted: ServiceChoice
   /** Only the time in which this team had a service counts. */
   readonly team?: string | undefined
+  /** The losses from another server have its ids of the incidents. */
+  readonly aliases: ReadonlyMap<string, string>
 }
 
 type ServiceReport = AvailabilityBody['services'][number]
@@ -26,7 +28,7 @@ const LOSSES_MAX = 100
 export async function sumServices(
   days: Days,
   clock: Pick<Clock, 'monotonicMs' | 'sleep'>,
-  { from, to, signal, present, isWanted, team }: Question,
+  { from, to, signal, present, isWanted, team, aliases }: Question,
 ): Promise<Pick<AvailabilityBody, 'services' | 'notes'>> {
   const sums = new Map([...present].filter(isWanted).map((service) => [service, newTally()]))
   const slice = new TimeSlice(clock, signal)
@@ -42,6 +44,7 @@ export async function sumServices(
   })
   const services: ServiceReport[] = []
   for (const [service, sum] of sums) {
+    sum.losses = sum.losses.map((loss) => ({ ...loss, incident: aliases.get(loss.incident ?? '') ?? loss.incident }))
     services.push({ service, ...(!present.has(service) && { isRemoved: true }), ...printTally(sum, to - from) })
     if (slice.isOver) await slice.next()
   }
@@ -62,14 +65,21 @@ function printTally(tally: Tally, spanMs: number): Omit<ServiceReport, 'service'
 /** Adds up the losses of one incident. */
 export async function sumIncident(days: Days, incident: CostedIncident): Promise<IncidentCosts> {
   const { ids, services, from, to, signal } = incident
-  const lostMs = new Map<string, number>()
+  const sums = new Map<string, { lostMs: number; lastResortMs: number }>()
   // Failures begin before the incident, and cached answers may outlast it.
   const range = { from: from - DAY_MS, to: to + DAY_MS, signal }
   const isWanted: ServiceChoice = (service) => services.has(service)
   const { notes } = await days.read(range, isWanted, (rows) => {
-    for (const { service, tally } of rows)
-      for (const loss of tally.losses)
-        if (ids.has(loss.incident ?? '')) lostMs.set(service, (lostMs.get(service) ?? 0) + loss.lostMs)
+    for (const { service, tally } of rows) {
+      for (const { incident: id, lostMs, lastResortMs = 0 } of tally.losses) {
+        if (!ids.has(id ?? '')) continue
+        const sum = sums.get(service) ?? { lostMs: 0, lastResortMs: 0 }
+        sums.set(service, { lostMs: sum.lostMs + lostMs, lastResortMs: sum.lastResortMs + lastResortMs })
+      }
+    }
   })
-  return { lostSeconds: new Map([...lostMs].map(([service, ms]) => [service, toSeconds(ms)])), notes }
+  const costs = [...sums].map(([service, { lostMs, lastResortMs }]) => {
+    return [service, { lostSeconds: toSeconds(lostMs), lastResortSeconds: toSeconds(lastResortMs) }] as const
+  })
+  return { services: new Map(costs), notes }
 }

@@ -10,6 +10,8 @@ export interface Measured {
 export interface Totals extends Measured {
   announcedMs: number
   announcedLostMs: number
+  /** The share of the requests that the service of `on_all_down` has served, times its duration. It is not part of `measuredMs`. */
+  lastResortMs: number
 }
 
 /** What was counted for one service in some time. */
@@ -35,11 +37,16 @@ export function startOfDay(timeMs: number): number {
 }
 
 export function newTotals(): Totals {
-  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0 }
+  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0 }
 }
 
 export function newTally(): Tally {
-  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, sites: new Map(), losses: [] }
+  return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0, sites: new Map(), losses: [] }
+}
+
+/** All time with data. */
+export function countedMsOf({ measuredMs, announcedMs, lastResortMs }: Totals): number {
+  return measuredMs + announcedMs + lastResortMs
 }
 
 /** Changes `sum`, and returns it. */
@@ -48,6 +55,7 @@ export function addTotals(sum: Totals, more: Totals): Totals {
   sum.lostMs += more.lostMs
   sum.announcedMs += more.announcedMs
   sum.announcedLostMs += more.announcedLostMs
+  sum.lastResortMs += more.lastResortMs
   return sum
 }
 
@@ -90,14 +98,15 @@ export function printMeasured({ measuredMs, lostMs }: Measured): MeasuredBody {
 
 /** The figures of the API, for totals that were counted in a time of `spanMs`. */
 export function printTotals(totals: Totals, spanMs: number): AvailabilityFiguresBody {
-  const missingMs = spanMs - totals.measuredMs - totals.announcedMs
+  const missingMs = spanMs - countedMsOf(totals)
   return {
     ...printMeasured(totals),
+    lastResortSeconds: toSeconds(totals.lastResortMs),
     announcedSeconds: toSeconds(totals.announcedMs),
     announcedLostSeconds: toSeconds(totals.announcedLostMs),
     noDataSeconds: missingMs < Math.min(spanMs, UNCOUNTED_MS) ? 0 : toSeconds(missingMs),
   }
 }
 
-/** Steps do not end at midnight or at the time of a request, so a few missing seconds are not a gap. */
+/** Steps do not end at the time of a request, so a few missing seconds are not a gap. */
 const UNCOUNTED_MS = 10_000

@@ -7,7 +7,7 @@ import { IncidentTracker } from './incident-tracker.ts'
 import { Archive } from './records/archive.ts'
 import { IncidentRecorder } from './records/incident-recorder.ts'
 import { RecordExchange } from './records/record-exchange.ts'
-import { addReportRoutes, type CostReader } from './reports/report-routes.ts'
+import { type AliasLister, addReportRoutes, type CostReader, listAliases } from './reports/report-routes.ts'
 
 /**
  * Notices outages of sites, and reports on them for a year. `step-incidents.ts` decides when an incident begins and ends, from what
@@ -20,6 +20,7 @@ export function startIncidents(
 ): {
   readonly incidents: IncidentTracker
   readonly recorder: IncidentRecorder
+  readonly listAliases: AliasLister
   readonly costs: Value<CostReader | undefined>
 } {
   const { host, lifecycle, fleet } = server
@@ -41,6 +42,7 @@ export function startIncidents(
   })
   lifecycle.onStop(() => recorder.close())
   const costs = new Value<CostReader | undefined>(undefined)
-  addReportRoutes(server, { archive, exchange, recorder, history, started, costs })
-  return { incidents, recorder, costs }
+  const records = { archive, exchange, recorder, history, started, costs }
+  addReportRoutes(server, records)
+  return { incidents, recorder, listAliases: () => listAliases(records, server.id), costs }
 }

@@ -18,6 +18,8 @@ export interface AddressStep {
 export class ServiceAddresses {
   /** Those that fail anywhere, or lack results, by id. */
   readonly doubtful: Map<string, { readonly endpoint: Endpoint; readonly pool: Pool }> = new Map()
+  /** The ids of the endpoints that answer only through `on_all_down`. */
+  readonly lastResort: string[] = []
   /** The number of all endpoints. */
   readonly size: number = 0
   /** By site: the weight of the clean ones. */
@@ -32,7 +34,10 @@ export class ServiceAddresses {
     for (const pool of leafPools(service)) {
       let clean = 0
       for (const endpoint of pool.endpoints) {
-        if (step.results.index.endpoints[endpoint.index]!.counting.length === 0) continue
+        const { configuration, endpoints } = step.results.index
+        if (configuration.endpoints[endpoint.index]!.lastResortOf?.includes(service.index))
+          this.lastResort.push(endpoint.id)
+        if (endpoints[endpoint.index]!.counting.length === 0) continue
         if (step.results.isClean(endpoint.index)) clean += endpoint.weight
         else this.doubtful.set(endpoint.id, { endpoint, pool })
       }

@@ -77,10 +77,10 @@ export class ServiceMeter {
     this.isSettled =
       !hasFailures && step.now >= this.#cachedAt && this.clients.every(({ timer }) => timer === undefined)
     if (!hasData || lost === undefined) return undefined
-    const { share, sites } = sumBySite(lost, own, addresses)
+    const { share, lastResort, sites } = sumBySite(lost, own, addresses)
     const { now, elapsedMs } = step
     this.#recent = { share: smooth(this.recentAt(now - elapsedMs), share, elapsedMs, MINUTE_MS), at: now }
-    return { share, isAnnounced: step.announced.has(service.name), sites }
+    return { share, lastResort, isAnnounced: step.announced.has(service.name), sites }
   }
 
   /** A failed address may have left the answers before this step sees its failure, so the caches begin with the previous table. */
@@ -111,7 +111,7 @@ export class ServiceMeter {
     this.#cachedAt = now + service.ttl.max * 1000
   }
 
-  /** Returns the share of all requests that fails at each endpoint. Undefined if most of the clients have no data. */
+  /** Returns the share of all requests that fails at each endpoint, and that of LAST_RESORT. Undefined if most of the clients have no data. */
   #stepClients(
     service: Service,
     addresses: ServiceAddresses,
@@ -125,7 +125,7 @@ export class ServiceMeter {
       const lost = meter.step(addresses.seenBy(meter.client.viewer), step)
       // A5 already says more about these clients. Time from a whole outage must not make a page due when that ends.
       if (step.announced.has(name) || (!wasFiring && step.clients.isFiring(name, meter.client))) meter.timer = undefined
-      return lost
+      return lost && withLastResort(lost, meter, addresses, step.now)
     })
     if (losses.every((lost) => lost?.size === 0)) return new Map()
     const clients = served.map(({ client }) => client)
@@ -133,20 +133,35 @@ export class ServiceMeter {
   }
 }
 
+/** No endpoint has this id. */
+const LAST_RESORT = 'last resort'
+
+/** Adds the share of a client's requests that the last resort serves. Those that fail there stay lost. */
+function withLastResort(
+  lost: ReadonlyMap<string, number>,
+  { caches }: ClientMeter,
+  { lastResort }: ServiceAddresses,
+  now: number,
+): ReadonlyMap<string, number> {
+  const served = lastResort.reduce((sum, id) => sum + caches.weightOf(id, now) - (lost.get(id) ?? 0), 0)
+  return served > 0 ? new Map(lost).set(LAST_RESORT, served) : lost
+}
+
 /** `own` lacks a site at which no address has ever worked. */
 function sumBySite(
   lost: ReadonlyMap<string, number>,
   own: ReadonlyMap<string, number>,
   { doubtful }: ServiceAddresses,
-): Pick<ServiceShare, 'share' | 'sites'> {
+): Pick<ServiceShare, 'share' | 'lastResort' | 'sites'> {
   const sites = new Map<string, SiteShare>([...own].map(([site, share]) => [site, { own: share, caused: 0 }]))
   let share = 0
   for (const [id, part] of lost) {
+    if (id === LAST_RESORT) continue
     share = Math.min(1, share + part)
     const site = doubtful.get(id)?.pool.siteName
     if (site !== undefined) sites.set(site, { own: own.get(site) ?? 1, caused: (sites.get(site)?.caused ?? 0) + part })
   }
-  return { share, sites }
+  return { share, lastResort: Math.min(1 - share, lost.get(LAST_RESORT) ?? 0), sites }
 }
 
 /** If nobody has asked this server, all clients weigh the same. */

@@ -13,6 +13,8 @@ export interface ShareStep {
 export interface ServiceShare {
   /** Of the requests of all clients, from 0 to 1. Empty answers fail too. */
   readonly share: number
+  /** Of the same requests: those that the service of `on_all_down` serves. They do not fail. */
+  readonly lastResort: number
   /** An override announces the outage of this service. */
   readonly isAnnounced: boolean
   /** By name. A site without results is missing. */

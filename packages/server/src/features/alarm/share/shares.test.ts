@@ -57,6 +57,20 @@ test('a healthy service has the share 0, one without checks has none, and no bea
   expect([...server.fleet.replicator.received.values()].map(({ body }) => 'counted' in body)).toEqual([false, false])
 })
 
+test('requests to the last resort count apart while it works, and as failed while it does not', async () => {
+  const sorry = `services:\n  sorry: { policy: all, checks: [tcp], pools: { iad: [${C}] } }\n`
+  await open({ service: 'on_all_down: sorry', edit: (text) => text.replace('services:\n', sorry) })
+  const latestAfter = async (failing) => {
+    faults = Object.fromEntries(failing.map((address) => [address, dead]))
+    await pass(120)
+    return [seen.at(-1).share, seen.at(-1).lastResort]
+  }
+  expect(await latestAfter([A, B])).toEqual([0, 0])
+  expect(await latestAfter([A, B, IAD])).toEqual([0, 1])
+  expect(await latestAfter([A, B, IAD, C])).toEqual([1, 0])
+  expect(await latestAfter([])).toEqual([0, 0])
+})
+
 test('the survivor of a pair that fails a third of its requests is paged once, and resolved after its repair', async () => {
   await open()
   faults = { [A]: oneIn(3), [B]: dead }

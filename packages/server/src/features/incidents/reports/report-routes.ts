@@ -37,9 +37,12 @@ export interface CostedIncident extends TimeRange {
 
 export interface IncidentCosts {
   /** By service. A service that was not measured is missing. */
-  readonly lostSeconds: ReadonlyMap<string, number>
+  readonly services: ReadonlyMap<string, { readonly lostSeconds: number; readonly lastResortSeconds: number }>
   readonly notes: readonly string[]
 }
+
+/** Finds the ids that stand for the same incident as another one. That one is the id of this server, if it has one. */
+export type AliasLister = () => Promise<ReadonlyMap<string, string>>
 
 /** Lists the incidents of the fleet, and reports on each. */
 export function addReportRoutes(server: Server, records: Records): void {
@@ -84,10 +87,22 @@ export function addReportRoutes(server: Server, records: Records): void {
     return {
       ...report,
       estimatedBy: server.id,
-      services: report.services.map((one) => ({ ...one, lostSeconds: costs?.lostSeconds.get(one.service) ?? null })),
+      services: report.services.map((one) => ({ ...one, ...(costs?.services.get(one.service) ?? UNMEASURED) })),
       notes: [...report.notes, ...(costs?.notes ?? [])],
     }
   })
+}
+
+const UNMEASURED = { lostSeconds: null, lastResortSeconds: null }
+
+/** See `AliasLister`. `self` is the name of this server. */
+export async function listAliases(records: Records, self: string): ReturnType<AliasLister> {
+  const aliases = new Map<string, string>()
+  for (const group of await groupRecords(records)) {
+    const { id } = group.find(({ server }) => server === self) ?? group[0]!
+    for (const one of group) if (one.id !== id) aliases.set(one.id, id)
+  }
+  return aliases
 }
 
 async function groupRecords({

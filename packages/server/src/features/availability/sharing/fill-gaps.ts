@@ -1,0 +1,50 @@
+import { groupBy } from '@windrose/system'
+import { addBlock, type Block, type BlockRow, coveredMsOf } from '../blocks.ts'
+
+interface Candidate {
+  readonly row: BlockRow
+  readonly block: Block
+  readonly isOwn: boolean
+}
+
+/**
+ * Fills the gaps of one service's day from another server. It cuts the day wherever neither server has a block, and takes each piece
+ * from the server that has measured more of it. So no time counts twice. Pieces that end after `until`, in milliseconds of the day,
+ * stay as they are, because this server still counts into them.
+ *
+ * Returns undefined if the other server has nothing to add. Otherwise the result owns the tallies of both lists.
+ */
+export function fillGaps(
+  own: readonly BlockRow[],
+  other: readonly BlockRow[],
+  until: number,
+): readonly BlockRow[] | undefined {
+  const candidates = [...listCandidates(own, true), ...listCandidates(other, false)]
+  const chosen = splitPieces(candidates).flatMap((piece) => {
+    const leadMs = piece.reduce((sum, { block, isOwn }) => sum + (isOwn ? -1 : 1) * coveredMsOf(block), 0)
+    const takesOther = leadMs > 0 && piece.every(({ block }) => block.to <= until)
+    return piece.filter(({ isOwn }) => isOwn !== takesOther)
+  })
+  if (chosen.every(({ isOwn }) => isOwn)) return undefined
+  return [...groupBy(chosen, ({ row }) => row.team)].map(([team, ofTeam]) => {
+    const blocks: Block[] = []
+    for (const { block } of ofTeam) addBlock(blocks, block)
+    return { service: ofTeam[0]!.row.service, team, blocks }
+  })
+}
+
+function listCandidates(rows: readonly BlockRow[], isOwn: boolean): readonly Candidate[] {
+  return rows.flatMap((row) => row.blocks.map((block) => ({ row, block, isOwn })))
+}
+
+/** Groups the blocks that overlap, in the order of time. */
+function splitPieces(candidates: Candidate[]): readonly (readonly Candidate[])[] {
+  const pieces: Candidate[][] = []
+  let end = 0
+  for (const one of candidates.sort((a, b) => a.block.from - b.block.from)) {
+    if (one.block.from >= end) pieces.push([])
+    pieces.at(-1)!.push(one)
+    end = Math.max(end, one.block.to)
+  }
+  return pieces
+}
