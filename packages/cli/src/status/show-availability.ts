@@ -1,14 +1,14 @@
 import { type AvailabilityBody, availabilityWords, estimateWords, secondsWords } from '@windrose/api'
 import { printCount, printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure } from '../exit-code.ts'
 import { numberTable, print, printJson, printNote, table } from '../output.ts'
-import { printTime, readDurationOption } from '../times.ts'
+import { printTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AVAILABILITY } from '../verbs/inspect.ts'
+import { printCsv } from './availability-csv.ts'
+import { readRange } from './availability-range.ts'
 
-const DAY_MS = 86_400_000
-const DAYS_MAX = 400
 const SITES_SHOWN = 4
 const LOSSES_SHOWN = 10
 
@@ -16,16 +16,17 @@ type Service = AvailabilityBody['services'][number]
 
 /** `windrose availability`. */
 export async function showAvailability(input: InputOf<typeof AVAILABILITY>): Promise<void> {
-  const { service, team, since } = input
-  const sinceMs = readDurationOption('--since', since)
-  if (sinceMs > DAYS_MAX * DAY_MS)
-    throw new CommandFailure(`--since ${since}: servers keep 13 months; use at most ${DAYS_MAX}d`, ExitCode.usage)
-  const from = new Date(Date.now() - sinceMs).toISOString()
-  const body = await clientOf(input).call('GET /api/v1/availability', { from, service, team }).catch(explainOldServer)
+  const { service, team } = input
+  const range = readRange(input, Date.now())
+  const [from, to] = [range.from, range.to].map((time) =>
+    time === undefined ? undefined : new Date(time).toISOString(),
+  )
+  const body = await clientOf(input)
+    .call('GET /api/v1/availability', { from, to, service, team })
+    .catch(explainOldServer)
   if (input.json) printJson(body)
-  else print(reportText(body))
-  for (const note of body.notes) printNote(`note: ${note}`)
-  if (sinceMs % DAY_MS !== 0) printNote(`note: the history has whole days (UTC), so this covers more than ${since}`)
+  else print(input.csv ? printCsv(body) : reportText(body))
+  for (const note of body.notes.concat(range.note ?? [])) printNote(`note: ${note}`)
   if (body.servicesLeftOut > 0)
     printNote(`note: the list leaves out ${printCount(body.servicesLeftOut, 'service')}; name a service or a --team`)
 }
@@ -37,26 +38,33 @@ function explainOldServer(error: Error): never {
 
 function reportText(body: AvailabilityBody): string {
   const { from, to, services } = body
-  const headings = ['SERVICE', 'USERS GOT', 'TIME LOST', 'MEASURED', 'NO DATA', 'SITES WITHOUT STEERING']
+  const hasLastResort = services.some(({ lastResortSeconds }) => lastResortSeconds)
+  const figures = ['USERS GOT', 'TIME LOST', ...(hasLastResort ? ['LAST RESORT'] : []), 'MEASURED', 'NO DATA']
+  const headings = ['SERVICE', ...figures, 'SITES WITHOUT STEERING']
+  const rows = services.map((one) => serviceRow(one, hasLastResort))
   return [
     `Availability from ${printTime(from)} to ${printTime(to)}\n${estimateWords(body)}`,
-    services.length === 0 ? 'no services' : numberTable(headings, services.map(serviceRow), 4),
+    services.length === 0 ? 'no services' : numberTable(headings, rows, figures.length),
     ...(services.length === 1 ? siteTable(services[0]!) : []),
     ...announcedTable(services),
     ...lossTable(services),
   ].join('\n\n')
 }
 
-function serviceRow(one: Service): readonly string[] {
+function serviceRow(one: Service, hasLastResort: boolean): readonly string[] {
   const sites = [...one.sites]
     .sort((a, b) => (a.availability ?? 1) - (b.availability ?? 1))
     .map(({ site, availability }) => `${site} ${availabilityWords(availability)}`)
   return [
     one.isRemoved ? `${one.service} (removed)` : one.service,
-    ...figureCells(one),
-    one.noDataSeconds === 0 ? '-' : secondsWords(one.noDataSeconds),
+    ...figureCells(one).toSpliced(2, 0, ...(hasLastResort ? [timeCell(one.lastResortSeconds)] : [])),
+    timeCell(one.noDataSeconds),
     printFirst(sites, SITES_SHOWN),
   ]
+}
+
+function timeCell(seconds = 0): string {
+  return seconds === 0 ? '-' : secondsWords(seconds)
 }
 
 function figureCells({ availability, lostSeconds, measuredSeconds }: Service | Service['sites'][number]): string[] {

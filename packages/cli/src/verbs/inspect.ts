@@ -101,10 +101,14 @@ export const AVAILABILITY = defineVerb({
   arguments: { '[service]': 'show only this service; * stands for any characters' },
   options: {
     '--since <duration>': { help: 'how far to look back, at most 400d', default: '30d' },
+    '--month <month>': { help: 'a calendar month in UTC, such as 2026-03', conflicts: ['since', 'from', 'to'] },
+    '--from <date>': { help: 'the first day in UTC, such as 2026-03-01', conflicts: ['since'] },
+    '--to <date>': { help: 'the last day in UTC; without it, the report ends now', conflicts: ['since'] },
     '--team <name>': "show only this team's services",
+    '--csv': { help: 'print CSV for a spreadsheet', conflicts: ['json'] },
     ...JSON_AND_FLEET,
   },
-  examples: ['--since 30d', 'shop --since 365d'],
+  examples: ['--since 30d', '--month 2026-03 --csv', 'shop --from 2026-01-01 --to 2026-03-31'],
 })
 
 export const INCIDENT_LIST = defineVerb({
