@@ -82,6 +82,7 @@ export class Courier {
     if (formatOf(target).needsEnd) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
     const attempts = ledger.attemptsOf(key)
     topic.isSending = true
+    topic.isSharing = entry.pages !== undefined && isNews && notice.severity === 'page'
     try {
       await this.#receivers.send(target, { ...notice, ...(alerts && { alerts }) }, entry.id === undefined, {
         attempts,
@@ -127,6 +128,7 @@ export class Courier {
       )
     } finally {
       topic.isSending = false
+      topic.isSharing = false
     }
   }
 

@@ -15,6 +15,8 @@ export interface Harm {
   /** For `no_address`: `web over IPv6 in country:DE`. Otherwise the service. */
   readonly clients: string
   readonly isOver: boolean
+  /** All services of the findings that have this key, if there are several. */
+  readonly services?: readonly string[]
   /** When a harm of an incident began, in epoch milliseconds. */
   readonly seenAt?: number
   /** Clients have left the pool, because it fails a steady share of its probes. */

@@ -37,7 +37,8 @@ interface Channel {
  * Notifies people of incidents and problems. All servers watch. The first one by name sends a message; if none was sent within
  * half a minute, the next server does. So no message is lost with a site.
  *
- * Alertmanager merges what it gets and forgets it at a restart, so every server sends to it at once, and repeats.
+ * Alertmanager merges what it gets and forgets it at a restart, so every server sends to it at once, and repeats. With
+ * `page_after`, they take turns for new harm there too.
  */
 export class Notifier {
   readonly sent: Ledger
@@ -132,7 +133,8 @@ export class Notifier {
     for (const [receiver, target] of receivers) {
       const siblings = this.#topics.get(receiver)!
       const sentOf = (name: string): SentNotice | undefined => this.sent.current[`${receiver}/${name}`]
-      const pages = findRecentPages(siblings, sentOf, this.#server.fleet.clock.now())
+      const pages =
+        target.pageAfterMs === undefined ? [] : findRecentPages(siblings, sentOf, this.#server.fleet.clock.now())
       for (const name of new Set([...present(target), ...(openTopics.get(receiver) ?? []), ...siblings.keys()])) {
         const about = readTopic(name)
         if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
@@ -175,6 +177,7 @@ export class Notifier {
     topic.see(seen, sent, {
       now,
       timeMs,
+      overrides: this.#server.fleet.overrides.inForce,
       isSettled: isSettled(sender, about.kind),
       canSend: !lacksContact(contact) && !(isInMinority && about.kind === 'site_down'),
       pages: sharesPages(target, about.kind) ? channel.pages : [],
@@ -197,7 +200,7 @@ export class Notifier {
       needsRepetition: ending.length > 0 || this.#needsRepetition(channel, alert),
     }
     const sending = sendNow(draft, sender)
-    if (sending === undefined || (sending.isNews && this.#waits.mayBeOnItsWay(channel))) return
+    if (sending === undefined || (sending.isNews && this.#waits.givesWay(channel))) return
     const { isNews, seenFrom = this.#alerts.seenFrom(alert) } = sending
     const isRepetition = !isNews && ending.length === 0
     const repeated = forgetsAlerts ? topic.review.lasting : isRepetition ? this.#pagesOf(channel, alert) : []

@@ -66,7 +66,9 @@ export function followFindings(
   at: number,
 ): Alert | undefined {
   const open = before?.incident.upAt === undefined ? before?.incident : undefined
-  const findings = [...groupBy(found, ({ key }) => key).values()].map(([first]) => first!)
+  const findings = [...groupBy(found, ({ key }) => key).values()].map((same) =>
+    same.length === 1 ? same[0]! : { ...same[0]!, services: same.map(({ service }) => service) },
+  )
   const [first] = findings
   if (first === undefined) {
     const over = (before?.findings ?? []).map((one) => ({ ...one, isOver: true }))

@@ -9,6 +9,7 @@ interface Told {
   toldAt: LivedTime
   isPresent: boolean
   presentAt: LivedTime
+  presentSince: LivedTime
   /** When it was last in an open alert. */
   openAt: LivedTime
   /** When it was last present while the receiver knew it from an open alert. */
@@ -56,8 +57,9 @@ export class ToldHarms {
     return this.#byKey.get(key)?.isKnown === true
   }
 
-  isPresent(key: string): boolean {
-    return this.#byKey.get(key)?.isPresent === true
+  /** Since when a harm that is present has been so without a break. */
+  presentSince(key: string): LivedTime {
+    return this.#byKey.get(key)!.presentSince
   }
 
   /** Whether a harm that a notice has named is not over, or flaps. */
@@ -83,9 +85,10 @@ export class ToldHarms {
   }
 
   /** Some news needs no notice, because an open page stands for it. */
-  share(keys: readonly string[], now: LivedTime): void {
-    this.tell(keys, [], now)
-    this.news = this.news.filter(({ key }) => !this.isKnown(key))
+  share(keys: Pick<ReadonlySet<string>, 'has'>): void {
+    for (const { key } of this.news)
+      if (keys.has(key)) Object.assign(this.#byKey.get(key)!, { isKnown: true, waitedMs: 0 })
+    this.news = this.news.filter(({ key }) => !keys.has(key))
   }
 
   /** The next notice calls some news flapping, however often it was told. */
@@ -94,7 +97,7 @@ export class ToldHarms {
     told.times = Math.max(told.times, FLAPPING_TIMES - 1)
   }
 
-  /** The page that stood for a harm has ended, so it is news again if it lasts. */
+  /** No page stands for a harm any more, so it is news again if it lasts. */
   unshare(key: string): void {
     const told = this.#byKey.get(key)
     if (told !== undefined) told.isKnown = false
@@ -118,7 +121,8 @@ export class ToldHarms {
     const keys = new Set(present.map(({ key }) => key))
     // The previous process may have seen the end of what it had told.
     const seen = this.#seenAt === undefined && keys.size > 0 ? harms : present
-    for (const { key } of seen) this.#of(key, now).isPresent = true
+    for (const told of seen.map(({ key }) => this.#of(key, now)))
+      if (!told.isPresent) Object.assign(told, { isPresent: true, presentSince: now })
     if (canSend) this.#ageNews(now)
     for (const [key, told] of this.#byKey) {
       const sight = { now, isSettled, isInAlert: isInAlert(key) }
@@ -144,6 +148,7 @@ export class ToldHarms {
         toldAt: now,
         isPresent: false,
         presentAt: now,
+        presentSince: now,
         openAt: now,
         waitedMs: 0,
       })

@@ -7,23 +7,19 @@ import { harmsOf } from './harms.ts'
 import { keysIn } from './open-alerts.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
-import { type RecentPage, SharedHarms } from './waits/shared-harms.ts'
+import { SharedHarms, type SharingMoment } from './waits/shared-harms.ts'
 
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
 }
 
-export interface TopicMoment {
+export interface TopicMoment extends SharingMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
   readonly now: LivedTime
-  /** The same in epoch milliseconds. */
-  readonly timeMs: number
   /** The incident ended long before this process saw it. Then its end is sent only if the receiver was told before that. */
   readonly isOld: boolean
   readonly isSettled: boolean
   readonly canSend: boolean
-  /** The recent pages of a receiver with `page_after`, if this kind of alert shares them. */
-  readonly pages: readonly RecentPage[]
   /** The last "down" that the receiver may have got, unless an end has followed. */
   readonly unresolved: SentNotice | undefined
   /** Another server still sees harm. */
@@ -51,6 +47,8 @@ export class Topic {
   sentAt: number = Number.NEGATIVE_INFINITY
   seesHarm = false
   isSending = false
+  /** The notice on its way is a page that may stand for other topics. */
+  isSharing = false
   #isEnding = false
   #firesElsewhere = false
   /** The entry whose harms were last read. */

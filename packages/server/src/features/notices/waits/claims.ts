@@ -3,6 +3,7 @@
  * topic. A claim says the same in terms that all topics have: these clients have no address, this pool has failed, or the users of
  * this service get errors.
  */
+import { LastResult } from '@windrose/system'
 import type { Alert } from '../alert.ts'
 import { type Harm, harmKey } from '../harms.ts'
 
@@ -15,11 +16,15 @@ export interface NamedHarm {
   readonly isFlapping: boolean
 }
 
-/** The claim that an open page must have made to stand for a harm. */
-export function claimOf({ kind, subject }: About, harm: Harm): string {
-  if (harm.kind === 'no_address') return harm.key
-  return kind === 'site_down' ? harmKey(harm.service, harm.kind, subject) : errorsKey(harm.service)
+/** The claims that an open page must have made to stand for a harm. */
+export function neededClaims({ kind, subject }: About, harm: Harm): readonly string[] {
+  if (harm.kind === 'no_address') return [harm.key]
+  if (kind !== 'site_down') return (harm.services ?? [harm.service]).map(errorsKey)
+  return OF_POOLS.of(harm, [], () => [harmKey(harm.service, harm.kind, subject)])
 }
+
+/** Each beat tests all shared harms, and a lost site has thousands. */
+const OF_POOLS = new LastResult<readonly string[]>()
 
 /** A failover that works costs few requests. All other harm means that users get errors. */
 export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {
@@ -42,7 +47,7 @@ export function claimsOf(named: NamedHarm): readonly string[] {
   // It is no worse if such a pool loses its last endpoint.
   const isLost = about.kind === 'site_down' && (hasErrors || harm.isUnreliable)
   return [
-    claimOf(about, harm),
+    ...neededClaims(about, harm),
     ...(hasErrors ? [errorsKey(harm.service)] : []),
     ...(isLost ? poolKeys(harm.service, about.subject) : []),
   ]

@@ -52,9 +52,13 @@ export function composeShared(
   { update, at, isTicket, first, titleOf }: Context,
 ): SharedNotice {
   const remarksOf = (keys: ReadonlySet<string>): readonly string[] => {
-    const isOwn = ({ topic }: Mention, { key }: Harm): boolean =>
-      topic.shared.pageOf(key)!.own.some((one) => keys.has(one))
-    const own = shared.map((one) => ({ ...one, harms: one.harms.filter((harm) => isOwn(one, harm)) }))
+    const updates = new Set(
+      first?.pages?.flatMap(({ update, own }) => (own.split(' ').some((one) => keys.has(one)) ? update : [])),
+    )
+    const own = shared.map((one) => ({
+      ...one,
+      harms: one.harms.filter(({ key }) => updates.has(one.topic.shared.pageOf(key)!.update)),
+    }))
     return describeMentions(
       own.filter(({ harms }) => harms.length > 0),
       titleOf,
@@ -64,7 +68,11 @@ export function composeShared(
   const ofHeld = describePools('Clients do not return until you run windrose failback for', held)
   if (news.harms.length === 0 || isTicket) return { remarks: ofHeld, remarksOf, pages: first?.pages, others: [] }
 
-  const named = [news, ...waiting].flatMap(({ topic, alert, harms }) =>
+  // A site that is only listed must itself say that clients have no address.
+  const listed = new Set(worstFirst(waiting).slice(DESCRIBED))
+  const namedOf = (one: Mention): readonly Harm[] =>
+    one.harms.filter(({ kind }) => kind !== 'no_address' || !listed.has(one))
+  const named = [news, ...waiting.map((one) => ({ ...one, harms: namedOf(one) }))].flatMap(({ topic, alert, harms }) =>
     harms.map((harm): NamedHarm => ({ about: alert, harm, isFlapping: topic.harms.isFlapping(harm) })),
   )
   // Probes need minutes to confirm that a pool half works, each pool by chance.
@@ -90,7 +98,13 @@ export function composeShared(
   }
 }
 
-function describeMentions(mentions: readonly Mention[], titleOf: Context['titleOf']): readonly string[] {
+function worstFirst(mentions: readonly Mention[]): readonly Mention[] {
+  const rankOf = ({ harms }: Mention): number => (harms.some(({ kind }) => kind === 'no_address') ? 0 : 1)
+  return mentions.toSorted((one, other) => rankOf(one) - rankOf(other))
+}
+
+function describeMentions(all: readonly Mention[], titleOf: Context['titleOf']): readonly string[] {
+  const mentions = worstFirst(all)
   const more = mentions.slice(DESCRIBED).map(({ alert }) => titleOf(alert.subject) || alert.kind)
   return [
     ...mentions.slice(0, DESCRIBED).map((one) => describeAlso(one, titleOf)),

@@ -1,10 +1,11 @@
-import { elapsedMs, type LivedTime } from '@windrose/health'
+import { elapsedMs, type LivedTime, type Override } from '@windrose/health'
 import { groupBy } from '@windrose/system'
-import { type Alert, readTopic } from '../alert.ts'
+import { type Alert, harmsIn, readTopic } from '../alert.ts'
 import type { Harm } from '../harms.ts'
 import type { OpenAlert, SharedPage } from '../sent-notices.ts'
 import { AGREE_MS, FLAPPING_MS, type ToldHarms } from '../told-harms.ts'
-import { claimOf, claimsOf } from './claims.ts'
+import { claimsOf, neededClaims } from './claims.ts'
+import { readPools } from './weigh-news.ts'
 
 /** A page that a receiver with `page_after` has got, from any server. */
 export interface RecentPage {
@@ -20,6 +21,15 @@ export interface RecentPage {
   readonly knownAt: LivedTime
   openAt: LivedTime
   isOpen: boolean
+}
+
+export interface SharingMoment {
+  readonly now: LivedTime
+  /** The same in epoch milliseconds. */
+  readonly timeMs: number
+  /** Those of all topics of a receiver with `page_after`, if this kind of alert shares pages. */
+  readonly pages: readonly RecentPage[]
+  readonly overrides: readonly Override[]
 }
 
 /** The pages of one topic, and those of its harms that need no page, because an open one has claimed them. */
@@ -46,35 +56,23 @@ export class SharedHarms {
 
   /** The alerts of this topic, each also with the harms that share it. */
   extend(alerts: readonly OpenAlert[]): readonly OpenAlert[] {
+    const shared = this.#keysByPage()
     return alerts.map((one) => {
-      const page = this.#recorded.find(({ update }) => update === one.update)
-      const keys = [...this.#pageOf].flatMap(([key, shared]) => (shared === page ? key : []))
-      return keys.length === 0 ? one : { ...one, harms: [one.harms, ...keys].join(' ') }
+      const keys = shared.get(this.#recorded.find(({ update }) => update === one.update))
+      return keys === undefined ? one : { ...one, harms: [one.harms, ...keys].join(' ') }
     })
   }
 
   /** `recorded` are the pages that the ledger has for this topic. Returns them, and those that were resolved lately. */
   readPages(topic: string, recorded: readonly SharedPage[], now: LivedTime): readonly RecentPage[] {
-    const present = recorded.map(({ update, at, own, claims }): RecentPage => {
-      const known = this.#recorded.find((one) => one.update === update)
-      return (
-        known ?? {
-          topic,
-          update,
-          at,
-          own: own.split(' '),
-          claims: new Set(claims.split(' ')),
-          knownAt: now,
-          openAt: now,
-          isOpen: true,
-        }
-      )
-    })
+    const present = recorded.map(
+      (page) => this.#recorded.find(({ at }) => at === page.at) ?? readPage(topic, page, now),
+    )
     // A harm may change its key, as when an unreliable pool dies.
-    const shared = groupBy(this.#pageOf.keys(), (key) => this.#pageOf.get(key))
+    const shared = this.#keysByPage()
+    const lasts = (key: string): boolean => this.#harms.lasts(key)
     for (const page of [...this.#recorded, ...present]) {
-      page.isOpen =
-        present.includes(page) && [...page.own, ...(shared.get(page) ?? [])].some((key) => this.#harms.lasts(key))
+      page.isOpen = present.includes(page) && (page.own.some(lasts) || shared.get(page)?.some(lasts) === true)
       if (page.isOpen) page.openAt = now
     }
     this.#resolved = [...this.#resolved, ...this.#recorded].filter(
@@ -84,42 +82,90 @@ export class SharedHarms {
     return [...present, ...this.#resolved]
   }
 
-  /** Call it after the harms have seen the alert. `pages` are those of all topics. */
-  see(alert: Alert, { pages, now, timeMs }: { pages: readonly RecentPage[]; now: LivedTime; timeMs: number }): void {
-    for (const [key, { openAt, topic }] of this.#pageOf) {
+  /** Call it after the harms have seen the alert. */
+  see(alert: Alert, moment: SharingMoment): void {
+    const { pages, now, overrides } = moment
+    if (pages.length + this.#pageOf.size + this.#outlasting.size === 0) return
+    const present = groupBy(
+      harmsIn(alert).filter(({ isOver }) => !isOver),
+      ({ key }) => key,
+    )
+    const { isHeld } = readPools(alert, overrides)
+    const fits = (key: string, page: RecentPage): boolean =>
+      present
+        .get(key)
+        ?.every(
+          (harm) =>
+            neededClaims(alert, harm).every((one) => page.claims.has(one)) &&
+            this.#isInTime(harm, page, moment) &&
+            !isHeld(harm),
+        ) === true
+
+    for (const [key, page] of this.#pageOf) {
       // The harms of one fault end a little apart.
-      if (this.#harms.lasts(key) && elapsedMs(openAt, now) <= AGREE_MS) continue
-      if (this.#harms.isKnown(key) && readTopic(topic)?.kind === 'site_down') this.#outlasting.add(key)
+      const hasEnded = elapsedMs(page.openAt, now) > AGREE_MS
+      if (!hasEnded && fits(key, page)) continue
+      if (hasEnded && readTopic(page.topic)?.kind === 'site_down') this.#outlasting.add(key)
       this.#pageOf.delete(key)
       this.#harms.unshare(key)
     }
-    for (const key of this.#outlasting) if (!this.#harms.isPresent(key)) this.#outlasting.delete(key)
-    const recent = pages.filter(({ openAt }) => elapsedMs(openAt, now) < FLAPPING_MS)
-    if (recent.length === 0) return
-    // Harm that begins long after a page has a cause of its own. One test survives a wrong clock, and the other a restart.
-    const open = recent.filter(({ isOpen, knownAt }) => isOpen && elapsedMs(knownAt, now) < FLAPPING_MS)
-    const claimed: string[] = []
+    for (const key of this.#outlasting) if (!present.has(key)) this.#outlasting.delete(key)
     for (const [key, same] of groupBy(this.#harms.news, (harm) => harm.key)) {
-      const page = open.find(({ at, claims }) =>
-        same.every((harm) => (harm.seenAt ?? timeMs) - at < FLAPPING_MS && claims.has(claimOf(alert, harm))),
-      )
-      if (page !== undefined) {
-        this.#pageOf.set(key, page)
-        claimed.push(key)
-      } else if (!this.#outlasting.has(key) && this.#hasReturned(alert, same, recent)) this.#harms.markReturned(key)
+      const page = pages.find((one) => one.isOpen && fits(key, one))
+      if (page !== undefined) this.#pageOf.set(key, page)
+      else if (!this.#outlasting.has(key) && same.some((harm) => hasReturned(alert, harm, moment)))
+        this.#harms.markReturned(key)
     }
-    this.#harms.share(claimed, now)
-  }
-
-  /** Whether harm has begun again after a page about it was over. Its next page then stays open, so that there is no third. */
-  #hasReturned(about: Alert, harms: readonly Harm[], pages: readonly RecentPage[]): boolean {
-    const over = pages.filter(({ isOpen }) => !isOpen)
-    const isClaimed = (claim: string): boolean => over.some(({ claims }) => claims.has(claim))
-    return over.length > 0 && harms.some((harm) => claimsOf({ about, harm, isFlapping: false }).some(isClaimed))
+    this.#harms.share(this.#pageOf)
   }
 
   /** These harms have got a notice of their own. */
   release(keys: readonly string[]): void {
     for (const key of keys) this.#pageOf.delete(key)
   }
+
+  /**
+   * A page has named the harm that was there when it was sent. For harm that begins later it stands only for a while, or it could hide
+   * an outage for as long as it is open. Of the two clocks, one survives a restart, and the other a wrong time.
+   */
+  #isInTime(harm: Harm, { at, knownAt }: RecentPage, { now, timeMs }: SharingMoment): boolean {
+    const since = this.#harms.presentSince(harm.key)
+    const lastedMs = elapsedMs(since, now)
+    const afterPageMs = Math.max(elapsedMs(knownAt, since), (harm.seenAt ?? timeMs - lastedMs) - at)
+    if (afterPageMs < TOGETHER_MS) return true
+    return afterPageMs + lastedMs < FLAPPING_MS && (harm.kind !== 'no_address' || lastedMs < OUTAGE_MS)
+  }
+
+  #keysByPage(): ReadonlyMap<RecentPage | undefined, readonly string[]> {
+    return groupBy(this.#pageOf.keys(), (key) => this.#pageOf.get(key))
+  }
 }
+
+function readPage(topic: string, { update, at, own, claims }: SharedPage, now: LivedTime): RecentPage {
+  return {
+    topic,
+    update,
+    at,
+    own: own.split(' '),
+    claims: new Set(claims.split(' ')),
+    knownAt: now,
+    openAt: now,
+    isOpen: true,
+  }
+}
+
+/** Whether harm has begun again after a page about it was over. Its next page then stays open, so that there is no third. */
+function hasReturned(about: Alert, harm: Harm, { pages, now }: SharingMoment): boolean {
+  return pages.some(({ isOpen, openAt, claims }) => {
+    const overMs = elapsedMs(openAt, now)
+    if (isOpen || overMs >= FLAPPING_MS) return false
+    // A pool that half works may lose its last address now and then.
+    const own = overMs < 2 * AGREE_MS ? claimsOf({ about, harm, isFlapping: false }) : neededClaims(about, harm)
+    return own.some((one) => claims.has(one))
+  })
+}
+
+/** Another server may see a harm so much later than the sender of the page. */
+const TOGETHER_MS = 5000
+/** Clients without an address for so long at a stretch have an outage, and no wobble. */
+const OUTAGE_MS = 120_000

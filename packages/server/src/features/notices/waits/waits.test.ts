@@ -110,16 +110,100 @@ test('harm that returns after its page gets one more, which stays open while it 
 test('sites that fail within the wait share one page, which names them and is in their reports', async () => {
   fail('fra')
   await world.pass(8)
-  fail('iad', 'web', {}, NO_ADDRESS)
-  await world.pass(300)
+  fail('iad')
+  await world.pass(3000)
   expect(messages()).toEqual(['down page fra'])
-  expect(world.notices[0].text).toContain('Also: no healthy address for web; site iad is down for web: timeout.')
+  expect(world.notices[0].text).toContain('Also: site iad is down for web: timeout.')
   expect(world.pages).toHaveLength(2)
   repair('fra')
   await world.pass(6)
   repair('iad')
   await world.pass(300)
   expect(messages()).toEqual(['down page fra', 'up page fra'])
+})
+
+test('the site with the worst harm sends the shared page, and no ticket delays it', async () => {
+  world.target = { ...HOOK, ...WAIT, failovers: 'ticket' }
+  for (const site of ['a', 'b', 'c', 'd', 'e']) fail(site)
+  await world.pass(8)
+  fail('fra', 'web', {}, NO_ADDRESS)
+  await world.pass(18)
+  expect(world.notices.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^New: no healthy address for web; site fra.* Also: /),
+  ])
+})
+
+test('a site that a page only lists pages itself for clients without an address', async () => {
+  for (const site of ['a', 'b', 'c', 'd', 'e'])
+    fail(site, site, {}, { unserved: [{ ...NO_ADDRESS.unserved[0], clients: site }] })
+  await world.pass(200)
+  expect(messages()).toEqual(['down page e', 'down page a'])
+})
+
+test('a failover is paged after a blink of worse harm at another site', async () => {
+  fail('fra')
+  await world.pass(12)
+  fail('iad', 'api', {}, NO_ADDRESS)
+  await world.pass(8)
+  repair('iad')
+  await world.pass(4)
+  expect(messages()).toEqual(['down page fra'])
+})
+
+test.each([
+  ['a failover', {}, 800],
+  ['an outage', NO_ADDRESS, 130],
+])('%s that has shared a page, returns and then lasts is paged in the end', async (_, more, quietSeconds) => {
+  fail('iad', 'web', {}, more)
+  fail('fra', 'api', {}, more)
+  await world.pass(40)
+  repair('iad')
+  await world.pass(20)
+  fail('iad', 'web', {}, more)
+  await world.pass(quietSeconds)
+  expect(messages()).toEqual(['down page fra'])
+  await world.pass(quietSeconds / 8)
+  expect(messages()).toEqual(['down page fra', 'down page iad'])
+})
+
+test('the first loss of all addresses does not flap because requests failed ten minutes before', async () => {
+  find('requests_failing', 'web')
+  await world.pass(60)
+  world.findings = new Map()
+  await world.pass(600)
+  fail('fra', 'web', {}, NO_ADDRESS)
+  await world.pass(20)
+  expect(world.notices.at(-1).text).toBe('New: no healthy address for web; site fra is down for web: timeout.')
+})
+
+test('the unreliable pools of a site page unless a page stands for all their services', async () => {
+  find('requests_failing', 'web')
+  await world.pass(60)
+  find('pool_unreliable', 'web')
+  await world.pass(60)
+  expect(messages()).toEqual(['down page requests_failing'])
+  const [first] = world.findings.get('pool_unreliable:')
+  world.findings.set('pool_unreliable:', [first, { ...first, service: 'api' }])
+  await world.pass(20)
+  expect(messages()).toEqual(['down page requests_failing', 'down page pool_unreliable'])
+})
+
+test('a pool that has shared a page gets its own when it begins to await failback', async () => {
+  fail('iad')
+  fail('fra', 'api')
+  await world.pass(20)
+  hold('iad')
+  await world.pass(6)
+  expect(messages()).toEqual(['down page fra', 'down page iad'])
+})
+
+test('a site that has shared a page gets its own when the receiver loses the key', async () => {
+  fail('iad')
+  fail('fra')
+  await world.pass(60)
+  world.target = HOOK
+  await world.pass(40)
+  expect(messages()).toEqual(['down page fra', 'down page iad'])
 })
 
 test('sites that are due at the same moment get one page, with a short text', async () => {
@@ -207,8 +291,10 @@ test('a page about errors stands for the pools whose probes fail already', async
   expect(world.notices[0].text).toMatch(/Some probes also fail for api\/iad\.$/)
   fail('iad', 'api')
   find('requests_failing', 'api')
-  await world.pass(100)
+  await world.pass(800)
   expect(messages()).toEqual(['down page pool_unreliable'])
+  await world.pass(200)
+  expect(messages()).toEqual(['down page pool_unreliable', 'down page requests_failing'])
 })
 
 test('a page about a failover stands for no other pool whose probes fail', async () => {

@@ -19,6 +19,7 @@ interface Channel {
   readonly about: Pick<Alert, 'kind'>
   readonly topic: Topic
   readonly siblings: ReadonlyMap<string, Topic>
+  readonly sent: SentNotice | undefined
   readonly sender: Sender
 }
 
@@ -48,13 +49,22 @@ export class Waits {
     const { held = [] } = this.#weigh(channel) ?? {}
     if (next === undefined || held.length === 0) return false
     const present = new Set(harmsIn(next).flatMap(({ service, isOver }) => (isOver ? [] : service)))
-    return held.some(({ service }) => !present.has(service))
+    // A server that was away may return to an outage that another has paged and resolved.
+    const resolvedAt = channel.sent?.status === 'up' ? channel.sent.at : 0
+    return held.some(({ service, seenAt = 0 }) => !present.has(service) && seenAt > resolvedAt)
   }
 
-  /** Whether a notice that may name the news of a channel still waits for its response. */
-  mayBeOnItsWay({ target, about, topic, siblings }: Channel): boolean {
-    if (pageAfterOf(target, about.kind) === 0 || topic.harms.news.length === 0) return false
-    return [...siblings.values()].some(({ isSending, harms }) => isSending && harms.news.length > 0)
+  /** Whether the page of another topic may name the news of a channel: one that is on its way, or one about worse harm. */
+  givesWay(channel: Channel): boolean {
+    const weighed = this.#weigh(channel)
+    if (weighed === undefined) return false
+    if ([...channel.siblings.values()].some(({ isSharing }) => isSharing)) return true
+    if (weighed.held.length > 0 || hasNoAddress(channel.topic.harms.news)) return false
+    return (
+      this.#findMentions(channel, ({ harms, failures }) =>
+        failures === 0 && hasNoAddress(harms.news) ? harms.news : [],
+      ).length > 0
+    )
   }
 
   /** Undefined if the channel shares no pages. */
@@ -66,9 +76,11 @@ export class Waits {
     )
     if (!isNews) return { weighed: undefined, waiting: [], shared, suspects: [] }
     const { configuration } = this.#server.served.current.compiled
+    const isWorst = hasNoAddress(channel.topic.harms.news)
     return {
       weighed: this.#weigh(channel),
-      waiting: this.#findMentions(channel, ({ harms }) => harms.news),
+      // A page begins with its worst harm, so it stands for none that is worse (A2).
+      waiting: this.#findMentions(channel, ({ harms: { news } }) => (isWorst || !hasNoAddress(news) ? news : [])),
       shared,
       suspects: this.#alerts
         .listSuspects()
@@ -96,6 +108,10 @@ export class Waits {
     if (alert === undefined || harms.news.length === 0 || pageAfterOf(target, about.kind) === 0) return undefined
     return weighNews(alert, harms, this.#server.fleet.overrides.inForce)
   }
+}
+
+function hasNoAddress(harms: readonly Harm[]): boolean {
+  return harms.some(({ kind }) => kind === 'no_address')
 }
 
 /** For how many milliseconds a harm of this kind must have lasted. */

@@ -14,22 +14,33 @@ export interface WeighedNews {
   readonly held: readonly Harm[]
 }
 
-export function weighNews({ incident }: Alert, harms: ToldHarms, overrides: readonly Override[]): WeighedNews {
-  const outages = new Map(incident.services.map(({ service, outages }) => [service, outages?.at(-1)]))
-  const holds = HOLDS.of(overrides, [], () => findHolds(overrides))
-  const heldAt = ({ service }: Harm): number | undefined => holds.get(`${service}/${incident.site}`)
-  const isIdle = (harm: Harm): boolean => {
-    const outage = outages.get(harm.service)
-    if (harm.kind === 'no_address' || outage === undefined) return false
-    // A pool that has awaited failback since an earlier failure has no clients either.
-    return outage.isIdle === true || (heldAt(harm) ?? Number.POSITIVE_INFINITY) < outage.seenAt - EARLIER_MS
-  }
+export function weighNews(alert: Alert, harms: ToldHarms, overrides: readonly Override[]): WeighedNews {
+  const { isIdle, isHeld } = readPools(alert, overrides)
   const felt = harms.news.filter((harm) => !isIdle(harm))
   return {
     lastedMs: harms.waitedMsOf(felt.length > 0 ? felt : harms.news),
     isIdle: felt.length === 0,
-    held: felt.filter((harm) => harm.kind !== 'no_address' && heldAt(harm) !== undefined),
+    held: felt.filter(isHeld),
   }
+}
+
+/** Tells of a harm whether its pool had no clients, and whether it awaits failback because of this failure. */
+export function readPools(
+  { incident }: Alert,
+  overrides: readonly Override[],
+): Readonly<Record<'isIdle' | 'isHeld', (harm: Harm) => boolean>> {
+  const outages = new Map(incident.services.map(({ service, outages }) => [service, outages?.at(-1)]))
+  const holds = HOLDS.of(overrides, [], () => findHolds(overrides))
+  const stateOf = ({ kind, service }: Harm): 'idle' | 'held' | undefined => {
+    const [outage, heldAt] = [outages.get(service), holds.get(`${service}/${incident.site}`)]
+    if (kind === 'no_address' || outage === undefined) return undefined
+    if (heldAt === undefined) return outage.isIdle ? 'idle' : undefined
+    // A pool that has awaited failback since an earlier failure has no clients either.
+    return outage.isIdle || heldAt < outage.seenAt - (outage.isUnreliable ? EARLY_VERDICT_MS : EARLIER_MS)
+      ? 'idle'
+      : 'held'
+  }
+  return { isIdle: (harm) => stateOf(harm) === 'idle', isHeld: (harm) => stateOf(harm) === 'held' }
 }
 
 /** By `service/site`: since when the pool awaits failback, in epoch milliseconds. */
@@ -39,4 +50,6 @@ function findHolds(overrides: readonly Override[]): ReadonlyMap<string, number> 
 
 const HOLDS = new LastResult<ReadonlyMap<string, number>>()
 /** Clients leave an unreliable pool on an early verdict, which may come so long before the incident. */
-const EARLIER_MS = 300_000
+const EARLY_VERDICT_MS = 300_000
+/** Another server may see a pool fail so much earlier. */
+const EARLIER_MS = 10_000
