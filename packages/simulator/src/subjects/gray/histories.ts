@@ -96,9 +96,9 @@ const FAILURES: readonly GrayFailure[] = [
 ]
 
 /** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`. */
-export function burstHistory(seed: number): History {
+export function burstHistory(seed: number, areManual: readonly boolean[] = [false, false, true, true, true]): History {
   const history = initFleet(seed, 60_000)
-  for (const isManual of [false, false, true, true, true]) {
+  for (const isManual of areManual) {
     const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
     const service = addInitService(history, { policy, sizes: [1, 1] })
     history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share: 0.6 }, WARM_MS, 10_000))
