@@ -130,11 +130,15 @@ export class Days {
     return this.#inTurn(async () => look([...(await this.#rowsOf(day)).values()]))
   }
 
-  /** The file of a day, with the latest counts. Undefined if there is none. */
+  /** The file of a day, with the latest counts. Undefined if there is none, or it is damaged. */
   pack(day: number): Promise<Uint8Array | undefined> {
-    return this.#inTurn(async () =>
-      this.#open.has(day) ? this.files.pack(day, (await this.#rowsOf(day)).values()) : this.files.readPacked(day),
-    )
+    return this.#inTurn(async () => {
+      if (this.#open.has(day)) return this.files.pack(day, (await this.#rowsOf(day)).values())
+      if ((await this.files.read(day, () => false)) !== 'damaged') return this.files.readPacked(day)
+      // The index then stops offering the day.
+      this.changed.add(day)
+      return undefined
+    })
   }
 
   /** Combines a day with the rows of another server, service by service. */

@@ -48,7 +48,10 @@ export async function sumServices(
     services.push({ service, ...(!present.has(service) && { isRemoved: true }), ...printTally(sum, to - from) })
     if (slice.isOver) await slice.next()
   }
-  services.sort((a, b) => (a.availability ?? 2) - (b.availability ?? 2) || (a.service < b.service ? -1 : 1))
+  // A service that has had only its last resort has no figure, and is the worst of all.
+  const rankOf = ({ availability, lastResortSeconds }: ServiceReport): number =>
+    availability ?? (lastResortSeconds ? -1 : 2)
+  services.sort((a, b) => rankOf(a) - rankOf(b) || (a.service < b.service ? -1 : 1))
   return { services, notes }
 }
 

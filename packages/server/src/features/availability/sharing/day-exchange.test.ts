@@ -209,6 +209,53 @@ test('a day with a gap loses its blocks after a week, and a later start does not
   expect([await hasBlocksAfter(7), await hasBlocksAfter(1)]).toEqual([true, false])
   const disk = { ...realDisk, read: jest.fn(realDisk.read) }
   await hasBlocksAfter(0, disk)
-  expect(new Set(disk.read.mock.calls.flat())).toEqual(new Set([fileOf('fra', now)]))
+  expect(new Set(disk.read.mock.calls.flat())).toEqual(new Set([fileOf('fra', now - DAY_MS), fileOf('fra', now)]))
   expect(await start('fra').report(0, TODAY + DAY_MS)).toMatchObject({ measuredSeconds: 70 })
+})
+
+test('a server that is killed just after midnight gets the end of the day from another', async () => {
+  now = TODAY + DAY_MS - 120_000
+  const [fra, killed] = [start('fra'), start('iad')]
+  await pass(80)
+  await killed.recorder.save()
+  fra.failed = killed.failed = 1
+  await pass(46)
+  fleet.delete(killed.key)
+  fra.failed = 0
+  const iad = start('iad')
+  await pass(120)
+  expect((await iad.report(TODAY, TODAY + DAY_MS)).lostSeconds).toBe(40)
+})
+
+test('a server stops offering a day whose file has been damaged', async () => {
+  writeDay('fra', TODAY - DAY_MS, DAY_MS, 9000)
+  start('fra')
+  await pass(20)
+  writeFileSync(fileOf('fra', TODAY - DAY_MS), 'damaged')
+  const iad = start('iad')
+  await pass(120)
+  expect([iad.exchange.lacking, new Set(events)]).toEqual([[], new Set(['state_unreadable'])])
+})
+
+test('a service whose data comes and goes causes ever fewer requests', async () => {
+  const [fra, iad] = [start('fra'), start('iad')]
+  for (let minute = 0; minute < 30; minute++) {
+    for (const [server, failed, seconds] of [
+      [fra, 0, 2],
+      [iad, 0, 36],
+      [fra, undefined, 2],
+      [iad, undefined, 20],
+    ]) {
+      server.failed = failed
+      await pass(seconds)
+    }
+  }
+  expect(requests.size).toBeLessThan(50)
+})
+
+test('a service that has had only its last resort comes first in a report', async () => {
+  mkdirSync(join(folder, 'fra', 'availability'), { recursive: true })
+  const lines = '["api",null,[5000,4000,0,0],[],[]]\n["web",null,[0,0,0,0,9000],[],[]]\n'
+  writeFileSync(fileOf('fra', TODAY - DAY_MS), gzipSync(lines))
+  expect(await start('fra').report()).toMatchObject({ service: 'web', lastResortSeconds: 9 })
 })

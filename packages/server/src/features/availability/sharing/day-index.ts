@@ -59,8 +59,10 @@ export class DayIndex {
   async #load(): Promise<void> {
     const { days } = this.#recorder
     const saved = readCoverages(this.#file.load(this.#log)?.['days'], 2 * DAYS_KEPT)
-    for (const day of await days.files.list()) {
-      const coverage = saved.get(day)
+    const all = await days.files.list()
+    for (const day of all) {
+      // A process that was killed just after midnight has saved this index, but not the end of the day.
+      const coverage = all.slice(-2).includes(day) ? undefined : saved.get(day)
       if (coverage === undefined) days.changed.add(day)
       else this.coverages.set(day, coverage)
     }

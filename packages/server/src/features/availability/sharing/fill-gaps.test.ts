@@ -103,3 +103,23 @@ test('the coverage of a day stays the same while it goes on, and tells what anot
   expect(leadMsOf(coverageAt(20, []), coverageAt(500, gaps), 500 * SLOT_MS)).toBe(30_000)
   expect(coverageAt(20, [[11, 3]])).toEqual({ ...coverageAt(20, gaps), gaps: 140 })
 })
+
+test.each(['lostMs', 'lastResortMs'])('filling a short gap keeps the %s that only this server has seen', (field) => {
+  const own = measure(64, (slot) => slot !== 63)
+  own[0].blocks[0].tally[field] += 9000
+  if (field === 'lastResortMs') own[0].blocks[0].tally.measuredMs -= 9000
+  const before = totalOf(own)
+  const filled = fillGaps(
+    own,
+    measure(64, () => true),
+    DAY_MS,
+  )
+  expect(totalOf(filled)).toEqual({ ...before, measuredMs: before.measuredMs + SLOT_MS })
+  expect(
+    fillGaps(
+      filled,
+      measure(64, () => true),
+      DAY_MS,
+    ),
+  ).toBeUndefined()
+})

@@ -1,5 +1,6 @@
-import { groupBy } from '@windrose/system'
+import { groupBy, maxOf } from '@windrose/system'
 import { addBlock, type Block, type BlockRow, coveredMsOf } from '../blocks.ts'
+import { newTally } from '../tally.ts'
 
 interface Candidate {
   readonly row: BlockRow
@@ -23,7 +24,9 @@ export function fillGaps(
   const chosen = splitPieces(candidates).flatMap((piece) => {
     const leadMs = piece.reduce((sum, { block, isOwn }) => sum + (isOwn ? -1 : 1) * coveredMsOf(block), 0)
     const takesOther = leadMs > 0 && piece.every(({ block }) => block.to <= until)
-    return piece.filter(({ isOwn }) => isOwn !== takesOther)
+    const [ours, theirs] = [piece.filter(({ isOwn }) => isOwn), piece.filter(({ isOwn }) => !isOwn)]
+    if (!takesOther) return ours
+    return harmOf(ours) > harmOf(theirs) ? [...ours, padding(piece, ours.at(-1)!.row, leadMs)] : theirs
   })
   if (chosen.every(({ isOwn }) => isOwn)) return undefined
   return [...groupBy(chosen, ({ row }) => row.team)].map(([team, ofTeam]) => {
@@ -31,6 +34,16 @@ export function fillGaps(
     for (const { block } of ofTeam) addBlock(blocks, block)
     return { service: ofTeam[0]!.row.service, team, blocks }
   })
+}
+
+function harmOf(some: readonly Candidate[]): number {
+  return some.reduce((sum, { block: { tally } }) => sum + tally.lostMs + tally.lastResortMs, 0)
+}
+
+/** A piece can be a whole day, so filling a short gap must not erase an outage that only this server has seen. It takes only the time. */
+function padding(piece: readonly Candidate[], row: BlockRow, measuredMs: number): Candidate {
+  const [from, to] = [piece[0]!.block.from, maxOf(piece.map(({ block }) => block.to))]
+  return { row, block: { from, to, tally: { ...newTally(), measuredMs } }, isOwn: false }
 }
 
 function listCandidates(rows: readonly BlockRow[], isOwn: boolean): readonly Candidate[] {

@@ -20,6 +20,8 @@ interface Attempts {
   readonly firstAt: number
   readonly lastAt: number
   readonly isAnswered: boolean
+  /** The number of requests, of which the older ones count less. */
+  readonly recent: number
 }
 
 const PAUSE_MIN_MS = 5000
@@ -28,6 +30,8 @@ const PAUSE_MIN_MS = 5000
  * that time, and requests that bring nothing become ever rarer.
  */
 const PAUSE_SHARE = 0.1
+const QUICK_REQUESTS = 4
+const HALF_LIFE_MS = 600_000
 
 /** Decides which days to request from whom. A day that no server has measured better is never requested. */
 export class WantedDays {
@@ -72,13 +76,16 @@ export class WantedDays {
   noteAttempt(want: Want, now: number, isAnswered: boolean): void {
     const known = this.#attempts.get(keyOf(want))
     const firstAt = known?.state === want.state ? known.firstAt : now
-    this.#attempts.set(keyOf(want), { state: want.state, firstAt, lastAt: now, isAnswered })
+    const recent = 1 + (known === undefined ? 0 : known.recent * 0.5 ** ((now - known.lastAt) / HALF_LIFE_MS))
+    this.#attempts.set(keyOf(want), { state: want.state, firstAt, lastAt: now, isAnswered, recent })
   }
 
   #isDue(want: Want, now: number): boolean {
     const known = this.#attempts.get(keyOf(want))
     if (known === undefined) return true
-    if (known.state !== want.state) return now - known.lastAt >= PAUSE_MIN_MS
+    // The data of one service may come and go all day, and each response has all services.
+    if (known.state !== want.state)
+      return now - known.lastAt >= PAUSE_MIN_MS * Math.max(1, known.recent - QUICK_REQUESTS) ** 2
     if (want.leadMs === 0 && known.isAnswered) return false
     return now - known.lastAt >= Math.max(PAUSE_MIN_MS, PAUSE_SHARE * (known.lastAt - known.firstAt))
   }
