@@ -228,7 +228,7 @@ export const MODEL: readonly Row[] = [
       'control.proxy.groups.*': 'role team',
       'control.proxy.users.*': 'role team',
       notify:
-        'url url_file ca_file routing_key_file services team command format labels problems failovers auth headers',
+        'url url_file ca_file routing_key_file services team command format from to labels problems failovers page_after auth headers',
       'notify.auth': 'user password_file token_file',
       'notify.headers.*': 'file',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
