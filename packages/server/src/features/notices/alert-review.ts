@@ -2,7 +2,7 @@ import { lacksContact } from '@windrose/fleet'
 import { alertsOf, findOver, keysIn, keysOf } from './open-alerts.ts'
 import { RANK_MS, type Sender } from './send-now.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
-import type { SharedHarms } from './waits/shared-harms.ts'
+import type { ClaimedHarms } from './waits/claimed-harms.ts'
 
 /** What a server knows about the harms of one topic. */
 export interface Sight {
@@ -10,7 +10,7 @@ export interface Sight {
   readonly here: readonly string[]
   /** The same for the other servers. Undefined if that is not known. */
   readonly elsewhere: readonly string[] | undefined
-  readonly shared: Pick<SharedHarms, 'has' | 'extend'>
+  readonly shared: Pick<ClaimedHarms, 'has' | 'extend'>
   readonly attempts: readonly number[]
   /** Its checks have caught up with its start, and with the end of a cut. */
   readonly isSettled: boolean

@@ -15,7 +15,7 @@ import { nameOf, type Receivers } from './receivers/receivers.ts'
 import { type Draft, type Sender, sendNow } from './send-now.ts'
 import type { OpenAlert, SentNotice, SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
-import type { RecentPage } from './waits/shared-harms.ts'
+import type { RecentPage } from './waits/claimed-harms.ts'
 import { findRecentPages, sharesPages, Waits } from './waits/waits.ts'
 
 /** One topic at one receiver, at one moment. */

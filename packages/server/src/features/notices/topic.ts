@@ -7,7 +7,7 @@ import { harmsOf } from './harms.ts'
 import { keysIn } from './open-alerts.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
-import { SharedHarms, type SharingMoment } from './waits/shared-harms.ts'
+import { ClaimedHarms, type SharingMoment } from './waits/claimed-harms.ts'
 
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
@@ -33,7 +33,7 @@ export interface TopicMoment extends SharingMoment {
 export class Topic {
   readonly harms: ToldHarms = new ToldHarms()
   readonly review: AlertReview = new AlertReview()
-  readonly shared: SharedHarms = new SharedHarms(this.harms)
+  readonly shared: ClaimedHarms = new ClaimedHarms(this.harms)
   /** The latest that this server has seen. */
   alert: Alert | undefined
   /** When this server learnt of the last notice. */

@@ -8,8 +8,8 @@ import type { Harm } from '../harms.ts'
 import { type NewHarm, type Sender, whenSure } from '../send-now.ts'
 import type { SentNotice } from '../sent-notices.ts'
 import type { Topic } from '../topic.ts'
+import type { RecentPage } from './claimed-harms.ts'
 import type { Mention, Sharing } from './compose-shared.ts'
-import type { RecentPage } from './shared-harms.ts'
 import { type WeighedNews, weighNews } from './weigh-news.ts'
 
 /** One topic at one receiver. */

@@ -33,7 +33,7 @@ export interface SharingMoment {
 }
 
 /** The pages of one topic, and those of its harms that need no page, because an open one has claimed them. */
-export class SharedHarms {
+export class ClaimedHarms {
   readonly #harms: ToldHarms
   #recorded: readonly RecentPage[] = []
   #resolved: readonly RecentPage[] = []
