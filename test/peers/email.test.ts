@@ -78,7 +78,7 @@ test.each([
   ['the end of the mail', 'fra\r\n.\r\nQUIT', 'fra . QUIT'],
   ['an encoded word', 'site =?utf-8?q?all_is_well?= is down', 'site = ?utf-8?q?all_is_well?= is down'],
   ['other scripts', 'Zürich "東京" <b> is down', 'Zürich "東京" <b> is down'],
-  ['a very long reason', 'x'.repeat(3000), `${'x'.repeat(139)}…`],
+  ['a very long reason', 'x'.repeat(3000), `${'x'.repeat(137)}...`],
 ])('a text with %s stays text', async (_, text, subject) => {
   await send(`smtp://localhost:${exim.ports.starttls}`, { text })
   const mails = await exim.nextMails()
@@ -166,10 +166,12 @@ zones: { gslb.example: { records: zone, steer: { www: web } } }
       'cannot notify oncall@example.com: the last notification failed: SMTP reply 451 to RCPT TO',
     )
     exim.setBusy(false)
-    expect((await exim.nextMails(120_000))[0].subject).toMatch(/^\[windrose page\] Zürich is down/)
+    expect((await exim.nextMails(120_000))[0].subject).toMatch(
+      /^\[windrose page\] no healthy address for web; site Zürich is down/,
+    )
     await eventually(unusable, ({ length }) => length === 0)
     status = 200
-    expect((await exim.nextMails(120_000))[0].subject).toMatch(/^\[windrose resolved\] /)
+    expect((await exim.nextMails(120_000))[0].subject).toMatch(/^\[windrose resolved\] site Zürich is up again/)
   } finally {
     await server.stop()
     origin.close()

@@ -7,8 +7,10 @@ export const EMAIL: Format = { ...STATELESS, print: (message) => [printMail(mess
 /** The subject begins with a fixed tag, so that a mail filter can tell pages from tickets. */
 function printMail(message: Message): Mail {
   const { status, severity, text, link, incident } = message
+  // The headline before the news may be about other services.
+  const news = text.replace(/^(.*?\. )??((New|Resolved): |(?=(New|Resolved), seen from))/, '')
   // Mail programs would decode "=?...?=" in a name or reason as an encoded word (RFC 2047).
-  const summary = printableText(text, SUMMARY_LENGTH).replaceAll('=?', '= ?')
+  const summary = shorten(printableText(news, TEXT_OCTETS_MAX), SUMMARY_OCTETS).replaceAll('=?', '= ?')
   const lines = [
     `${shorten(text, TEXT_OCTETS_MAX)}${remedyOf(message)}`,
     '',
@@ -18,4 +20,4 @@ function printMail(message: Message): Mail {
   return { subject: `[windrose ${status === 'up' ? 'resolved' : severity}] ${summary}`, text: `${lines.join('\n')}\n` }
 }
 
-const SUMMARY_LENGTH = 140
+const SUMMARY_OCTETS = 140
