@@ -160,7 +160,7 @@ export class Courier {
     const newKeys = new Set(news.map((harm) => harm.key))
     const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
     const isFailover = alert.kind === 'site_down' && news.length > 0 && news.every(({ kind }) => kind !== 'no_address')
-    const isMinor = (isFailover && target.failovers === 'ticket') || sharing?.weighed?.isIdle === true
+    const isMinor = (isFailover && target.failovers === 'ticket') || sharing?.weighed?.isTicket === true
     const open = [...new Set([...alertsOf(first).map((one) => one.update), ...(news.length > 0 ? [update] : [])])]
     const tickets = open.filter(
       (one) => first?.tickets?.includes(one) || (one === update && news.length > 0 && isMinor),

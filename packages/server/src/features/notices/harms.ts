@@ -19,6 +19,8 @@ export interface Harm {
   readonly services?: readonly string[]
   /** When a harm of an incident began, in epoch milliseconds. */
   readonly seenAt?: number
+  /** When its pool was last seen working, if that is known. */
+  readonly workedAt?: number | undefined
   /** Clients have left the pool, because it fails a steady share of its probes. */
   readonly isUnreliable?: boolean
 }
@@ -66,6 +68,7 @@ function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnr
     }
   }
   const last = outages.at(-1)
+  const workedAt = last?.began.earliest ?? undefined
   // A page that says "no users were sent there" does not speak for a pool with users.
   const shared = last?.isUnreliable && {
     key: unreliableKey(service, last.isIdle ? 'idle' : '', last.seenAt - firstUnreliableAt),
@@ -78,8 +81,8 @@ function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnr
     ...(last === undefined
       ? []
       : [
-          { ...harm('down', last), ...(!last.isDown && { isOver: true }) },
-          { ...harm('partial', last), ...shared },
+          { ...harm('down', last), workedAt, ...(!last.isDown && { isOver: true }) },
+          { ...harm('partial', last), workedAt, ...shared },
         ]),
   ]
 }

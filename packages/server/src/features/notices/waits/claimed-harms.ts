@@ -110,8 +110,16 @@ export class ClaimedHarms {
       this.#harms.unshare(key)
     }
     for (const key of this.#outlasting) if (!present.has(key)) this.#outlasting.delete(key)
+    // A site's page that is open only because one service flaps does not stand for the others, which have recovered.
+    const stale = new Set(
+      this.#recorded.filter(
+        ({ own }) => own.some((key) => this.#harms.lasts(key)) && !own.some((key) => this.#harms.isKnown(key)),
+      ),
+    )
+    const flapping = new Set(harmsIn(alert).flatMap(({ key, service }) => (this.#harms.lasts(key) ? service : [])))
+    const isStale = (page: RecentPage, { service }: Harm): boolean => stale.has(page) && !flapping.has(service)
     for (const [key, same] of groupBy(this.#harms.news, (harm) => harm.key)) {
-      const page = pages.find((one) => one.isOpen && fits(key, one))
+      const page = pages.find((one) => one.isOpen && fits(key, one) && !isStale(one, same[0]!))
       if (page !== undefined) this.#pageOf.set(key, page)
       else if (!this.#outlasting.has(key) && same.some((harm) => hasReturned(alert, harm, moment)))
         this.#harms.markReturned(key)

@@ -10,6 +10,8 @@ import type { WeighedNews } from './weigh-news.ts'
 /** What a notice to a receiver with `page_after` may say beside its own news. */
 export interface Sharing {
   readonly weighed: WeighedNews | undefined
+  /** The pools of its incident that await failback, as `service/site`. */
+  readonly held: readonly string[]
   /** The harms that wait in other topics, and those that share an earlier page of this one. */
   readonly waiting: readonly Mention[]
   readonly shared: readonly Mention[]
@@ -48,7 +50,7 @@ export interface SharedNotice {
 /** A page names and claims what waits in other topics. A ticket wakes nobody, so it stands for nothing else. */
 export function composeShared(
   news: Omit<Mention, 'seenFrom'>,
-  { weighed, waiting, shared, suspects }: Sharing,
+  { held, waiting, shared, suspects }: Sharing,
   { update, at, isTicket, first, titleOf }: Context,
 ): SharedNotice {
   const remarksOf = (keys: ReadonlySet<string>): readonly string[] => {
@@ -64,7 +66,6 @@ export function composeShared(
       titleOf,
     )
   }
-  const held = [...new Set(weighed?.held.map(({ service }) => `${service}/${news.alert.subject}`))]
   const ofHeld = describePools('Clients do not return until you run windrose failback for', held)
   if (news.harms.length === 0 || isTicket) return { remarks: ofHeld, remarksOf, pages: first?.pages, others: [] }
 

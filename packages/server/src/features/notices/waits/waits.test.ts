@@ -395,3 +395,37 @@ describe('with Alertmanager', () => {
     expect(world.alerts.filter(({ endsAt, labels }) => endsAt || labels.update)).toEqual([])
   })
 })
+
+test('the resolution names a pool that has begun to await failback since its page', async () => {
+  fail('fra')
+  await world.pass(20)
+  hold('fra')
+  await world.pass(60)
+  repair('fra')
+  await world.pass(4)
+  expect(messages()).toEqual(['down page fra', 'up page fra'])
+  expect(world.notices[1].text).toContain('until you run windrose failback for web/fra.')
+})
+
+test.each([
+  ['before the page', 30, {}, 'ticket'],
+  ['after the page', 5, {}, 'page'],
+  ['before the page, and has no other site', 30, NO_ADDRESS, 'page'],
+])('a pool that last worked %s makes a message of its own', async (_, seconds, more, severity) => {
+  fail('fra', 'api')
+  await world.pass(30)
+  fail('fra', 'web', { began: { earliest: world.time - seconds * SECOND, latest: world.time } }, more)
+  await world.pass(30)
+  expect(messages()).toEqual(['down page fra', `down ${severity} fra`])
+})
+
+test('a page that is open only because one service flaps does not delay the new outage of another', async () => {
+  await blink(40, 'fra')
+  await world.pass(60)
+  fail('fra', 'pay')
+  await blink(40, 'fra')
+  await world.pass(120)
+  fail('fra', 'pay')
+  await world.pass(20)
+  expect(messages()).toEqual(['down page fra', 'up page fra', 'down page fra', 'down page fra'])
+})

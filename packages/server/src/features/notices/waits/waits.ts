@@ -10,7 +10,7 @@ import type { SentNotice } from '../sent-notices.ts'
 import type { Topic } from '../topic.ts'
 import type { RecentPage } from './claimed-harms.ts'
 import type { Mention, Sharing } from './compose-shared.ts'
-import { type WeighedNews, weighNews } from './weigh-news.ts'
+import { listHeld, type WeighedNews, weighNews } from './weigh-news.ts'
 
 /** One topic at one receiver. */
 interface Channel {
@@ -74,11 +74,12 @@ export class Waits {
     const shared = this.#findMentions(channel, ({ shared }, alert) =>
       harmsIn(alert).filter(({ key, isOver }) => !isOver && shared.pageOf(key)?.topic === name),
     )
-    if (!isNews) return { weighed: undefined, waiting: [], shared, suspects: [] }
+    if (!isNews) return { weighed: undefined, held: [], waiting: [], shared, suspects: [] }
     const { configuration } = this.#server.served.current.compiled
     const isWorst = hasNoAddress(channel.topic.harms.news)
     return {
       weighed: this.#weigh(channel),
+      held: listHeld(channel.topic.alert, this.#server.fleet.overrides.inForce),
       // A page begins with its worst harm, so it stands for none that is worse (A2).
       waiting: this.#findMentions(channel, ({ harms: { news } }) => (isWorst || !hasNoAddress(news) ? news : [])),
       shared,
@@ -104,9 +105,15 @@ export class Waits {
   }
 
   /** Undefined unless the channel waits, and has news. */
-  #weigh({ target, about, topic: { alert, harms } }: Channel): WeighedNews | undefined {
+  #weigh({ target, about, topic, sent }: Channel): WeighedNews | undefined {
+    const { alert, harms } = topic
     if (alert === undefined || harms.news.length === 0 || pageAfterOf(target, about.kind) === 0) return undefined
-    return weighNews(alert, harms, this.#server.fleet.overrides.inForce)
+    return weighNews(
+      alert,
+      harms,
+      this.#server.fleet.overrides.inForce,
+      topic.isOpen(sent) ? sent.pages?.at(-1)?.at : undefined,
+    )
   }
 }
 

@@ -8,20 +8,40 @@ import type { ToldHarms } from '../told-harms.ts'
 export interface WeighedNews {
   /** For how long its longest harm has lasted. Idle pools count only if there is no other harm. */
   readonly lastedMs: number
-  /** It has moved no client, and has failed no request. */
-  readonly isIdle: boolean
+  /** It has moved no client and failed no request. Or slower checks have found more failovers of a fault that has paged. */
+  readonly isTicket: boolean
   /** The harms whose pools now await failback. They last until a person acts, however soon the pool recovers. */
   readonly held: readonly Harm[]
 }
 
-export function weighNews(alert: Alert, harms: ToldHarms, overrides: readonly Override[]): WeighedNews {
+/** `pagedAt` is when the open page of this topic was sent, in epoch milliseconds. */
+export function weighNews(
+  alert: Alert,
+  harms: ToldHarms,
+  overrides: readonly Override[],
+  pagedAt: number | undefined,
+): WeighedNews {
   const { isIdle, isHeld } = readPools(alert, overrides)
   const felt = harms.news.filter((harm) => !isIdle(harm))
   return {
     lastedMs: harms.waitedMsOf(felt.length > 0 ? felt : harms.news),
-    isIdle: felt.length === 0,
+    isTicket: felt.every((harm) => !isHeld(harm) && isFoundLate(harm, pagedAt)),
     held: felt.filter(isHeld),
   }
+}
+
+/** The pool was last seen working before the page. */
+function isFoundLate({ kind, seenAt = 0, workedAt }: Harm, pagedAt: number | undefined): boolean {
+  if (pagedAt === undefined || workedAt === undefined || kind === 'no_address') return false
+  return workedAt < pagedAt && seenAt > pagedAt && seenAt - pagedAt < SLOW_CHECK_MS
+}
+
+/** The pools of an incident that await failback, as `service/site`. */
+export function listHeld(alert: Alert | undefined, overrides: readonly Override[]): readonly string[] {
+  const holds = HOLDS.of(overrides, [], () => findHolds(overrides))
+  return (
+    alert?.incident.services.map(({ service }) => `${service}/${alert.subject}`).filter((pool) => holds.has(pool)) ?? []
+  )
 }
 
 /** Tells of a harm whether its pool had no clients, and whether it awaits failback because of this failure. */
@@ -53,3 +73,4 @@ const HOLDS = new LastResult<ReadonlyMap<string, number>>()
 const EARLY_VERDICT_MS = 300_000
 /** Another server may see a pool fail so much earlier. */
 const EARLIER_MS = 10_000
+const SLOW_CHECK_MS = 120_000
