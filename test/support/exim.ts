@@ -32,6 +32,7 @@ log_file_path = ${folder}/%s.log
 pid_file_path = ${folder}/pid
 keep_environment =
 host_lookup =
+helo_lookup_domains =
 local_interfaces = 127.0.0.1
 daemon_smtp_ports = ${Object.values(ports).join(' : ')}
 tls_on_connect_ports = ${ports.tls}
