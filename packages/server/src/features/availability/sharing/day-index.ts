@@ -14,13 +14,14 @@ export class DayIndex {
   readonly coverages: Map<number, Coverage> = new Map()
   readonly #recorder: ShareRecorder
   readonly #file: StateFile
-  readonly #log: Log
+  /** It is read at the start, because a later read would stop the thread if the disk hangs. */
+  readonly #saved: ReadonlyMap<number, Coverage>
   #isLoaded = false
 
   constructor(recorder: ShareRecorder, file: StateFile, log: Log) {
     this.#recorder = recorder
     this.#file = file
-    this.#log = log
+    this.#saved = readCoverages(file.load(log)?.['days'], 2 * DAYS_KEPT)
   }
 
   /** The milliseconds of a day that have passed at `until`. */
@@ -58,11 +59,10 @@ export class DayIndex {
 
   async #load(): Promise<void> {
     const { days } = this.#recorder
-    const saved = readCoverages(this.#file.load(this.#log)?.['days'], 2 * DAYS_KEPT)
     const all = await days.files.list()
     for (const day of all) {
       // A process that was killed just after midnight has saved this index, but not the end of the day.
-      const coverage = all.slice(-2).includes(day) ? undefined : saved.get(day)
+      const coverage = all.slice(-2).includes(day) ? undefined : this.#saved.get(day)
       if (coverage === undefined) days.changed.add(day)
       else this.coverages.set(day, coverage)
     }
