@@ -1,7 +1,7 @@
 import type { History } from '../history.ts'
 import { play } from '../play.ts'
 import { badNight, EVENTS } from '../subjects/night/bad-night.ts'
-import { AT_ONCE, nightFleet, WAITING } from '../subjects/night/night-fleet.ts'
+import { AT_ONCE, isPage, nightFleet, WAITING } from '../subjects/night/night-fleet.ts'
 import { OUTAGES } from '../subjects/night/outages.ts'
 import { ORIGINS, RHYTHMS, wobbleHistory } from '../subjects/night/wobbles.ts'
 import { type Notice, namesService, noticesOf } from '../subjects/notices/notice.ts'
@@ -65,10 +65,6 @@ async function playForNotices(history: History): Promise<readonly Notice[]> {
   const { breach } = await play(history)
   if (breach !== undefined) throw new Error(breach.text)
   return notices
-}
-
-function isPage({ status, severity }: Notice): boolean {
-  return status === 'down' && severity === 'page'
 }
 
 function printNotices(notices: readonly Notice[], from: number): string {

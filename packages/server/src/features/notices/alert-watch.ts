@@ -7,7 +7,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
 import { listFailing } from '../unreliable/unreliable.ts'
 import { type Alert, isOldKind } from './alert.ts'
-import { type Harm, harmKey } from './harms.ts'
+import { type Harm, harmKey, hasNoAddress } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
 import { describeSender } from './sender.ts'
 import type { SentNotice } from './sent-notices.ts'
@@ -85,7 +85,7 @@ export class AlertWatch {
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return weigh(findEvidence(fleet, part))
     const isReplaced = endpoints.some(({ index }) => isNeverUp(fleet.endpointIndex.table.health.cells[index]!))
-    if (endpoints.length > 0 && !isReplaced && news.every(({ kind }) => kind !== 'no_address')) return weigh(undefined)
+    if (endpoints.length > 0 && !isReplaced && !hasNoAddress(news)) return weigh(undefined)
     const seenAt = minOf(part.services.flatMap(({ outages }) => outages?.at(-1)?.seenAt ?? []))
     // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.
     const evidence = this.#evidence.get(incident.id) ?? { seenFrom: findIsolatedPlaces(fleet), isDisputed: true }

@@ -11,6 +11,7 @@ import { composeAlerts } from './compose-alerts.ts'
 import { composeNotice, describePart, type Notice, type NoticeContext } from './compose-notice.ts'
 import type { AlertChanges } from './formats/format.ts'
 import { formatOf } from './formats/formats.ts'
+import { hasNoAddress } from './harms.ts'
 import type { Ledger } from './ledger.ts'
 import { alertsOf } from './open-alerts.ts'
 import { viewOf } from './receiver-view.ts'
@@ -159,7 +160,7 @@ export class Courier {
     const news = isNews ? topic.harms.news : []
     const newKeys = new Set(news.map((harm) => harm.key))
     const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
-    const isFailover = alert.kind === 'site_down' && news.length > 0 && news.every(({ kind }) => kind !== 'no_address')
+    const isFailover = alert.kind === 'site_down' && news.length > 0 && !hasNoAddress(news)
     const isMinor = (isFailover && target.failovers === 'ticket') || sharing?.weighed?.isTicket === true
     const open = [...new Set([...alertsOf(first).map((one) => one.update), ...(news.length > 0 ? [update] : [])])]
     const tickets = open.filter(

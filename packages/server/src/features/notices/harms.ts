@@ -40,6 +40,11 @@ export function harmsOf({ services }: Incident): readonly Harm[] {
   return KNOWN.get(services)!
 }
 
+/** Whether some clients have lost their last address. */
+export function hasNoAddress(harms: readonly Harm[]): boolean {
+  return harms.some(({ kind }) => kind === 'no_address')
+}
+
 /** Saved notices have these keys, so they must not change. */
 export function harmKey(subject: string, kind: Harm['kind'], group = ''): string {
   return createHash('sha256').update(`${subject} ${kind} ${group}`).digest('base64url').slice(0, 8)

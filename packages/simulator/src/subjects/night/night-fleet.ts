@@ -20,9 +20,13 @@ export function nightFleet(seed: number, busyMs: number, receiver: object): Hist
   return history
 }
 
-/** The messages that wake somebody. */
+/** Whether a message wakes somebody. */
+export function isPage({ status, severity }: Notice): boolean {
+  return status === 'down' && severity === 'page'
+}
+
 export function pagesOf(world: World): readonly Notice[] {
-  return noticesOf(world).filter(({ status, severity }) => status === 'down' && severity === 'page')
+  return noticesOf(world).filter(isPage)
 }
 
 /** All origins but `active` respond as replicas do. */

@@ -1,7 +1,7 @@
 import { printFirst } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import { describeAlso } from '../compose-notice.ts'
-import type { Harm } from '../harms.ts'
+import { type Harm, hasNoAddress } from '../harms.ts'
 import type { SentNotice, SharedPage } from '../sent-notices.ts'
 import type { Topic } from '../topic.ts'
 import { causesErrors, listClaims, type NamedHarm } from './claims.ts'
@@ -100,7 +100,7 @@ export function composeShared(
 }
 
 function worstFirst(mentions: readonly Mention[]): readonly Mention[] {
-  const rankOf = ({ harms }: Mention): number => (harms.some(({ kind }) => kind === 'no_address') ? 0 : 1)
+  const rankOf = ({ harms }: Mention): number => (hasNoAddress(harms) ? 0 : 1)
   return mentions.toSorted((one, other) => rankOf(one) - rankOf(other))
 }
 

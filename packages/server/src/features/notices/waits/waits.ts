@@ -4,7 +4,7 @@ import type { LivedTime } from '@windrose/health'
 import type { Server } from '../../../core/server.ts'
 import { type Alert, harmsIn } from '../alert.ts'
 import type { AlertWatch } from '../alert-watch.ts'
-import type { Harm } from '../harms.ts'
+import { type Harm, hasNoAddress } from '../harms.ts'
 import { type NewHarm, type Sender, whenSure } from '../send-now.ts'
 import type { SentNotice } from '../sent-notices.ts'
 import type { Topic } from '../topic.ts'
@@ -115,10 +115,6 @@ export class Waits {
       topic.isOpen(sent) ? sent.pages?.at(-1)?.at : undefined,
     )
   }
-}
-
-function hasNoAddress(harms: readonly Harm[]): boolean {
-  return harms.some(({ kind }) => kind === 'no_address')
 }
 
 /** For how many milliseconds a harm of this kind must have lasted. */

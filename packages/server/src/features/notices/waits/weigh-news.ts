@@ -44,7 +44,7 @@ export function listHeld(alert: Alert | undefined, overrides: readonly Override[
   )
 }
 
-/** Tells of a harm whether its pool had no clients, and whether it awaits failback because of this failure. */
+/** Returns two tests for a harm: whether its pool had no clients, and whether it awaits failback because of this failure. */
 export function readPools(
   { incident }: Alert,
   overrides: readonly Override[],
