@@ -16,7 +16,7 @@ test.each([
   expect(read(options)).toEqual({ from: Date.parse(from), to: to && Date.parse(to) })
 })
 
-test('a month of which the first days are no longer kept begins later, and says so', () => {
+test('a report begins later if the first days of its month have expired, and a note says so', () => {
   const note = 'servers keep 400 days, from 2027-02-04 on, so the report begins there'
   expect(read({ month: '2027-02' })).toEqual({ from: Date.parse('2027-02-04'), to: Date.parse('2027-03-01'), note })
 })

@@ -23,8 +23,8 @@ const RESPONSE_LENGTH = 512 * 1024
 const TIMEOUT_MS = 30_000
 
 /**
- * Fills the gaps of this server's history from the other servers (A14). Each publishes how much it has of each day, and requests the
- * days of which another has more. So the stores hold only what is on its way, and any server that has a day can pass it on.
+ * Fills the gaps of this server's history from the other servers (A14). Each publishes how much data it has for each day, and requests
+ * a day if another server has more. So the stores hold only data in transit, and any server that has a day can pass it on.
  */
 export class DayExchange {
   readonly #server: Server
@@ -45,7 +45,7 @@ export class DayExchange {
     this.#part = server.fleet.parts.share('days', { read: readDaysPart })
   }
 
-  /** The days of which another server has more than this one. */
+  /** The days for which another server has more data than this one. */
   get lacking(): readonly number[] {
     return [...new Set(this.#wanted.all.flatMap(({ day, leadMs }) => (leadMs > 0 ? day : [])))]
   }

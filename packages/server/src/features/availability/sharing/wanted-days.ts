@@ -3,7 +3,7 @@ import { DAY_MS, startOfDay } from '../tally.ts'
 import { type Coverage, leadMsOf, NO_COVERAGE } from './coverage.ts'
 import type { DayIndex } from './day-index.ts'
 
-/** A day of which another server has something that this one lacks. */
+/** A day for which another server has data that this one lacks. */
 export interface Want {
   /** The key of that server. */
   readonly server: string
@@ -20,7 +20,7 @@ interface Attempts {
   readonly firstAt: number
   readonly lastAt: number
   readonly isAnswered: boolean
-  /** The number of requests, of which the older ones count less. */
+  /** The number of recent requests. Older ones count less. */
   readonly recent: number
 }
 
