@@ -5,6 +5,9 @@ import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { freePort } from './free-port.ts'
 
+/** For the tests outside this package, which cannot import its dependencies. */
+export { Redis }
+
 /** A real redis-server of a test's own, on a free port, that keeps nothing on disk. Ended by its pid. */
 export class RedisServer {
   readonly port: number
