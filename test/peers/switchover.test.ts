@@ -45,7 +45,9 @@ function stopLater(started) {
   return started
 }
 
-const run = (command, ...args) => stopLater(new Running(command, args, { cwd: folder }))
+// Patroni looks up the name of the address on which it listens. Without attempts, glibc asks no resolver.
+const env = { RES_OPTIONS: 'attempts:0' }
+const run = (command, ...args) => stopLater(new Running(command, args, { cwd: folder, env }))
 
 /** Starts a server and an agent that steer `db` by this check, and waits until fra is active and iad is passive. */
 async function steer(check, oldAgent) {
