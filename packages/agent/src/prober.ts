@@ -245,6 +245,7 @@ export function startProber(
     isCongested: (owner) => handshakes.isCongested(owner),
     isInTransition: ({ id }) => reporter.isInTransition(id),
     mayFall: (id) => reporter.mayFall(id),
+    isLost: (id) => reporter.isLost(id),
     onDoubt: (id) => {
       doubts.push(id)
       onStateChange()

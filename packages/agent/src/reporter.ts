@@ -89,6 +89,12 @@ export class Reporter {
     return riseFall.state !== TargetState.down && riseFall.blind === 0 && this.#seenUp.has(address)
   }
 
+  /** Whether further failures would change nothing: the target is reported as down, or its address was never up. */
+  isLost(id: string): boolean {
+    const tracked = this.#tracked.get(id)
+    return tracked !== undefined && (tracked.shown === TargetState.down || !this.#seenUp.has(tracked.address))
+  }
+
   /** Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to work. */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[], now: number): void {
     this.#controls.set(control)

@@ -36,6 +36,8 @@ export interface ProbeSurroundings {
 export interface ProbeHooks {
   /** Called when the target has accepted a TCP connection. */
   readonly onConnect?: (() => void) | undefined
+  /** Called when the target has completed a TLS handshake, and its certificate is accepted. */
+  readonly onHandshake?: (() => void) | undefined
   /** For checks with `keep_connection`. */
   readonly reuse?: Reuse | undefined
 }

@@ -28,6 +28,8 @@ export interface Entry {
   countedSlot: number | undefined
   /** So many of its next scheduled probes leave a kept connection, because a quick sample has failed on a new one. */
   newConnections: number
+  /** How far its last new TLS connection got. The next one will probably get as far. */
+  reached: 'nothing' | 'connection' | 'handshake'
   /** A sample and a counted probe run to their end, unless the target is removed. */
   readonly sampler: Sampler
   readonly removed: ProbeAbort

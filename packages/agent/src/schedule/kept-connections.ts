@@ -3,7 +3,7 @@ import type { Timing } from '@windrose/system'
 import type { ProbeSignal } from '../probes/probe-signal.ts'
 import type { IdleConnection, Reuse } from '../probes/probing.ts'
 import { Allowance } from './allowance.ts'
-import { RenewalQueue } from './renewal-queue.ts'
+import { PoolQueue } from './pool-queue.ts'
 
 interface Kept {
   /** As of its latest probe: its pool can change. */
@@ -13,6 +13,8 @@ interface Kept {
   isBusy: boolean
   /** Some probe on it has passed, so it may lead to a process that new connections no longer reach. */
   hasPassed: boolean
+  /** Its turn to be renewed has come. It is used until the origin has room for a handshake. */
+  isDue: boolean
   /** A new connection has failed during its probe. */
   isRefuted: boolean
 }
@@ -32,7 +34,7 @@ export class KeptConnections {
   readonly #kept = new Map<string, Kept>()
   /** Those that a probe uses, also if they have been closed meanwhile. */
   readonly #used = new Map<string, Kept>()
-  readonly #queue = new RenewalQueue<Kept>()
+  readonly #queue = new PoolQueue<Kept>()
   readonly #perSecond: number
   readonly #closes: Allowance
   /** The targets whose connection worked until it was closed here. */
@@ -138,7 +140,7 @@ export class KeptConnections {
     this.close(id)
     if (connection === undefined || this.isFull) return void connection?.close()
     const [openedAt, hasPassed] = [this.#clock.monotonicMs(), result.outcome === 'success']
-    const kept = { target, connection, openedAt, isBusy: false, hasPassed, isRefuted: false }
+    const kept = { target, connection, openedAt, isBusy: false, hasPassed, isDue: false, isRefuted: false }
     this.#kept.set(id, kept)
     this.#joinQueue(kept, result)
   }
@@ -151,21 +153,26 @@ export class KeptConnections {
       for (const { target } of this.#queue.itemsOf(`${site} success`)) this.close(target.id)
   }
 
-  /** Call it often. `isSparing` closes only one of each site a second, for a prober that is short of time. */
-  closeInTurn(isSparing: boolean): void {
+  /** Call it often. `isSparing` picks only one of each site a second, for a prober that is short of time. */
+  pickInTurn(isSparing: boolean): void {
     const now = this.#clock.monotonicMs()
-    while (this.#queue.siteCount > 0 && this.#closes.has(now)) {
+    while (this.#queue.groupCount > 0 && this.#closes.has(now)) {
       // Each site has its turn once a second, however many there are.
-      const share = this.#perSecond / this.#queue.siteCount
+      const share = this.#perSecond / this.#queue.groupCount
       this.#closes.take(now, isSparing ? share : Math.min(1, share))
-      const { id } = this.#queue.take().target
-      this.close(id)
-      if (!this.#erring.has(id)) this.#renewing.add(id)
+      this.#queue.take().isDue = true
     }
   }
 
+  /** Closes the connection of a target if `pickInTurn` has picked it. */
+  closeIfDue(id: string): void {
+    if (!this.#kept.get(id)?.isDue) return
+    this.close(id)
+    if (!this.#erring.has(id)) this.#renewing.add(id)
+  }
+
   #joinQueue(kept: Kept, { outcome }: ProbeResult): void {
-    this.#queue.add(kept, `${kept.target.site ?? ''} ${outcome}`, kept.target.pool ?? '')
+    if (!kept.isDue) this.#queue.add(kept, `${kept.target.site ?? ''} ${outcome}`, kept.target.pool ?? '')
   }
 }
 

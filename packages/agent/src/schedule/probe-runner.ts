@@ -7,6 +7,7 @@ import type { Doubts } from './doubts.ts'
 import { type Entry, slotAt } from './entry.ts'
 import { KeptConnections } from './kept-connections.ts'
 import { LimitQueue } from './limit-queue.ts'
+import { OriginPace } from './origin-pace.ts'
 import { type Owner, OwnerCounts } from './owner-counts.ts'
 import { type Lane, StartQueue } from './start-queue.ts'
 
@@ -23,6 +24,8 @@ export interface RunnerOptions {
   readonly lostMs?: () => number
   /** Whether handshakes of an owner wait for this thread. */
   readonly isCongested: (owner: Owner) => boolean
+  /** Whether further failures of the target would change nothing. */
+  readonly isLost: (id: string) => boolean
   /** The file descriptors that probes and kept connections may take. */
   readonly descriptors?: number | undefined
   /** Maximum number of probes at the same time. By default, as many as there are descriptors for. */
@@ -47,6 +50,7 @@ export class ProbeRunner {
   readonly #queue: StartQueue
   readonly #connections: KeptConnections
   readonly #limits = new Map<CheckLoad, LimitQueue>()
+  readonly #pace = new OriginPace()
   readonly #targets = new OwnerCounts()
   readonly #running = new OwnerCounts()
   #forgotten = sumCounts([])
@@ -108,6 +112,9 @@ export class ProbeRunner {
   /** Calls the entry's `start` when it is its turn. */
   enqueue(entry: Entry): void {
     const { target, hurried, start } = entry
+    // A renewal must not make a target wait that is about to return.
+    if (this.#options.isLost(target.id) ? this.#pace.hasRoom(target) : this.#pace.hasSpareRoom(target))
+      this.#connections.closeIfDue(target.id)
     const isCostly = usesTls(target.check) && !this.#connections.hasIdle(target)
     this.#awaitTurn(entry, 'withdraw', hurried ? 'urgent' : isCostly ? 'costly' : 'cheap', start)
   }
@@ -126,7 +133,10 @@ export class ProbeRunner {
     return true
   }
 
-  /** A probe waits for this thread, and then for the limit of its check if owners share that. One that waits keeps its place. */
+  /**
+   * A probe waits for this thread, then for the limit of its check if owners share that, and then for an origin that is slow. One that
+   * waits keeps its place.
+   */
   #awaitTurn(entry: Entry, withdraw: 'withdraw' | 'withdrawExtra', lane: Lane, start: Entry['start']): void {
     if (entry[withdraw] !== undefined) return
     let waitedFor: SkipReason | undefined
@@ -134,17 +144,27 @@ export class ProbeRunner {
       entry[withdraw] = undefined
       start(waitedFor)
     }
+    const awaitOrigin = (): void => {
+      if (!this.#isPaced(entry) || this.#pace.hasRoom(entry.target)) return void begin()
+      waitedFor = 'still_running'
+      entry[withdraw] = this.#pace.wait(entry, begin)
+    }
     const awaitLimit = (): void => {
       const { check } = entry.target
       const limit = this.#sharedLimitOf(check)
-      if (limit === undefined) return void begin()
-      entry[withdraw] = () => limit.delete(begin)
-      limit.add(begin, lane, entry.target)
-      // If there was room, the probe has begun by now. Otherwise this is what it waits for.
-      waitedFor = this.loadOf(check).refuse(check, this.#options.clock.monotonicMs())
+      if (limit === undefined) return void awaitOrigin()
+      entry[withdraw] = () => limit.delete(awaitOrigin)
+      limit.add(awaitOrigin, lane, entry.target)
+      // If there was room, the probe has gone on by now. Otherwise this is what it waits for.
+      waitedFor ??= this.loadOf(check).refuse(check, this.#options.clock.monotonicMs())
     }
     entry[withdraw] = () => this.#queue.delete(awaitLimit)
     this.#queue.add(awaitLimit, lane, entry.target.owner)
+  }
+
+  /** No probe waits for its origin if its failure could change a vote, or if it costs the origin no handshake. */
+  #isPaced({ target, reached, isRunning }: Entry): boolean {
+    return reached !== 'nothing' && !isRunning && this.#options.isLost(target.id) && !this.#connections.hasIdle(target)
   }
 
   #sharedLimitOf(check: Check): LimitQueue | undefined {
@@ -169,6 +189,7 @@ export class ProbeRunner {
   hasSpareRoom(entry: Entry): boolean {
     const { check, owner } = entry.target
     if (this.#doubts.isCrowded || this.#options.isCongested(owner) || this.#queue.hasWaiting(owner)) return false
+    if (!this.#pace.hasSpareRoom(entry.target)) return false
     return this.refuse(entry, true) === undefined && this.loadOf(check).hasSpareRoom(check)
   }
 
@@ -177,7 +198,10 @@ export class ProbeRunner {
     const { target } = entry
     const load = this.#occupy(target)
     const signal = load.spare
-    const { result, connectMs } = await this.#probeTimed(target, signal, {}, 'quick')
+    const pace = this.#pace.watch(entry, false)
+    const hooks = { onConnect: pace?.onConnect, onHandshake: pace?.onHandshake }
+    const { result, connectMs } = await this.#probeTimed(target, signal, hooks, 'quick')
+    pace?.onEnd(result)
     this.#release(target, load, signal.aborted ? undefined : result)
     const sample = signal.aborted || entry.removed.aborted ? undefined : entry.sampler.takeQuick(result, connectMs)
     // The regular probes must confirm this failure, and an old connection may not show it.
@@ -193,7 +217,13 @@ export class ProbeRunner {
     const signal = entry.abort
     if (!isExtra && entry.newConnections > 0 && this.hasSpareRoom(entry)) this.#connections.close(target.id)
     if (!isExtra && entry.newConnections > 0) entry.newConnections--
-    const watch = this.#doubts.watch(target.id, this.#connections.hasIdle(target))
+    const isOnKept = this.#connections.hasIdle(target)
+    const watch = this.#doubts.watch(target.id, isOnKept)
+    const pace = isOnKept ? undefined : this.#pace.watch(entry, this.#isPaced(entry))
+    const onConnect = (): void => {
+      watch?.onConnect()
+      pace?.onConnect()
+    }
     entry.startedAt = this.#options.clock.monotonicMs()
     const isSample = !isExtra && entry.sampler.isDue(target.check, entry.startedAt)
     const slot = slotAt(entry, entry.startedAt)
@@ -201,7 +231,7 @@ export class ProbeRunner {
     const isCounted = slot !== entry.countedSlot
     entry.countedSlot = slot
     const run = (reuse?: Reuse): Promise<ProbeResult> => {
-      const hooks = { onConnect: watch?.onConnect, reuse }
+      const hooks = { onConnect, onHandshake: pace?.onHandshake, reuse }
       if (!isSample && !isCounted) return this.#options.probe(target, signal, hooks)
       return this.#runToEnd(entry, signal, hooks, { isSample, isCounted })
     }
@@ -218,7 +248,7 @@ export class ProbeRunner {
     const result = signal.aborted ? undefined : ended
     entry.running--
     this.#release(target, load, result)
-    this.#connections.closeInTurn(this.#queue.isBehind || this.#doubts.isCrowded)
+    this.#connections.pickInTurn(this.#queue.isBehind || this.#doubts.isCrowded)
     if (!isExtra) entry.isRunning = false
     // One pause of this process spoils all probes that overlap, and must count as one inconclusive result.
     if (result !== undefined && !(isExtra && result.outcome === 'inconclusive'))
@@ -228,6 +258,7 @@ export class ProbeRunner {
     // The others could only repeat this result, each with a handshake.
     if (result?.outcome === 'success') this.#abort(entry)
     this.#onEnd(entry, isExtra, ended === undefined && !signal.aborted)
+    pace?.onEnd(result)
     this.#admit(load)
   }
 
@@ -266,7 +297,7 @@ export class ProbeRunner {
       if (family !== 'name' || connectTo !== undefined) connectMs ??= Math.max(0, ranMs() - startedAt)
       hooks.onConnect?.()
     }
-    const result = await probe(target, signal, { onConnect, reuse: hooks.reuse }, pace)
+    const result = await probe(target, signal, { ...hooks, onConnect }, pace)
     return { result, connectMs }
   }
 

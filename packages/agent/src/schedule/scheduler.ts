@@ -28,7 +28,8 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  * results contradict it, is retried sooner.
  *
  * While this thread is busy, targets wait in the `StartQueue` instead, because that ends soon, or there are too many for it anyway.
- * They also wait for the limit of a check that several owners use (`LimitQueue`).
+ * They also wait for the limit of a check that several owners use (`LimitQueue`), and if they are down, for an origin that is slow
+ * to make handshakes (`OriginPace`).
  *
  * Waits on the monotonic clock, so setting the system's clock at most moves a turn.
  */
@@ -155,6 +156,7 @@ export class Scheduler {
       abort: undefined,
       countedSlot: undefined,
       newConnections: 0,
+      reached: 'nothing',
       sampler: new Sampler(),
       removed: new ProbeAbort(),
       start: (waitedFor) => this.#fire(entry, waitedFor),

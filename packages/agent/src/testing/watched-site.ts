@@ -4,14 +4,15 @@ import { startProber } from '../prober.ts'
 /** How a probe ends. `connects`: the origin accepts a new connection at once, or else after `connectMs`. `answers`: the response is complete. */
 export const WELL = { outcome: 'success', afterMs: 10, connects: true, answers: true }
 export const ERRING = { ...WELL, outcome: 'failure' }
-export const SILENT = { outcome: 'failure', afterMs: 2500 }
+export const SILENT = { outcome: 'failure', kind: 'silent', afterMs: 2500 }
+export const HUNG = { outcome: 'failure', afterMs: 2500, connects: true }
 export const REFUSED = { outcome: 'failure', afterMs: 1 }
 
 const INIT = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 }
 
 /** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, whether it has a kept connection, and when that was opened. */
 export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_number) => 'web') {
-  const clock = millisecondClock()
+  const { clock = millisecondClock() } = options
   const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, ...INIT, ...timing }
   const targets = sizes
     .flatMap((size, site) => Array(size).fill(`s${site}`))
@@ -23,25 +24,26 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
       number,
     }))
   const world = { origin: options.origin ?? (() => WELL), connects: [], open: new Set(), falls: 0, rounds: 0 }
-  const probe = async ({ number, site }, _surroundings, signal, { onConnect, reuse }) => {
+  const probe = async ({ number, site }, _surroundings, signal, { onConnect, onHandshake, reuse }) => {
     const openedAt = reuse?.idle?.openedAt ?? clock.monotonicMs()
-    const { outcome, afterMs, connects, connectMs, answers, isRateLimited, isPassive } = world.origin(
+    const { outcome, kind, afterMs, connects, connectMs, answers, isRateLimited, isPassive } = world.origin(
       number,
       reuse?.idle !== undefined,
       openedAt,
     )
     if (reuse?.idle === undefined) world.connects.push({ number, site })
-    if (reuse?.idle === undefined && connects) onConnect?.()
+    if (reuse?.idle === undefined && connects) queueMicrotask(() => onConnect?.())
     if (connectMs !== undefined) clock.after(connectMs, () => onConnect?.())
     await new Promise((resolve) => {
       clock.after(afterMs, resolve)
       if (options.endsAborted) signal.addEventListener('abort', resolve)
     })
+    if (reuse?.idle === undefined && answers) onHandshake?.()
     if (reuse !== undefined && answers) {
       reuse.left = reuse.idle ?? { isOpen: true, openedAt, close: () => world.open.delete(reuse.left) }
       world.open.add(reuse.left)
     }
-    return { outcome, reason: outcome, degraded: false, durationMs: afterMs, isRateLimited, isPassive }
+    return { outcome, kind, reason: outcome, degraded: false, durationMs: afterMs, isRateLimited, isPassive }
   }
   const silence = () => !world.isControlRefused && new Promise((resolve) => clock.after(1000, () => resolve(false)))
   const onObservation = (_id, { state }) => {
@@ -96,7 +98,7 @@ export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_nu
 }
 
 /** Other test clocks search all timers for the next one, which takes minutes with a thousand targets. */
-function millisecondClock() {
+export function millisecondClock() {
   const due = new Map()
   let now = 0
   const after = (ms, run) => {

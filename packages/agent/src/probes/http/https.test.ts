@@ -11,7 +11,7 @@ import {
   type ProbeTarget,
 } from '@windrose/health'
 import { type Authority, createAuthority } from '../../testing/certificates.ts'
-import { expectFailure } from '../../testing/served.ts'
+import { expectFailure, runProbe } from '../../testing/served.ts'
 import { CheckFiles } from '../check-files.ts'
 import { probe } from '../probe.ts'
 import { createTrustStore } from '../tls/trust-store.ts'
@@ -186,4 +186,12 @@ describe('an https check', () => {
     const silent = await listen(createTcpServer((socket) => socket.on('error', () => undefined).resume()))
     await expectFailure({ type: 'https', port: silent, verify: true }, 'no TLS handshake in time')
   })
+})
+
+test('a probe reports its handshake before the response, so that a slow application does not count as a slow TLS front', async () => {
+  const seen: unknown[] = []
+  const port = await serve(authority.issue('DNS:www.example.org', 90), seen)
+  const hooks = { onConnect: () => seen.push('connection'), onHandshake: () => seen.push('handshake') }
+  await runProbe({ type: 'https', port, verify: false, host: 'www.example.org' }, undefined, undefined, {}, hooks)
+  expect(seen).toEqual(['connection', 'handshake', 'www.example.org'])
 })

@@ -56,6 +56,7 @@ export function startTls(
     if (!lower.writable) return void attempt.fail(HUNG_UP, 'closed')
     shakeHands(probing, lower, request, (connection) => {
       onDone?.()
+      probing.onHandshake?.()
       onOpen(connection)
     })
   }

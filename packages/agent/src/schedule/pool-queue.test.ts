@@ -1,6 +1,6 @@
 import assert from 'node:assert'
 import { RENEWALS_PER_SECOND, renewalWaitMs } from '@windrose/health'
-import { RenewalQueue } from './renewal-queue.ts'
+import { PoolQueue } from './pool-queue.ts'
 
 test.each([
   ['one pool', [[50]]],
@@ -9,7 +9,7 @@ test.each([
   ['equal pools', Array(3).fill(Array(10).fill(10))],
   ['more sites than renewals in a second', Array(25).fill([9, 2])],
 ])('with %s, no connection waits longer than check says', (_, sites) => {
-  const queue = new RenewalQueue()
+  const queue = new PoolQueue()
   const connections = sites.flatMap((pools, site) =>
     pools.flatMap((ofPool, pool) => {
       const ofSite = pools.reduce((sum, size) => sum + size)
@@ -30,8 +30,8 @@ test.each([
 })
 
 test('a connection that moves to another site leaves nothing behind', () => {
-  const queue = new RenewalQueue()
+  const queue = new PoolQueue()
   queue.add('a', 'fra', 'web')
   queue.add('a', 'iad', 'web')
-  expect([queue.siteCount, queue.take(), queue.siteCount]).toEqual([1, 'a', 0])
+  expect([queue.groupCount, queue.take(), queue.groupCount]).toEqual([1, 'a', 0])
 })

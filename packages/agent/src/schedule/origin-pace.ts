@@ -1,0 +1,111 @@
+import { type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
+import type { Cancel } from '@windrose/system'
+import type { Entry } from './entry.ts'
+import type { Owner } from './owner-counts.ts'
+import { PoolQueue } from './pool-queue.ts'
+
+/** The handshakes that wait for the origins of a site. Each counts with the timeouts that it could cause in a minute. */
+interface Site {
+  /** Those of targets that are down, from the start of their probes. */
+  paced: number
+  /** All others, from the moment at which they have a connection. */
+  others: number
+  readonly waiting: PoolQueue<() => void>
+}
+
+/** What `OriginPace` needs to know of one probe. */
+export interface PaceWatch {
+  readonly onConnect: () => void
+  readonly onHandshake: () => void
+  readonly onEnd: (result: ProbeResult | undefined) => void
+}
+
+/**
+ * Lets the origin set the pace of the TLS handshakes that can wait: those of targets that are down, renewals, and quick samples.
+ * Endpoints often share a TLS front, such as an ingress, that carries their kept connections but not a handshake for each probe. After
+ * one stall, such a front would work only for probes that have given up, and never catch up.
+ *
+ * So few of these handshakes run at each site. An origin that answers gets them as fast as it answers, and one that does not gets far
+ * fewer than at rest. Targets that are down have room of their own, so endpoints that hang take nothing from those that work.
+ */
+export class OriginPace {
+  readonly #sites = new Map<string | undefined, Site>()
+
+  /** Whether the probe of a target that is down may begin. */
+  hasRoom({ site }: ProbeTarget): boolean {
+    return this.#siteOf(site).paced < ROOM
+  }
+
+  /** Whether a renewal or a quick sample may begin. */
+  hasSpareRoom({ site, check }: ProbeTarget): boolean {
+    return !usesTls(check) || this.#siteOf(site).others < ROOM
+  }
+
+  /** For a target without room: calls `start` when it is its turn. Owners and their pools take turns. */
+  wait({ target: { site, owner, pool = '' }, reached }: Entry, start: () => void): Cancel {
+    const { waiting } = this.#siteOf(site)
+    waiting.add(start, groupOf(owner, reached), pool)
+    return () => waiting.delete(start)
+  }
+
+  /** Call it when a probe begins that needs a new connection. `isPaced`: it is one of those that ask `hasRoom`. */
+  watch(entry: Entry, isPaced: boolean): PaceWatch | undefined {
+    const { target } = entry
+    if (!usesTls(target.check)) return undefined
+    const site = this.#siteOf(target.site)
+    const kind = isPaced ? 'paced' : 'others'
+    let reached: Entry['reached'] = 'nothing'
+    let weight = 0
+    const weigh = (isWaiting: boolean): void => {
+      site[kind] -= weight
+      weight = isWaiting ? Math.ceil(60_000 / target.check.timeoutMs) : 0
+      site[kind] += weight
+      if (isPaced && !isWaiting) this.#admit(site, reached === 'handshake' ? target : undefined)
+    }
+    if (isPaced) weigh(true)
+    return {
+      onConnect: () => {
+        reached = 'connection'
+        weigh(true)
+      },
+      onHandshake: () => {
+        reached = 'handshake'
+        weigh(false)
+      },
+      onEnd: (result) => {
+        if (result !== undefined && result.outcome !== 'inconclusive') entry.reached = reached
+        weigh(false)
+      },
+    }
+  }
+
+  /**
+   * Handshakes that hang hold their room for long. So one that is `answered` leaves its room to a target that will probably answer too:
+   * one of its pool, which usually returns as a whole, or one that has answered before.
+   */
+  #admit(site: Site, answered: ProbeTarget | undefined): void {
+    const { waiting } = site
+    if (answered !== undefined && site.paced < ROOM) {
+      const [ofPool] = waiting.itemsOf(groupOf(answered.owner, 'connection'), answered.pool ?? '')
+      const [next] = ofPool === undefined ? waiting.itemsOf(groupOf(answered.owner, 'handshake')) : [ofPool]
+      if (next !== undefined) waiting.delete(next)
+      next?.()
+    }
+    while (waiting.groupCount > 0 && site.paced < ROOM) waiting.take()()
+  }
+
+  #siteOf(name: string | undefined): Site {
+    if (!this.#sites.has(name)) this.#sites.set(name, { paced: 0, others: 0, waiting: new PoolQueue() })
+    return this.#sites.get(name)!
+  }
+}
+
+function groupOf(owner: Owner, reached: Entry['reached']): string {
+  return `${owner ?? ''} ${reached}`
+}
+
+/**
+ * Both kinds together are as many handshakes as the renewals cause in half a timeout. So a front that carries the renewals answers
+ * each before it is late (`Doubts`). With the timeout that `init` writes, that is 12 of each kind.
+ */
+const ROOM: number = 0.95 * 60 * (RENEWALS_PER_SECOND / 4)
