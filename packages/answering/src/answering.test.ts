@@ -3,7 +3,6 @@ import type { Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { startAnswering } from './answering.ts'
-import type { SpareThreads } from './threads/spare-threads.ts'
 import { dgramTransport } from './transport/dgram/dgram-transport.ts'
 
 /** Waits until the server listens, and checks that it has answered one query from the pool of the third service. */
@@ -14,6 +13,17 @@ const THREAD = `
     port.on('message', (message) => message ?? process.exit())
     parentPort.postMessage({ kind: 'listening', addresses: listen })
   })`
+
+const RealWorker = Worker
+let workers: Worker[]
+let threads: jest.SpyInstance
+
+beforeEach(() => {
+  workers = []
+  threads = jest.spyOn(workerThreads, 'Worker')
+  threads.mockImplementation(() => workers[workers.push(new RealWorker(THREAD, { eval: true })) - 1])
+})
+afterEach(() => threads.mockRestore())
 
 function snapshotOf(names: readonly string[]): Snapshot {
   const services = names.map((name, index) => ({ name, index, pools: [{ site: 0, siteName: 'fra', endpoints: [] }] }))
@@ -37,7 +47,6 @@ test('answers are counted for the right service while a snapshot with a large nu
     transport: dgramTransport('a test'),
     tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
     onEvent: () => undefined,
-    spare: { take: () => new Worker(THREAD, { eval: true }), end: () => undefined } as unknown as SpareThreads,
   })
   const counted = () => answering.load().pools.filter(({ answers }) => answers !== 0)
   const both = [{ service: 'service-2', site: 'fra', answers: 2 }]
@@ -50,10 +59,7 @@ test('answers are counted for the right service while a snapshot with a large nu
 })
 
 test('a thread that cannot be started again at once is started later', async () => {
-  const first: Worker[] = []
   const events: string[] = []
-  const RealWorker = Worker
-  const create = (): Worker => new RealWorker(THREAD, { eval: true })
   const answering = await startAnswering({
     listen: [{ address: '127.0.0.1', family: 4, port: 5300 }],
     snapshot: snapshotOf(['web', 'api', 'www']),
@@ -61,15 +67,12 @@ test('a thread that cannot be started again at once is started later', async () 
     transport: dgramTransport('a test'),
     tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
     onEvent: ({ message }) => events.push(message),
-    spare: { take: () => first[first.push(create()) - 1], end: () => undefined } as unknown as SpareThreads,
   })
-  const threads = jest.spyOn(workerThreads, 'Worker').mockImplementation(create)
   threads.mockImplementationOnce(() => {
     throw new Error('no more threads')
   })
-  await first[0]!.terminate()
+  await workers[0]!.terminate()
   while (events.length < 3) await new Promise((resolve) => setTimeout(resolve, 5))
-  threads.mockRestore()
   expect(events).toEqual([
     expect.stringContaining('thread tcp failed: ended'),
     'thread tcp failed: no more threads',
@@ -79,8 +82,6 @@ test('a thread that cannot be started again at once is started later', async () 
 })
 
 test('the response to an update leaves after its snapshot, also if that is sent in slices', async () => {
-  const workers: Worker[] = []
-  const take = () => workers[workers.push(new Worker(THREAD, { eval: true })) - 1]
   const names = Array.from({ length: 1200 }, (_, i) => `service-${i}`)
   const answering = await startAnswering({
     listen: [{ address: '127.0.0.1', family: 4, port: 5300 }],
@@ -90,7 +91,6 @@ test('the response to an update leaves after its snapshot, also if that is sent 
     tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
     onEvent: () => undefined,
     onUpdate: async () => void answering.publish(snapshotOf(names)),
-    spare: { take, end: () => undefined } as unknown as SpareThreads,
   })
   const sentPools = await new Promise((resolve) => {
     jest.spyOn(workers[0], 'postMessage').mockImplementationOnce(() => resolve(answering.load().pools.length))

@@ -5,17 +5,15 @@ import { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 import { QueryLog, type QueryLogSettings } from './query-log/query-log.ts'
 import { type AnswerUpdate, MainRelay } from './relay/main-relay.ts'
 import { HeldSockets } from './sockets/held-sockets.ts'
-import { superviseTcp, TCP_THREAD } from './tcp/supervise-tcp.ts'
+import { superviseTcp } from './tcp/supervise-tcp.ts'
 import { TcpSockets } from './tcp/tcp-sockets.ts'
 import type { AnsweringThread } from './threads/answering-thread.ts'
-import { SpareThreads } from './threads/spare-threads.ts'
 import type { ListenAddress, TcpLimits } from './threads/thread-data.ts'
 import { type CountedLoad, nameLoad } from './threads/thread-load.ts'
 import { ThreadSupervisor } from './threads/thread-supervisor.ts'
 import { WorkerCell } from './threads/worker-cells.ts'
 import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
-import { likelyThread, type TransportChoice } from './transport/choose-transport.ts'
 import type { Transport, TransportStatus } from './transport/transport.ts'
 
 /** Options of `startAnswering`. */
@@ -31,8 +29,6 @@ export interface AnsweringOptions {
   readonly onEvent: (event: AnsweringEvent) => void
   /** Answers an UPDATE whose signature was valid. */
   readonly onUpdate: AnswerUpdate
-  /** Threads that are already loading their code. */
-  readonly spare?: SpareThreads
   /** Sockets that are already open. */
   readonly held?: HeldSockets
   /** Whether another process answers on these sockets until this one is ready. */
@@ -86,15 +82,7 @@ export interface Answering {
  */
 export async function startAnswering(options: AnsweringOptions): Promise<Answering> {
   // No closure may use `options`: it would keep the first snapshot in memory.
-  const {
-    transport,
-    udpThreads,
-    onEvent,
-    onUpdate,
-    spare,
-    held = new HeldSockets(),
-    isSuccessor: warmUp = false,
-  } = options
+  const { transport, udpThreads, onEvent, onUpdate, held = new HeldSockets(), isSuccessor: warmUp = false } = options
   const tcp = withinDescriptors(options.tcp, onEvent)
   const answerUpdate: AnsweringOptions['onUpdate'] = async (update) => {
     const response = await onUpdate(update)
@@ -117,8 +105,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
   let addresses: readonly ListenAddress[]
   try {
     // All threads load their code at once, because that takes longest.
-    for (const thread of threads) thread.load(spare)
-    spare?.end()
+    for (const thread of threads) thread.load()
     addresses = await startTcp()
     await udp.start(addresses)
   } catch (error) {
@@ -161,11 +148,6 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
       await queryLog.stop()
     },
   }
-}
-
-/** Lets the first threads load their code, long before `startAnswering` needs them. */
-export function loadSpareThreads(choice: TransportChoice): SpareThreads {
-  return new SpareThreads([TCP_THREAD, likelyThread(choice)])
 }
 
 function listenersOf({ listen, proxyProtocol }: AnsweringOptions): readonly ListenAddress[] {

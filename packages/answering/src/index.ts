@@ -10,7 +10,6 @@
 export {
   type Answering,
   type AnsweringOptions,
-  loadSpareThreads,
   startAnswering,
   type ThreadStatus,
 } from './answering.ts'

@@ -3,7 +3,7 @@ import type { ListenAddress, TcpLimits } from '../threads/thread-data.ts'
 import type { ThreadSupervisor } from '../threads/thread-supervisor.ts'
 import type { TcpSockets } from './tcp-sockets.ts'
 
-export const TCP_THREAD: URL = new URL('./tcp-thread.js', import.meta.url)
+const TCP_THREAD: URL = new URL('./tcp-thread.js', import.meta.url)
 
 /** Adds the TCP thread. Returns a function that starts it and resolves to its addresses, or throws a ListenError. */
 export function superviseTcp(

@@ -9,7 +9,6 @@ import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
 import { widenCount } from '../widen-count.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
-import type { SpareThreads } from './spare-threads.ts'
 import { ThreadCells } from './thread-cells.ts'
 import type { ListenOutcome, SnapshotMessage, ThreadData } from './thread-data.ts'
 import { LOAD_LAYOUT } from './thread-load.ts'
@@ -55,11 +54,9 @@ export class AnsweringThread {
     this.#events = parts.events
   }
 
-  /**
-   * Starts loading the worker's code, which takes a while, so that `start` is faster later. Uses a spare worker if there is one.
-   */
-  load(spare?: SpareThreads): Worker {
-    const worker = spare?.take(this.#file) ?? new Worker(keptFile(this.#file), { name: this.name })
+  /** Starts loading the worker's code, which takes a while, so that `start` is faster later. */
+  load(): Worker {
+    const worker = new Worker(keptFile(this.#file), { name: this.name })
     this.#worker = worker
     this.#lastWord = 'ended without an error'
     worker.on('error', (error) => {

@@ -1,6 +1,6 @@
 import { loadLibc } from '@windrose/system'
-import { DGRAM_THREAD, dgramTransport } from './dgram/dgram-transport.ts'
-import { MMSG_THREAD, mmsgTransport } from './mmsg/mmsg-transport.ts'
+import { dgramTransport } from './dgram/dgram-transport.ts'
+import { mmsgTransport } from './mmsg/mmsg-transport.ts'
 import { selfTest } from './mmsg/self-test.ts'
 import type { Transport } from './transport.ts'
 
@@ -20,9 +20,4 @@ export async function chooseTransport(choice: TransportChoice): Promise<Transpor
   }
   if (choice === 'mmsg') throw new Error(`batched UDP (--transport mmsg) does not work here: ${problem}`)
   return dgramTransport(problem ?? 'batched UDP does not work here')
-}
-
-/** The entry file of the UDP threads that a choice most likely leads to. */
-export function likelyThread(choice: TransportChoice): URL {
-  return choice === 'dgram' ? DGRAM_THREAD : MMSG_THREAD
 }

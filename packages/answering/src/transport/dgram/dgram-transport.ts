@@ -4,7 +4,7 @@ import type { ListenAddress } from '../../threads/thread-data.ts'
 import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
 import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
 
-export const DGRAM_THREAD: URL = new URL('./dgram-thread.js', import.meta.url)
+const DGRAM_THREAD: URL = new URL('./dgram-thread.js', import.meta.url)
 
 /** UDP on node:dgram, which works everywhere: one thread that opens its own sockets. */
 export function dgramTransport(reason: string): Transport {

@@ -18,7 +18,7 @@ import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
 import { arenaOctets, heldPackets, packetRoom } from './arena.ts'
 import { routedSender } from './datagram-route.ts'
 
-export const MMSG_THREAD: URL = new URL('./mmsg-thread.js', import.meta.url)
+const MMSG_THREAD: URL = new URL('./mmsg-thread.js', import.meta.url)
 
 /** What a batched thread gets besides the common start data. The main thread owns the sockets. */
 export interface MmsgOrder {

@@ -1,4 +1,3 @@
-import { loadSpareThreads } from '@windrose/answering'
 import type { Logger } from 'pino'
 import { MAP_BUILD } from '../../version.ts'
 import { compileThread } from '../threads/compile-thread.ts'
@@ -23,18 +22,7 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
     import('./start-process.ts'),
     import('@windrose/answering'),
   ])
-  const spare = loadSpareThreads(options.transport ?? 'auto')
-  try {
-    return await startProcess({
-      ...options,
-      log,
-      compiler,
-      startAnswering: (answering) => startAnswering({ ...answering, spare }),
-    })
-  } catch (error) {
-    spare.end()
-    throw error
-  }
+  return startProcess({ ...options, log, compiler, startAnswering })
 }
 
 /** Like StartOptions, but the log may still be loading. */

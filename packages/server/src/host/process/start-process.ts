@@ -26,7 +26,7 @@ import { inheritXdp, openXdp } from '../xdp/open-xdp.ts'
 import { type RunningServer, runProcess, type StartOptions } from './run-process.ts'
 import { watchAddresses } from './watch-addresses.ts'
 
-/** With the threads that `serve.ts` has begun to load. */
+/** With the thread that `serve.ts` has begun to load. */
 export interface ProcessOptions extends StartOptions {
   readonly compiler: Compiler
   readonly startAnswering: (options: AnsweringOptions) => Promise<Answering>
