@@ -4,16 +4,14 @@ import { runInNewContext } from 'node:vm'
 import { loadLibc } from './libc.ts'
 
 /** mallopt(3). */
-const M_TRIM_THRESHOLD = -1
 const M_MMAP_THRESHOLD = -3
+const M_MMAP_MAX = -4
 
-/** Larger blocks come from the system each time. glibc no longer adapts this limit once any of its limits was set. */
-const BLOCK_OCTETS_MAX: number = 8 * 1024 * 1024
-
-/** Free octets that glibc may keep for each thread. By itself it allows twice the largest block that was freed: a geo database. */
-const SPARE_OCTETS = { idle: 256 * 1024, busy: 16 * 1024 * 1024 } as const
-
-const LARGE_SERVER_OCTETS: number = 160 * 1024 * 1024
+/** Node gives each TLS socket a buffer of this size. If it comes straight from the system, only its used pages take memory. */
+const BLOCK_OCTETS = 65_536
+/** Linux allows a process 65,530 mappings, and V8 aborts if it gets none. */
+const BLOCKS_MAX = 20_000
+const RETURN_MS = 5000
 
 /** The pause of a collection grows with the heap, and what a start leaves behind matters only beside a small one. */
 const HEAP_OCTETS_MAX: number = 32 * 1024 * 1024
@@ -21,27 +19,13 @@ const HEAP_OCTETS_MAX: number = 32 * 1024 * 1024
 /** By then the first answers are given, and the first probes are made. */
 const SETTLED_MS = 1500
 
-/**
- * Call it when a thread for heavy work starts. Until `returnMemory`, a large server then uses freed memory again without asking
- * the system. A small one would gain no time, and some of that memory is never returned.
- */
-export async function holdMemory(): Promise<void> {
-  if (process.memoryUsage.rss() < LARGE_SERVER_OCTETS) return
+/** From now on, regularly returns free memory to the system. glibc would keep what closed connections and ended threads have used. */
+export async function keepReturningMemory(): Promise<void> {
   const libc = await loadLibc()
   if ('problem' in libc) return
-  libc.mallopt(M_MMAP_THRESHOLD, BLOCK_OCTETS_MAX)
-  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS.busy)
-}
-
-/**
- * Returns the memory of ended threads to the system, which glibc would keep: a fifth of a small server's after 60 reloads. Takes
- * up to 10 ms.
- */
-export async function returnMemory(): Promise<void> {
-  const libc = await loadLibc()
-  if ('problem' in libc) return
-  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS.idle)
-  libc.malloc_trim(0)
+  libc.mallopt(M_MMAP_THRESHOLD, BLOCK_OCTETS)
+  libc.mallopt(M_MMAP_MAX, BLOCKS_MAX)
+  setInterval(() => libc.malloc_trim(0), RETURN_MS).unref()
 }
 
 let collect: (() => void) | undefined

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 import type { Snapshot } from '@windrose/nameserver'
-import { collectGarbage, returnMemory } from '@windrose/system'
+import { collectGarbage } from '@windrose/system'
 import { WorkerCell } from './worker-cells.ts'
 
 /**
@@ -36,8 +36,6 @@ export class SnapshotCollector {
         await pause(STEP_MS)
       }
       collectGarbage()
-      await pause(STEP_MS)
-      await returnMemory()
     }
     this.#isCollecting = false
   }

@@ -6,9 +6,11 @@ import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { interruptible } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AGENT } from '../verbs/start.ts'
+import { saveMemory } from './save-memory.ts'
 
 /** Runs an agent until a signal ends it. */
 export async function agent(input: InputOf<typeof AGENT>): Promise<void> {
+  await saveMemory('agent')
   const { store, username, passwordFile, caFile, certFile, keyFile, serverName, keys, signingKey, control } = input
   const { sentinelUsername, sentinelPasswordFile } = input
   const login = { username, passwordFile, sentinelUsername, sentinelPasswordFile }

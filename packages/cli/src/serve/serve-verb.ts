@@ -1,16 +1,18 @@
 import { ListenError } from '@windrose/answering'
 import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
-import { returnMemory, shrinkHeapSoon, yieldHelpers } from '@windrose/system'
+import { shrinkHeapSoon, yieldHelpers } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SERVE } from '../verbs/start.ts'
+import { saveMemory } from './save-memory.ts'
 
 /**
  * Starts the server and resolves when it answers. From then on it is controlled by signals. If it cannot start, throws a
  * CommandFailure with the documented exit code.
  */
 export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
+  await saveMemory('serve')
   yieldHelpers()
   const log = createLog()
   const { config: configFile, listen, transport, takeover = false } = input
@@ -29,7 +31,7 @@ export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
     handleSignals(server, await log)
     process.off('SIGHUP', noteChange)
     await server.ready
-    void shrinkHeapSoon().then(returnMemory)
+    void shrinkHeapSoon()
     if (isChanged) void server.reload('SIGHUP')
   } catch (error) {
     await server?.stop()

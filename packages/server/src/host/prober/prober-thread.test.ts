@@ -1,8 +1,6 @@
-import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { Worker } from 'node:worker_threads'
 import type { Prober } from '@windrose/agent'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import type { Logger } from 'pino'
@@ -145,29 +143,6 @@ test('a thread that cannot be started again at once is started later', async () 
   entry.href = `data:text/javascript,throw new Error('started')`
   await until(() => logged.length === 3)
   expect(logged[2]).toContain('Error: started')
-})
-
-describe('the room for young objects', () => {
-  const code = `import { resourceLimits } from 'node:worker_threads'; throw new Error(resourceLimits.maxYoungGenerationSizeMb)`
-  const entry = new URL(`data:text/javascript,${code}`)
-  afterEach(() => jest.restoreAllMocks())
-
-  async function loggedWithin(bytes) {
-    jest.spyOn(process, 'constrainedMemory').mockReturnValue(bytes)
-    const logged: string[] = []
-    start(entry, logged).setTargets([targetOf(1)], [])
-    await until(() => logged.length > 0)
-    return logged[0]
-  }
-
-  test.each([0, 2 ** 31])('is 48 MB on any Node.js, if the limit of the container is %d', async (bytes) => {
-    expect(await loggedWithin(bytes)).toContain('Error: 48')
-  })
-
-  test('is the default of Node.js in a container of 1 GiB', async () => {
-    const [byDefault] = await once(new Worker(entry), 'error')
-    expect(await loggedWithin(2 ** 30)).toContain(`Error: ${byDefault.message}`)
-  })
 })
 
 test.each(['setTargets', 'changeTargets'])(

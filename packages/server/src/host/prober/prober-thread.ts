@@ -1,5 +1,4 @@
-import { totalmem } from 'node:os'
-import { type ResourceLimits, Worker } from 'node:worker_threads'
+import { Worker } from 'node:worker_threads'
 import {
   ALONE,
   Observations,
@@ -26,15 +25,6 @@ interface ProberThreadOptions extends ProberOptions {
  */
 export function startProberThread(options: ProberThreadOptions): Prober {
   return new ProberThread(options)
-}
-
-/**
- * On a large machine, Node.js 24 allows 192 MB for young objects, and thousands of checks fill them. With up to 1 GiB of memory
- * it allows at most 48 MB, so there the limit could only raise the default.
- */
-function heapLimits(): ResourceLimits {
-  const bytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY)
-  return bytes > 2 ** 30 ? { maxYoungGenerationSizeMb: 48 } : {}
 }
 
 /** If the thread dies or hangs, a new one continues with its saved state. */
@@ -211,7 +201,6 @@ class ProberThread implements Prober {
     const worker = new Worker(keptFile(entry), {
       workerData: { name, vantage, resolvers, localDir, descriptors, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
-      resourceLimits: heapLimits(),
     })
     let reason = 'it exited or hung without an error'
     worker.on('message', (report: ProberMessage) => this.#take(report))

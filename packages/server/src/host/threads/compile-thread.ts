@@ -7,7 +7,6 @@ import {
   type ConfigurationFiles,
 } from '@windrose/snapshot'
 import { type Clock, realClock } from '@windrose/system'
-import { limitHeapGrowth } from './heap-growth.ts'
 import { type TaskFailure, type TaskOptions, TaskThread } from './task-thread.ts'
 
 /** What the compile thread gets. */
@@ -31,13 +30,7 @@ export function compileThread(
   clock: Clock = realClock,
   entry: URL = new URL('./compile-worker.js', import.meta.url),
 ): CompileThread {
-  const thread = new TaskThread(clock, {
-    name: 'compile',
-    entry,
-    // Compiling makes many short-lived objects. With more room for them, the garbage collector copies fewer.
-    resourceLimits: { maxYoungGenerationSizeMb: 12 },
-    onWork: limitHeapGrowth(clock),
-  })
+  const thread = new TaskThread(clock, { name: 'compile', entry })
   const run = <Result>(task: CompileTask, options: TaskOptions): Promise<Result | CompileRefusal> =>
     thread.run<Result>(task, options).then(
       (outcome) => ('answer' in outcome ? outcome.answer : refusal(explain(outcome), 'ended')),

@@ -1,13 +1,11 @@
 import { type ResourceLimits, Worker } from 'node:worker_threads'
-import { type Cancel, type Clock, holdMemory, keptFile, returnMemory, within } from '@windrose/system'
+import { type Cancel, type Clock, keptFile, within } from '@windrose/system'
 
 export interface ThreadOptions {
   readonly name: string
   /** Its code calls `answerTasks`. Before an answer it may post `'loaded'`. */
   readonly entry: URL
-  readonly resourceLimits: ResourceLimits
-  /** Called when the thread has posted `'loaded'`. Returns a function that is called at the end of that task. */
-  readonly onWork?: () => Cancel
+  readonly resourceLimits?: ResourceLimits
 }
 
 export interface TaskOptions {
@@ -52,7 +50,6 @@ export class TaskThread {
   #thread: { readonly worker: Worker; readonly file: URL; endsAtRest?: boolean } | undefined
   #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
   #cancelIdleEnd: Cancel | undefined
-  #endWork: Cancel | undefined
   #isWorking = false
   #isStopped = false
 
@@ -119,7 +116,6 @@ export class TaskThread {
     const { task, deadlineMs, isLast } = job
     const worker = this.#demandWorker()
     if (job.endsAtRest) this.#thread!.endsAtRest = true
-    void holdMemory()
     worker.postMessage(task)
     let cancelDeadline: Cancel | undefined
     const outcome = await new Promise<Outcome>((end) => {
@@ -127,8 +123,6 @@ export class TaskThread {
       if (deadlineMs !== undefined) cancelDeadline = this.#clock.after(deadlineMs, () => end({ failure: 'late' }))
     })
     cancelDeadline?.()
-    this.#endWork?.()
-    this.#endWork = undefined
     this.#running = undefined
     job.resolve(outcome)
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
@@ -146,22 +140,19 @@ export class TaskThread {
   }
 
   #start(file: URL): Worker {
-    const { name, resourceLimits } = this.#options
+    const { name, resourceLimits = {} } = this.#options
     const worker = new Worker(file, { name, resourceLimits })
     const isPresent = (): boolean => this.#thread?.worker === worker
     worker.on('message', (answer) => {
       if (!isPresent()) return
-      if (answer === 'loaded') {
-        this.#endWork = this.#options.onWork?.()
-        this.#running?.job.onLoaded?.()
-      } else if (answer === 'small' || answer === 'large') this.#rest(answer)
+      if (answer === 'loaded') this.#running?.job.onLoaded?.()
+      else if (answer === 'small' || answer === 'large') this.#rest(answer)
       else this.#running?.end({ answer })
     })
     worker.on('error', ({ message }) => {
       if (isPresent()) this.#running?.end({ failure: 'crashed', message })
     })
     worker.on('exit', (code) => {
-      void returnMemory()
       if (!isPresent()) return
       this.#thread = undefined
       this.#running?.end({ failure: 'exited', code })
@@ -174,7 +165,6 @@ export class TaskThread {
     if (this.#running !== undefined) return
     const { file, endsAtRest } = this.#thread!
     if (size === 'large' || endsAtRest || file.href !== keptFile(this.#options.entry).href) void this.#endThread()
-    else void returnMemory()
   }
 
   async #endThread(): Promise<void> {

@@ -18,8 +18,7 @@ export class WhatIfThread implements WhatIfRunner {
     this.#thread = new TaskThread(clock, {
       name: 'what-if',
       entry,
-      // An incident starts this thread just when the prober needs most memory.
-      resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: 24 },
+      resourceLimits: { maxOldGenerationSizeMb: megabytes },
     })
   }
 

@@ -11,7 +11,7 @@ import {
 } from '@windrose/answering'
 import { Capability, dropCapabilities, hasCapability, type Libc, loadLibc } from '@windrose/system'
 import type { Logger } from 'pino'
-import { inheritedSockets } from '../process/supervisor.ts'
+import { startAgain } from '../process/start-again.ts'
 
 /** What only attaching needs. */
 const CAPABILITIES: readonly number[] = Object.values(Capability)
@@ -42,7 +42,8 @@ export async function openXdp(
   }
   if (!mayStartAgain || !hasGrant(libc, names.length > 0)) return interfaces
   if (passed === undefined && dropCapabilities(libc, CAPABILITIES)) {
-    startAgain(libc, attachmentsOf(interfaces).flatMap(descriptorsOf), { [VARIABLE]: JSON.stringify(interfaces) })
+    const fds = attachmentsOf(interfaces).flatMap(descriptorsOf)
+    startAgain(libc, { fds, variables: { [VARIABLE]: JSON.stringify(interfaces) } })
   }
   const message =
     'cannot give up the capabilities for AF_XDP; run as another user than root, and allow capset and execve'
@@ -75,17 +76,4 @@ export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly X
   })
   for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
   return interfaces
-}
-
-/**
- * Replaces the program of this process by a new run of itself, with the same pid, arguments and streams. It keeps the sockets from
- * systemd and `fds`. Returns only if that fails.
- */
-function startAgain(libc: Libc, fds: readonly number[], more: Readonly<Record<string, string>>): void {
-  const environment = { ...process.env, ...more }
-  const kept = [0, 1, 2, ...inheritedSockets({ ...environment }), ...fds]
-  setCloseOnExec(libc, kept, false)
-  const args = [process.execPath, ...process.execArgv, ...process.argv.slice(1), null]
-  libc.execve(process.execPath, args, [...Object.entries(environment).map(([name, value]) => `${name}=${value}`), null])
-  setCloseOnExec(libc, kept, true)
 }
