@@ -7,9 +7,9 @@ import { gzipSync } from 'node:zlib'
 import { composeMmdb, openDatabase } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { interruptible } from '../surroundings.ts'
-import { readBody } from './download.ts'
 import { registryOf } from './npm-registry.ts'
 import { repeat } from './repeat.ts'
+import { findSizeLimit } from './size-limit.ts'
 import { updateGeo } from './update-geo.ts'
 
 const compose = (year, record) =>
@@ -96,8 +96,35 @@ test('a registry that is not a URL is refused', async () => {
   await expect(update({ package: 'p' })).rejects.toThrow('invalid registry')
 })
 
-test('a download ends at its limit', async () => {
-  await expect(readBody(new Response(Buffer.alloc(2 << 20)), 1 << 20)).rejects.toThrow('larger than 1 MiB')
+test.each([
+  ['a large download', 165, Buffer.alloc(2 << 20), 1],
+  ['a small download that unpacks to a large file', 165, gzipSync(Buffer.alloc(2 << 20)), 1],
+  ['any download', 100, CITY, 0],
+])('%s is refused if only %d MB of memory are free', async (_, free, body, fits) => {
+  jest.spyOn(process, 'availableMemory').mockReturnValue(free << 20)
+  bodies = [body]
+  await expect(update({ url: origin })).rejects.toThrow(`${free} MB are free, which is enough for a file of ${fits} MB`)
+  expect(readdirSync(join(folder, 'state'))).toEqual([])
+})
+
+test("DB-IP's file is not even requested on a machine of 512 MB", async () => {
+  jest.spyOn(process, 'availableMemory').mockReturnValue(400 << 20)
+  jest.replaceProperty(process, 'env', {
+    ...process.env,
+    https_proxy: origin,
+    HTTPS_PROXY: origin,
+    no_proxy: '',
+    NO_PROXY: '',
+  })
+  await expect(update({ to: join(folder, 'state/regions.mmdb') })).rejects.toThrow('not enough memory')
+})
+
+test("DB-IP's file fits into 600 MB, and no machine takes a file above 1 GiB", () => {
+  expect(findSizeLimit(600 << 20).octets).toBeGreaterThan(134e6)
+  expect(findSizeLimit(2 ** 40)).toMatchObject({
+    octets: 2 ** 30,
+    refusal: { message: 'the database is larger than 1024 MiB' },
+  })
 })
 
 test.each([

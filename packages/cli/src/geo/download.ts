@@ -4,6 +4,7 @@ import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/con
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
+import { findSizeLimit, type SizeLimit } from './size-limit.ts'
 
 /** The source of a database: a URL, MaxMind with an account, or an npm package. Without any it is `DBIP_URL`. */
 export interface GeoSource {
@@ -18,6 +19,7 @@ export interface GeoSource {
 
 /** DB-IP publishes a file at the beginning of each month. */
 const DBIP_URL = 'https://download.db-ip.com/free/dbip-city-lite-{month}.mmdb.gz'
+const DBIP_OCTETS = 134e6
 
 export function isDefaultSource({ url, edition, package: name }: GeoSource): boolean {
   return (url ?? edition ?? name) === undefined
@@ -26,17 +28,21 @@ export function isDefaultSource({ url, edition, package: name }: GeoSource): boo
 /** Downloads a database: one file, or all those of an archive. Throws a CommandFailure that says what to do. */
 export async function downloadDatabase(source: GeoSource): Promise<Uint8Array[]> {
   const { url, edition, account, key } = source
-  if (url !== undefined || isDefaultSource(source)) return databasesIn(await downloadMonthly(url ?? DBIP_URL))
-  if (edition === undefined) return downloadPackage(source.package!)
+  const limit = findSizeLimit()
+  // A small machine need not download the file each week to find that out.
+  if (isDefaultSource(source) && limit.octets < DBIP_OCTETS) throw limit.refusal
+  if (url !== undefined || isDefaultSource(source))
+    return databasesIn(await downloadMonthly(url ?? DBIP_URL, limit), limit)
+  if (edition === undefined) return downloadPackage(source.package!, limit)
   if (account === undefined || key === undefined) {
     throw new CommandFailure('--edition needs MAXMIND_ACCOUNT_ID and MAXMIND_LICENSE_KEY', ExitCode.usage)
   }
   const headers = { authorization: `Basic ${Buffer.from(`${account}:${key}`).toString('base64')}` }
   const file = new URL(`https://download.maxmind.com/geoip/databases/${edition}/download?suffix=tar.gz`)
-  return databasesIn(await download(file, { headers, login: 'the account ID and the licence key' }))
+  return databasesIn(await download(file, { headers, login: 'the account ID and the licence key', limit }), limit)
 }
 
-async function downloadMonthly(template: string): Promise<Buffer> {
+async function downloadMonthly(template: string, limit: SizeLimit): Promise<Buffer> {
   const today = new Date()
   const [current, last] = [0, 1].map((ago) => {
     const month = new Date(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - ago)).toISOString().slice(0, 7)
@@ -45,15 +51,15 @@ async function downloadMonthly(template: string): Promise<Buffer> {
     // The text may contain a password.
     throw new CommandFailure('invalid --url: expected one such as https://example.com/city.mmdb', ExitCode.usage)
   }) as [URL, URL]
-  const request = { login: 'the login in the URL' }
+  const request = { login: 'the login in the URL', limit }
   return download(current, current.href === last.href ? request : { ...request, ifMissing: last })
 }
 
 /** Downloads the database in the latest version of a package. Contacts only the configured registry, also for the file. */
-async function downloadPackage(name: string): Promise<Uint8Array[]> {
+async function downloadPackage(name: string, limit: SizeLimit): Promise<Uint8Array[]> {
   const { url, headers, proxies } = registryOf(name)
   if (!URL.canParse(url)) throw new CommandFailure('invalid registry in the configuration of npm: expected a URL')
-  const request = { headers, proxies, login: 'the token in .npmrc' }
+  const request = { headers, proxies, login: 'the token in .npmrc', limit }
   const accept = 'application/vnd.npm.install-v1+json'
   const document = await download(new URL(name.replace('/', '%2f'), url), {
     ...request,
@@ -70,9 +76,9 @@ async function downloadPackage(name: string): Promise<Uint8Array[]> {
   const octets = await download(new URL(`./${path.replace(/^\/+/, '')}`, url), request)
   const found = `sha512-${createHash('sha512').update(octets).digest('base64')}`
   if (found !== integrity) throw new CommandFailure(`${name}@${version} is damaged: its checksum is ${found}`)
-  const plain = unpack(octets)
+  const plain = unpack(octets, limit)
   const composed = composeGeoipCountry(readTar(plain) ?? new Map(), version)
-  return composed === undefined ? databasesIn(plain) : [composed]
+  return composed === undefined ? databasesIn(plain, limit) : [composed]
 }
 
 /** Reads the abbreviated metadata of a package. Undefined for anything else, such as a login page. */
@@ -91,6 +97,7 @@ interface Request {
   readonly proxies?: Proxies
   /** What to check if the server refuses the login. */
   readonly login: string
+  readonly limit: SizeLimit
   readonly ifMissing?: URL
 }
 
@@ -100,7 +107,7 @@ async function download(given: URL, { ifMissing, ...request }: Request): Promise
   const place = `${url.origin}${url.pathname}`
   try {
     const response = await fetchByProxy(url, init, request.proxies ?? proxiesOf())
-    if (response.ok) return await readBody(response)
+    if (response.ok) return await readBody(response, request.limit)
     await response.body?.cancel()
     if (response.status === 404 && ifMissing !== undefined) return await download(ifMissing, request)
     const hint = response.status === 401 ? `; check ${request.login}` : ''
@@ -114,33 +121,30 @@ async function download(given: URL, { ifMissing, ...request }: Request): Promise
 
 const TIMEOUT_MS = 300_000
 
-/** For a download, and for what it unpacks to. DB-IP City Lite has 134 MB. */
-const OCTETS_MAX = 1 << 30
-
-/** Rejects if the body is longer than `max` octets. */
-export async function readBody({ body }: Response, max: number = OCTETS_MAX): Promise<Buffer> {
+async function readBody({ body, headers }: Response, limit: SizeLimit): Promise<Buffer> {
   const chunks: Uint8Array[] = []
   let length = 0
   for await (const chunk of body ?? []) {
     length += chunk.length
-    if (length > max) throw new Error(`the file is larger than ${max >> 20} MiB`)
+    if (Math.max(length, Number(headers.get('content-length'))) > limit.octets) throw limit.refusal
     chunks.push(chunk)
   }
   return Buffer.concat(chunks)
 }
 
-function unpack(octets: Buffer): Buffer {
+function unpack(octets: Buffer, limit: SizeLimit): Buffer {
   if (octets[0] !== 0x1f || octets[1] !== 0x8b) return octets
   try {
-    return gunzipSync(octets, { maxOutputLength: OCTETS_MAX })
+    return gunzipSync(octets, { maxOutputLength: limit.octets })
   } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') throw limit.refusal
     throw new CommandFailure(`cannot unpack the download, keeping the current database: ${(error as Error).message}`)
   }
 }
 
 /** Finds the databases in a download: a plain file, gzipped, or in a gzipped tar, as MaxMind and npm pack them. */
-function databasesIn(octets: Buffer): Uint8Array[] {
-  const plain = unpack(octets)
+function databasesIn(octets: Buffer, limit: SizeLimit): Uint8Array[] {
+  const plain = unpack(octets, limit)
   const found = [...(readTar(plain) ?? [])].filter(([name]) => name.endsWith('.mmdb'))
   return found.length === 0 ? [plain] : found.map(([, file]) => file)
 }

@@ -1,5 +1,5 @@
-import { composeMmdb } from '@windrose/geo'
-import type { Prefix } from '@windrose/ip'
+import { composeFromTrie, MmdbData } from '@windrose/geo'
+import { BinaryTrie } from '@windrose/ip'
 
 /**
  * Converts MaxMind's country data in the format of the npm package geoip-country to an MMDB. Undefined if the files are from
@@ -12,37 +12,33 @@ export function composeGeoipCountry(files: ReadonlyMap<string, Buffer>, version:
   const ipv4 = files.get('package/data/geoip-country.dat')
   const ipv6 = files.get('package/data/geoip-country6.dat')
   if (ipv4 === undefined || ipv6 === undefined) return undefined
-  const entries = [...readRanges(ipv4, 4), ...readRanges(ipv6, 8)]
+  const [trie, data] = [new BinaryTrie(), new MmdbData()]
+  const leaves = new Map<string, number>()
+  const leafOf = (code: string): number => {
+    if (!leaves.has(code)) leaves.set(code, data.addRecord({ country: { iso_code: code } }) + 1)
+    return leaves.get(code)!
+  }
+  const [root4, root6] = [addRanges(trie, ipv4, 4, leafOf), addRanges(trie, ipv6, 8, leafOf)]
+  const root = trie.withPrefix(root6, { address: new Uint8Array(16), length: 96 }, root4)
   // The version ends in the time of the build: 5.0.202609260156.
   const [, year, month, day] = /(\d{4})(\d\d)(\d\d)\d{4}$/.exec(version) ?? []
   const buildEpoch = Date.UTC(Number(year), Number(month) - 1, Number(day)) / 1000
-  return composeMmdb({ databaseType: 'GeoLite2-Country', buildEpoch, ipVersion: 6, recordSize: 28, entries })
+  const header = { databaseType: 'GeoLite2-Country', buildEpoch, ipVersion: 6, recordSize: 28 } as const
+  return composeFromTrie(header, { trie, root, data })
 }
 
-function* readRanges(
-  octets: Buffer,
-  size: 4 | 8,
-): Generator<{ prefix: Prefix; record: { country: { iso_code: string } } }> {
+/** Returns the root. It makes each node once: adding a million prefixes one by one would leave a gigabyte of old paths. */
+function addRanges(trie: BinaryTrie, octets: Buffer, size: 4 | 8, leafOf: (code: string) => number): number {
   const read = (at: number): bigint => (size === 4 ? BigInt(octets.readUInt32BE(at)) : octets.readBigUInt64BE(at))
-  const records = new Map<string, { country: { iso_code: string } }>()
-  for (let at = 0; at + 2 * size + 2 <= octets.length; at += 2 * size + 2) {
-    const code = octets.toString('latin1', at + 2 * size, at + 2 * size + 2)
-    const record = records.get(code) ?? { country: { iso_code: code } }
-    records.set(code, record)
-    for (const prefix of prefixesOf(read(at), read(at + size), size)) yield { prefix, record }
+  const length = 2 * size + 2
+  let at = 0
+  const add = (first: bigint, last: bigint): number => {
+    while (at + length <= octets.length && read(at + size) < first) at += length
+    if (at + length > octets.length || read(at) > last) return 0
+    if (read(at) <= first && read(at + size) >= last)
+      return leafOf(octets.toString('latin1', at + 2 * size, at + length))
+    const middle = (first + last) >> 1n
+    return trie.join(add(first, middle), add(middle + 1n, last))
   }
-}
-
-/** The smallest set of prefixes that covers the range exactly. */
-function* prefixesOf(first: bigint, last: bigint, size: 4 | 8): Generator<Prefix> {
-  const bits = size * 8
-  for (let start = first; start <= last; ) {
-    let free = 0
-    while (free < bits && (start & (1n << BigInt(free))) === 0n && start + (1n << BigInt(free + 1)) - 1n <= last) free++
-    const address = Buffer.alloc(size === 4 ? 4 : 16)
-    if (size === 4) address.writeUInt32BE(Number(start))
-    else address.writeBigUInt64BE(start)
-    yield { address, length: bits - free }
-    start += 1n << BigInt(free)
-  }
+  return add(0n, (1n << BigInt(8 * size)) - 1n)
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Worker } from 'node:worker_threads'
-import { keepProgram, returnMemory } from '@windrose/system'
+import { keepProgram } from '@windrose/system'
 import { buildSync } from 'esbuild'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { TaskThread } from './task-thread.ts'
@@ -29,9 +29,9 @@ beforeAll(() => {
   subscribe('worker_threads', noteWorker)
 })
 beforeEach(() => {
-  thread = new TaskThread(clock, { name: 'test', entry: pathToFileURL(outfile), resourceLimits: {} })
+  thread = new TaskThread(clock, { name: 'test', entry: pathToFileURL(outfile) })
 })
-afterEach(() => thread.stop().then(returnMemory))
+afterEach(() => thread.stop())
 afterAll(() => {
   unsubscribe('worker_threads', noteWorker)
   rmSync(folder, { recursive: true })

@@ -1,0 +1,32 @@
+import { freemem } from 'node:os'
+import { CommandFailure } from '../exit-code.ts'
+
+/** The largest download, and the most that it may unpack to. */
+export interface SizeLimit {
+  readonly octets: number
+  /** The error for a file that is larger. */
+  readonly refusal: CommandFailure
+}
+
+const MB = 1 << 20
+const OCTETS_MAX: number = 1024 * MB
+/** An update takes this much besides what the process has at its start, and so many times the size of the unpacked file. */
+const BASE_OCTETS: number = 160 * MB
+const COPIES = 3.3
+
+/** An update often runs beside a server, and must not take the memory that the server needs. Call it before the download. */
+export function findSizeLimit(freeOctets: number = freeMemory()): SizeLimit {
+  const octets = Math.floor(Math.max(0, freeOctets - BASE_OCTETS) / COPIES)
+  if (octets >= OCTETS_MAX)
+    return { octets: OCTETS_MAX, refusal: new CommandFailure(`the database is larger than ${OCTETS_MAX / MB} MiB`) }
+  const message =
+    `not enough memory, keeping the current database: ${Math.floor(freeOctets / MB)} MB are free, which is enough for a file of ` +
+    `${Math.floor(octets / MB)} MB. DB-IP's file needs 600 MB. Run "windrose geo update --to regions.mmdb" on a larger machine, ` +
+    'and copy that file into state_dir'
+  return { octets, refusal: new CommandFailure(message) }
+}
+
+/** Within the limit of a container or a unit, Node.js does not look at the machine. Other systems count their caches as used. */
+function freeMemory(): number {
+  return process.platform === 'linux' ? Math.min(freemem(), process.availableMemory()) : Number.POSITIVE_INFINITY
+}
