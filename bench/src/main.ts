@@ -25,7 +25,7 @@ const DEFAULTS = { rounds: '15', slice: '500', soak: '600', changes: '100' } as 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About two hours.
-The suites outage, unreliable, clients, large, main, probes, xdp and flood need root.
+The suites outage, unreliable, clients, large, main, front, busy, probes, xdp and flood need root.
 On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
@@ -33,7 +33,8 @@ On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
   --slice MS         length of one load (${DEFAULTS.slice})
   --soak SECONDS     length of the soak test, and of the failures in the suite unreliable (${DEFAULTS.soak})
   --changes N        reloads, rollouts and changes of health under load (${DEFAULTS.changes})
-  --against FOLDER   a built checkout of another version, for the suites cold, pool, proof, losses, unreliable, large, main, probes, fleet, watching and teams
+  --against FOLDER   a built checkout of another version, for the suites cost, latency, cold, memory, pool, proof, losses, unreliable, large,
+                     main, front, busy, probes, fleet, watching and teams
   --write            replace each suite's section of its page in bench/, as soon as it has run; not with --against
 `
 
@@ -64,7 +65,7 @@ async function main(): Promise<number> {
   const isRoot = process.getuid?.() === 0
   const names = wanted.filter((name) => isRoot || !SUITES.get(name)!.needsRoot)
   if (!hasPrograms(names.map((name) => SUITES.get(name)!))) return 1
-  const shared = enterOwnNetwork()
+  const shared = enterOwnNetwork(STOCK_TLS)
   if (shared !== undefined) {
     console.error(
       `cannot make a network namespace (${shared.problem}): run the benchmark as root, or allow user namespaces`,
@@ -119,6 +120,8 @@ async function main(): Promise<number> {
   return failed.length > 0 ? 1 : 0
 }
 
+/** A machine's own settings may prefer a curve that triples the cost of a handshake, or add authorities that each start must read. */
+const STOCK_TLS = { OPENSSL_CONF: '/dev/null', NODE_EXTRA_CA_CERTS: undefined }
 const SERVER_CORE = '0'
 const GENERATOR_CORE = '1'
 /** IPv6 blocks of the clients. */

@@ -3,8 +3,10 @@ import { realClients } from './clients/real-clients.ts'
 import { agentCapacity } from './health/agent-capacity.ts'
 import { fleetSize } from './health/fleet-size.ts'
 import { watching } from './health/watching.ts'
+import { busyCore } from './large-site/busy-core.ts'
 import { largeSites } from './large-site/large-sites.ts'
 import { mainThread } from './large-site/main-thread.ts'
+import { slowFront } from './large-site/slow-front.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
@@ -124,6 +126,8 @@ export const PAGES: readonly Page[] = [
         skipsDatabase,
       },
       main: { run: mainThread, programs: ESTATE, needsRoot: true, skipsDatabase },
+      front: { run: slowFront, programs: [...REDIS, debian('openssl')], needsRoot: true, skipsDatabase },
+      busy: { run: busyCore, programs: ESTATE, needsRoot: true, skipsDatabase },
     },
   },
   {

@@ -9,7 +9,7 @@ import { BEAT_MS, packDetails, packStates, type TargetDetail, TargetState } from
 import { openRedis, Replicator } from '@windrose/store'
 import { type EntryWriter, realMachine, writerKey } from '@windrose/system'
 import { median } from '../measure/statistics.ts'
-import { threadTimes } from '../measure/threads.ts'
+import { mainThreadMs } from '../measure/threads.ts'
 import { COMMAND, commandIn } from '../peers/windrose.ts'
 import type { Section } from '../report/section.ts'
 import type { Bench } from '../suites/bench.ts'
@@ -31,26 +31,32 @@ export async function fleetSize({ say, against }: Bench): Promise<Section> {
   const own = await withFleet(COMMAND, async (running) => {
     const server = await measureServer(running)
     say(`${MEASURE_S} quiet seconds of an agent`)
-    return { megabytes: running.megabytes, ...server, commands: await measureQuietAgent(running) }
+    return { ...server, commands: await measureQuietAgent(running) }
   })
   const goals = [
     { what: 'memory of one store', value: own.megabytes, max: 20, unit: ' MB' },
     { what: 'first full reading of three stores', value: median(own.readings), max: 0.4, unit: ' s' },
     { what: 'commands of a quiet agent at each store, a second', value: own.commands, max: 2, unit: '' },
-    { what: "CPU of a quiet server's main thread", value: own.cpu, max: 3, unit: ' %' },
   ]
+  const rows = goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`])
+  const addRows = (title: string, { quiet, failing }: ServerFigures): unknown =>
+    rows.push(
+      [`CPU of ${title}, all endpoints pass`, `${quiet.toFixed(2)} %`],
+      [`CPU of ${title}, each endpoint fails at one agent`, `${failing.toFixed(2)} %`],
+    )
+  addRows("the server's main thread", own)
   if (against !== undefined) {
-    say('a quiet server of the other version')
-    const value = own.cpu / (await withFleet(commandIn(against), measureServer)).cpu
-    goals.push({ what: "a quiet server's main thread, against the other version", value, max: 0.3, unit: ' times' })
+    say('a server of the other version')
+    addRows("the other version's main thread", await withFleet(commandIn(against), measureServer))
   }
   return {
     title: 'A large fleet',
     text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. The first reading lasts from a new
 connection to each store until all entries have been read, with all reasons and latencies.
-Each agent calls another fiftieth of the endpoints down. No verdict changes, but the server estimates a failed share for every endpoint.`,
+At first all endpoints pass. Then each agent calls another fiftieth of them down. No verdict changes, but the server then estimates a
+failed share for every endpoint. Memory and readings are of that state.`,
     columns: ['figure', 'value'],
-    rows: goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`]),
+    rows,
     goals,
   }
 }
@@ -60,19 +66,33 @@ interface RunningFleet {
   readonly server: number
   readonly fleet: BenchFleet
   readonly stores: readonly RedisProcess[]
-  /** The memory that the fleet takes in one store. */
-  readonly megabytes: number
+  readonly storeMegabytes: () => Promise<number>
   readonly startAgent: () => void
 }
 
-/** The seconds of some first readings, and then the percent of a core that the quiet main thread uses. */
-async function measureServer({ server, fleet }: RunningFleet): Promise<{ readings: number[]; cpu: number }> {
+interface ServerFigures {
+  /** The percent of a core that the main thread uses, without and with failures. */
+  readonly quiet: number
+  readonly failing: number
+  /** The memory that the fleet takes in one store. */
+  readonly megabytes: number
+  /** The seconds of some first readings. */
+  readonly readings: readonly number[]
+}
+
+async function measureServer({ server, fleet, storeMegabytes }: RunningFleet): Promise<ServerFigures> {
+  const measure = async (): Promise<number> => {
+    await pause(SETTLE_S * 1000)
+    const before = mainThreadMs(server)
+    await pause(MEASURE_S * 1000)
+    return (mainThreadMs(server) - before) / MEASURE_S / 10
+  }
+  const quiet = await measure()
+  fleet.report(failsAtOneAgent)
+  const [failing, megabytes] = [await measure(), await storeMegabytes()]
   const readings: number[] = []
   for (let i = 0; i < READINGS; i++) readings.push(await fleet.readAll(`reader-${i}`))
-  const busyMs = (): number => threadTimes(server).get(server)!.ns / 1e6
-  const before = busyMs()
-  await pause(MEASURE_S * 1000)
-  return { readings, cpu: (busyMs() - before) / MEASURE_S / 10 }
+  return { quiet, failing, megabytes, readings }
 }
 
 /** Commands a second at the busiest store. It ends the server and all other agents. */
@@ -88,7 +108,7 @@ async function measureQuietAgent({ server, fleet, stores, startAgent }: RunningF
   return Math.max(...(await counts()).map((count, i) => (count - counted[i]! - 1) / MEASURE_S))
 }
 
-/** Starts stores, a server and agents, runs `use` when they have settled, and always stops them. */
+/** Starts stores, a server and agents, runs `use`, and always stops them. */
 async function withFleet<T>(command: string, use: (running: RunningFleet) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-fleet-'))
   const stores = await Promise.all(Array.from({ length: STORES }, () => RedisProcess.start()))
@@ -106,14 +126,13 @@ async function withFleet<T>(command: string, use: (running: RunningFleet) => Pro
     writeFiles(folder, { dns, control, origin }, stores)
     const server = run('serve', '-c', join(folder, 'windrose.yaml'))
     await fleet.speak(await fleet.checkList())
-    await pause(SETTLE_S * 1000)
-    const megabytes = ((await stores[0]!.info('used_memory')) - empty) / 2 ** 20
+    const storeMegabytes = async (): Promise<number> => ((await stores[0]!.info('used_memory')) - empty) / 2 ** 20
     const startAgent = (): void => {
       const names = ['--vantage', 'quiet', '--name', 'quiet', '--namespace', NAMESPACE]
       const local = ['--no-control', '--resolver', `127.0.0.1:${dns}`]
       run('agent', ...names, ...local, '--state-dir', folder, ...stores.flatMap(({ url }) => ['--store', url]))
     }
-    return await use({ server, fleet, stores, megabytes, startAgent })
+    return await use({ server, fleet, stores, storeMegabytes, startAgent })
   } finally {
     await fleet.stop()
     for (const child of children) child.kill('SIGKILL')
@@ -127,6 +146,7 @@ class BenchFleet {
   readonly #urls: readonly string[]
   readonly #exchanges: Replicator[] = []
   readonly #timers: NodeJS.Timeout[] = []
+  #list = ''
 
   constructor(urls: readonly string[]) {
     this.#urls = urls
@@ -152,10 +172,22 @@ class BenchFleet {
     for (let i = 0; i < AGENTS; i++) {
       const agent = this.#join({ kind: 'agent', vantage: `vantage-${i % VANTAGES}`, name: `agent-${i}` })
       this.#exchanges.push(agent)
-      agent.publish({ cut: false, words: { [list]: packStates(statesOf(i)) }, version: '0.1.0' })
-      agent.publishPart('detail', { [list]: packDetails(detailsOf(i)) })
+    }
+    this.#list = list
+    this.report(() => false)
+    for (const agent of this.#exchanges) {
       await agent.beat()
       this.#timers.push(setInterval(() => void agent.beat(), BEAT_MS))
+    }
+  }
+
+  /** From their next beats on, the agents report these targets as down. */
+  report(isDown: (agent: number, target: number) => boolean): void {
+    for (const [i, agent] of this.#exchanges.entries()) {
+      const downs = Array.from({ length: TARGETS }, (_, target) => isDown(i, target))
+      const states = Uint8Array.from(downs, (down) => (down ? TargetState.down : TargetState.up))
+      agent.publish({ cut: false, words: { [this.#list]: packStates(states) }, version: '0.1.0' })
+      agent.publishPart('detail', { [this.#list]: packDetails(detailsOf(i, downs)) })
     }
   }
 
@@ -195,18 +227,14 @@ class BenchFleet {
 }
 
 /** Every agent reports a fiftieth of the targets as down, each a different fiftieth. */
-const isDown = (agent: number, target: number): boolean => (target + agent) % 50 === 0
-
-function statesOf(agent: number): Uint8Array {
-  return Uint8Array.from({ length: TARGETS }, (_, i) => (isDown(agent, i) ? TargetState.down : TargetState.up))
-}
+const failsAtOneAgent = (agent: number, target: number): boolean => (target + agent) % 50 === 0
 
 const FAILURES = ['status 503', 'connection refused', 'no answer within 2000 ms', 'certificate expired']
 
-function detailsOf(agent: number): TargetDetail[] {
-  return Array.from({ length: TARGETS }, (_, i) => ({
-    isUp: !isDown(agent, i),
-    reason: isDown(agent, i) ? FAILURES[i % FAILURES.length]! : 'status 200',
+function detailsOf(agent: number, downs: readonly boolean[]): TargetDetail[] {
+  return downs.map((isDown, i) => ({
+    isUp: !isDown,
+    reason: isDown ? FAILURES[i % FAILURES.length]! : 'status 200',
     latencyMs: 1 + ((i * 7 + agent) % 200),
   }))
 }

@@ -36,11 +36,7 @@ export class Estate {
   constructor(folder: string, core: string) {
     this.folder = folder
     mkdirSync(folder)
-    const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=${ZONE} -addext subjectAltName=DNS:${ZONE}`
-    execFileSync('openssl', [...request.split(' '), '-keyout', 'origin.key', '-out', 'origin.crt'], {
-      cwd: folder,
-      stdio: 'ignore',
-    })
+    writeCertificate(folder)
     writeFileSync(
       join(folder, 'nginx.conf'),
       `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; }
@@ -78,6 +74,14 @@ http { log_format one x; access_log probes.log one; split_clients $request_id $i
   stop(): Promise<void> {
     return endProcess(this.#nginx)
   }
+}
+
+/** Makes `origin.key` and `origin.crt`, and returns their paths. */
+export function writeCertificate(folder: string): [string, string] {
+  const [key, certificate] = [join(folder, 'origin.key'), join(folder, 'origin.crt')]
+  const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=${ZONE} -addext subjectAltName=DNS:${ZONE}`
+  execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', certificate], { stdio: 'ignore' })
+  return [key, certificate]
 }
 
 async function nft(rules: string): Promise<void> {

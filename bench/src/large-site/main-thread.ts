@@ -1,24 +1,25 @@
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { mainThreadMs } from '../measure/threads.ts'
-import { COMMAND, commandIn } from '../peers/windrose.ts'
+import { versionsOf } from '../peers/windrose.ts'
 import type { Suite } from '../suites/bench.ts'
-import { Estate, type Size } from './estate.ts'
+import { countEndpoints, Estate, type Size } from './estate.ts'
 import { untilAllUp } from './measure-watcher.ts'
 import { startWindrose } from './watchers.ts'
 
 /** What verdicts, incidents, the alarm and pages cost. Both versions run at the same time, so the noise of the machine hits both. */
 export const mainThread: Suite = async (bench) => {
   const estate = new Estate(join(bench.folder, 'main-thread'), '1')
-  const commands = [COMMAND, ...(bench.against === undefined ? [] : [commandIn(bench.against)])]
-  const servers = commands.map((command) => startWindrose(bench, estate, SIZE, command, { more: RECEIVER }))
+  const servers = versionsOf(bench).map(({ command }) =>
+    startWindrose(bench, estate, SIZE, command, { more: RECEIVER }),
+  )
   const measure = async (): Promise<readonly number[]> => {
     const before = servers.map(({ pid }) => mainThreadMs(pid))
     await pause(SPAN_MS)
     return servers.map(({ pid }, i) => mainThreadMs(pid) - before[i]!)
   }
   try {
-    const starts = await Promise.all(servers.map(({ api }) => untilAllUp(api!, SIZE)))
+    const starts = await Promise.all(servers.map(({ api }) => untilAllUp(api!, countEndpoints(SIZE))))
     if (starts.some(Number.isNaN)) throw new Error('not all endpoints came up: run this suite on an idle machine')
     await pause(SETTLE_MS)
     const quiet = await measure()

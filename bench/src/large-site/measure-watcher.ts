@@ -8,12 +8,15 @@ import type { Watcher } from './watchers.ts'
 export interface Figures {
   /** Until all endpoints are seen up. */
   readonly start: number
+  /** The processor time until then. */
+  readonly startCpu: number
   readonly coreShare: number
   readonly microseconds: number
   readonly dueShare: number
   readonly silent: number
   readonly recovery: number
   readonly closed: number
+  readonly quietMegabytes: number
   readonly peakMegabytes: number
 }
 
@@ -33,12 +36,14 @@ export async function measureWatcher(
   const { pid, api, longIntervalMs } = watcher
   const readers = new AbortController()
   try {
-    const start = api === undefined ? Number.NaN : await untilAllUp(api, size)
+    const start = api === undefined ? Number.NaN : await untilAllUp(api, countEndpoints(size))
+    const startCpu = api === undefined ? Number.NaN : processSeconds(pid)
     if (hasReaders) startReaders(api!, readers.signal)
     await pause(api === undefined ? HAPROXY_SETTLE_MS : SETTLE_MS)
     const [usedBefore, probesBefore] = [processSeconds(pid), estate.probes]
     await pause(QUIET_MS)
     const [used, probes] = [processSeconds(pid) - usedBefore, estate.probes - probesBefore]
+    const quietMegabytes = residentMegabytes(pid).now
     watcher.look()
     await pause(LOOK_MS)
     // A watcher that has left the site while it worked has no time to show.
@@ -49,14 +54,14 @@ export async function measureWatcher(
         : await estate.fail('silent', () => untilMoved(watcher, true).finally(() => pause(api ? DOWN_MS : 0)))
     const peakMegabytes = residentMegabytes(pid).peak
     const recovery = goesOn && !isEarly ? await untilMoved(watcher, false) : Number.NaN
-    if (goesOn) await untilAllUp(api!, size).then(() => pause(DOWN_MS))
+    if (goesOn) await untilAllUp(api!, countEndpoints(size)).then(() => pause(DOWN_MS))
     const closed = goesOn && !isEarly ? await estate.fail('closed', () => untilMoved(watcher, true)) : Number.NaN
     const cost = {
       coreShare: (used * 1000) / QUIET_MS,
       microseconds: probes === 0 ? Number.NaN : (used * 1e6) / probes,
     }
     const dueShare = probes / (countEndpoints(size) * (QUIET_MS / (longIntervalMs ?? INTERVAL_MS)))
-    return { start, ...cost, dueShare, silent, recovery, closed, peakMegabytes }
+    return { start, startCpu, ...cost, dueShare, silent, recovery, closed, quietMegabytes, peakMegabytes }
   } finally {
     readers.abort()
     await watcher.stop()
@@ -74,20 +79,28 @@ export const LONGEST_S = 60
 const START_MAX_S = 240
 
 /** NaN if that takes too long. The other figures still count. */
-export async function untilAllUp(api: string, size: Size): Promise<number> {
+export async function untilAllUp(api: string, endpoints: number, secondsMax: number = START_MAX_S): Promise<number> {
   const from = performance.now()
-  for (; secondsSince(from) < START_MAX_S; await pause(2000)) {
-    const text = await fetch(`${api}/metrics`).then(
-      (response) => response.text(),
-      () => '',
-    )
-    const counts = [...text.matchAll(/\{site="\w+",verdict="up"\} (\d+)/g)].map(([, count]) => Number(count))
-    if (counts.reduce((sum, count) => sum + count, 0) === countEndpoints(size)) return secondsSince(from)
+  for (; secondsSince(from) < secondsMax; await pause(1000)) {
+    const up = await sumMetric(api, 'windrose_site_endpoints\\{site="\\w+",verdict="up"\\}').catch(() => 0)
+    if (up === endpoints) return secondsSince(from)
   }
   return Number.NaN
 }
 
-async function untilMoved({ look }: Watcher, wanted: boolean): Promise<number> {
+/** Adds up the series of a server that match a pattern. */
+export async function sumMetric(api: string, series: string): Promise<number> {
+  const text = await (await fetch(`${api}/metrics?endpoints=off`)).text()
+  return [...text.matchAll(new RegExp(`^${series} (\\d+)`, 'gm'))].reduce((sum, [, count]) => sum + Number(count), 0)
+}
+
+async function untilMoved(watcher: Watcher, wanted: boolean): Promise<number> {
+  const times = await timesUntilMoved(watcher, wanted)
+  return times.reduce((sum, time) => sum + time) / times.length
+}
+
+/** By service: the seconds until it has left the first site, or has returned. */
+export async function timesUntilMoved({ look }: Watcher, wanted: boolean): Promise<readonly number[]> {
   const from = performance.now()
   const times = look().map(() => LONGEST_S)
   while (times.includes(LONGEST_S) && secondsSince(from) < LONGEST_S) {
@@ -95,7 +108,7 @@ async function untilMoved({ look }: Watcher, wanted: boolean): Promise<number> {
     await pause(LOOK_MS)
     for (const [n, hasLeft] of look().entries()) if (hasLeft === wanted) times[n] = Math.min(times[n]!, askedAt)
   }
-  return times.reduce((sum, time) => sum + time) / times.length
+  return times
 }
 
 function secondsSince(from: number): number {

@@ -23,6 +23,8 @@ export interface Watcher {
   readonly stop: () => Promise<void>
 }
 
+export const ZONE_FILE = '$TTL 30\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n'
+
 /** One server with the check that its own `init` writes. `more` are further settings. */
 export function startWindrose(
   bench: Bench,
@@ -41,8 +43,7 @@ services:
 ${names.map((name, n) => `  ${name}: { policy: failover, checks: [web], pools: { ${poolsOf(n)} } }`).join('\n')}
 zones: { ${ZONE}: { records: zone, steer: { ${names.map((name) => `${name}: ${name}`).join(', ')} } } }
 ${more}\n`
-  const zone = '$TTL 30\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 127.0.0.1\n'
-  writeConfiguration(yaml, zone, {
+  writeConfiguration(yaml, ZONE_FILE, {
     world: WORLD,
     place: { folder, port },
     health: JSON.stringify({ control: [], local_dir: estate.folder }),

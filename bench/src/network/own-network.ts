@@ -12,12 +12,12 @@ const STARTED_IN = 'WINDROSE_BENCH_STARTED_IN'
  * there, and nobody else can reach them. It also gets its own process IDs: the kernel then ends all that it has started as soon as
  * it ends, even by SIGKILL, and the network namespaces vanish with these processes.
  *
- * Returns nothing inside the namespace. If the machine allows none, returns the reason.
+ * The new run also gets `variables`. Returns nothing inside the namespace. If the machine allows none, returns the reason.
  */
-export function enterOwnNetwork(): { readonly problem: string } | undefined {
+export function enterOwnNetwork(variables: NodeJS.ProcessEnv = {}): { readonly problem: string } | undefined {
   const network = readlinkSync('/proc/self/ns/net')
   if ((process.env[STARTED_IN] ?? network) !== network) return undefined
-  const env = { ...WITH_SBIN, [STARTED_IN]: network }
+  const env = { ...WITH_SBIN, ...variables, [STARTED_IN]: network }
   const trial = spawnSync('setpriv', isolated(['true']), { env, encoding: 'utf8' })
   if (trial.status !== 0) return { problem: trial.error?.message ?? trial.stderr.trim() }
   const again = isolated([process.execPath, ...process.execArgv, ...process.argv.slice(1)])

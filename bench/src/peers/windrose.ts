@@ -14,6 +14,35 @@ export function commandIn(checkout: string): string {
   return join(checkout, 'packages/cli/bin/windrose.js')
 }
 
+/** A version of windrose that a suite measures. */
+export interface Version {
+  readonly name: string
+  readonly command: string
+  readonly isOwn: boolean
+}
+
+/** This version, and then that of `--against`. */
+export function versionsOf({ against }: { readonly against?: string | undefined }): readonly Version[] {
+  const own = { name: 'windrose', command: COMMAND, isOwn: true }
+  return against === undefined ? [own] : [own, { name: OTHER_VERSION, command: commandIn(against), isOwn: false }]
+}
+
+export const OTHER_VERSION = 'the other version'
+
+/** The same server in the version of `--against`, if that is given. */
+export function otherVersions(
+  bench: { readonly against?: string | undefined },
+  peer: Peer = windrose,
+): readonly Peer[] {
+  return versionsOf(bench).flatMap(({ name, command, isOwn }) => {
+    const prepare: Peer['prepare'] = (world, place) => {
+      peer.prepare(world, place)
+      return serveCommand(place, command)
+    }
+    return isOwn ? [] : { ...peer, name, prepare }
+  })
+}
+
 export const windrose: Peer = {
   name: 'windrose',
   answers: (thread) => thread.startsWith('udp-'),

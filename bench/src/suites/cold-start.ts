@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { median, ratios } from '../measure/statistics.ts'
 import { gdnsd } from '../peers/gdnsd.ts'
 import { type Peer, startPeer } from '../peers/peer.ts'
-import { commandIn, serveCommand, windrose } from '../peers/windrose.ts'
+import { otherVersions, windrose } from '../peers/windrose.ts'
 import type { Goal } from '../report/section.ts'
 import { WORLD } from '../world/world.ts'
 import { type Bench, type Suite, takePort, withPeers } from './bench.ts'
@@ -21,7 +21,7 @@ interface Start {
 /** Measures how soon a server answers after its start, and whether it then takes a heavy load at once. */
 export const coldStart: Suite = async (bench) => {
   const rate = Math.floor((await peakOfGdnsd(bench)) / 2)
-  const peers = [gdnsd, windrose, ...(bench.against === undefined ? [] : [otherVersion(bench.against)])]
+  const peers = [gdnsd, windrose, ...otherVersions(bench)]
   const starts = peers.map((): Start[] => [])
   for (let round = 1; round <= bench.rounds; round++) {
     for (const [i, peer] of peers.entries()) {
@@ -49,17 +49,6 @@ ${FIRST_MS / 1000} s. That is half of what gdnsd could answer in this run. The f
       isCompared ? timeRatio(i).toFixed(2) : '',
     ]),
     goals,
-  }
-}
-
-function otherVersion(checkout: string): Peer {
-  return {
-    ...windrose,
-    name: 'the other version',
-    prepare: (world, place) => {
-      windrose.prepare(world, place)
-      return serveCommand(place, commandIn(checkout))
-    },
   }
 }
 

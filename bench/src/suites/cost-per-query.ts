@@ -6,7 +6,7 @@ import { gdnsd } from '../peers/gdnsd.ts'
 import { knot } from '../peers/knot.ts'
 import type { Peer, RunningPeer } from '../peers/peer.ts'
 import { powerdns } from '../peers/powerdns.ts'
-import { windrose } from '../peers/windrose.ts'
+import { otherVersions, windrose } from '../peers/windrose.ts'
 import type { Goal } from '../report/section.ts'
 import { WORLD } from '../world/world.ts'
 import type { Suite } from './bench.ts'
@@ -18,7 +18,7 @@ const PEERS = [windrose, gdnsd, echo, knot, powerdns]
 
 /** Measures the CPU cost of a query for each server and workload. */
 export const costPerQuery: Suite = (bench) => {
-  const wanted = PEERS.map((peer) => ({
+  const wanted = [...PEERS, ...otherVersions(bench)].map((peer) => ({
     peer,
     world: { ...WORLD, names: Math.min(WORLD.names, peer.names ?? WORLD.names) },
   }))

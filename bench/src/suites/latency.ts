@@ -1,7 +1,7 @@
 import { alternate, type Contender, takeSample } from '../measure/sample.ts'
 import { median, medianInterval, ratios } from '../measure/statistics.ts'
 import { gdnsd } from '../peers/gdnsd.ts'
-import { windrose } from '../peers/windrose.ts'
+import { otherVersions, windrose } from '../peers/windrose.ts'
 import { WORLD } from '../world/world.ts'
 import { type Suite, withPeers } from './bench.ts'
 import { checkAnswers, closedLoop } from './closed-loop.ts'
@@ -15,7 +15,7 @@ const CALM_MIN = 3
 
 /** Measures latency at half the maximum rate of the slower server, at an open pace. */
 export const latency: Suite = (bench) => {
-  const wanted = [windrose, gdnsd].map((peer) => ({ peer, world: WORLD }))
+  const wanted = [windrose, gdnsd, ...otherVersions(bench)].map((peer) => ({ peer, world: WORLD }))
   return withPeers(bench, wanted, async (servers) => {
     bench.say('latency: finding the peak')
     const peaks: number[] = []

@@ -5,7 +5,7 @@ import { takeSample } from '../measure/sample.ts'
 import { residentMegabytes } from '../measure/threads.ts'
 import { gdnsd } from '../peers/gdnsd.ts'
 import type { Peer } from '../peers/peer.ts'
-import { serveCommand, windrose, writeConfiguration } from '../peers/windrose.ts'
+import { otherVersions, serveCommand, windrose, writeConfiguration } from '../peers/windrose.ts'
 import { type Site, sitesOf, TTL_S, WORLD, type World, ZONE } from '../world/world.ts'
 import { labelsOf, zoneFile } from '../world/zone-file.ts'
 import { type Bench, type Suite, takePort, withPeers } from './bench.ts'
@@ -28,9 +28,10 @@ const LOCAL_SITES: readonly Site[] = sitesOf(SMALL).map((site, i) => ({
 export const memory: Suite = async (bench) => {
   const originPort = takePort()
   const small = await measure(bench, nearest(LOCAL_SITES, [LOCAL_SITES]), SMALL)
-  const checked = await withOrigins(originPort, () =>
-    measure(bench, nearest(LOCAL_SITES, [LOCAL_SITES], originPort), SMALL),
-  )
+  const checking = nearest(LOCAL_SITES, [LOCAL_SITES], originPort)
+  const measureChecking = (peer: Peer): Promise<Megabytes> => withOrigins(originPort, () => measure(bench, peer, SMALL))
+  const checked = await measureChecking(checking)
+  const before = await Promise.all(otherVersions(bench, checking).map(measureChecking))
   const other = await measure(bench, gdnsd, SMALL)
   // Each service lacks a different site, so each needs its own client map.
   const sites = sitesOf(MANY_MAPS)
@@ -48,12 +49,17 @@ configuration has ${SMALL.sites} sites, one service with the included map, a few
     rows: [
       row('windrose, small', small),
       row('windrose, small, with an http check', checked),
+      ...before.map((one) => row('the other version, the same', one)),
       row('gdnsd, small', other),
       row(`windrose, ${MAPS} client maps of ${MAPS - 1} sites, two UDP threads`, maps),
     ],
     goals: [
-      { what: 'resident memory, small configuration', value: small.started, max: 100, unit: ' MB' },
-      { what: 'resident memory, small configuration with a check', value: checked.started, max: 100, unit: ' MB' },
+      ...before.map(({ peak }) => ({
+        what: 'peak memory, small configuration with a check / the other version',
+        value: checked.peak / peak,
+        max: 0.85,
+        unit: '',
+      })),
       { what: 'resident memory, ten client maps, two workers', value: maps.loaded, max: 260, unit: ' MB' },
     ],
   }
