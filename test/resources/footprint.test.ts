@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { buildSync } from 'esbuild'
-import { eventually } from '../support/processes.ts'
+import { eventually, Running, WINDROSE } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-footprint-'))
@@ -19,9 +19,41 @@ health: { control: [] }
 server: { resolvers: ["127.0.0.1:1"] }
 `
 
+const zone = '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns\nns 60 IN A 192.0.2.53\n'
+const limitsOf = ({ process }) =>
+  readFileSync(`/proc/${process.pid}/cmdline`, 'utf8').match(/--max.semi.space.size=\d+/g)
+
+test.each([
+  ['limits its young objects', {}, ['--max-semi-space-size=4']],
+  ['keeps the limit on its command line', { node: ['--max_semi_space_size=8'] }, ['--max_semi_space_size=8']],
+  ['keeps the limit in NODE_OPTIONS', { env: { NODE_OPTIONS: '--max-semi-space-size=8' } }, null],
+])('a server %s', async (_, options, limits) => {
+  const server = await startServer({ 'windrose.yaml': configuration(''), zone }, options)
+  try {
+    expect(limitsOf(server.running)).toEqual(limits)
+  } finally {
+    await server.stop()
+  }
+})
+
+test('an agent limits its young objects, and still reads a file that it has got as a descriptor', async () => {
+  writeFileSync(join(folder, 'password'), 'secret', { mode: 0o600 })
+  const own = ['--vantage', 'fra', '--state-dir', join(folder, 'agent'), '--no-control', '--resolver', '127.0.0.1:1']
+  const args = [WINDROSE, 'agent', ...own, '--store', 'redis://127.0.0.1:1', '--password-file', '/dev/fd/7']
+  const agent = new Running('sh', ['-c', 'exec "$@" 7< "$0"', join(folder, 'password'), process.execPath, ...args])
+  try {
+    await eventually(
+      () => agent.output,
+      (output) => output.includes('"event":"started"'),
+    )
+    expect(limitsOf(agent)).toEqual(['--max-semi-space-size=4'])
+  } finally {
+    await agent.stop()
+  }
+})
+
 test('a server loads no Redis client without stores, and no prober until a check is used', async () => {
   const list = join(folder, 'modules')
-  const zone = '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns\nns 60 IN A 192.0.2.53\n'
   const node = ['--import', pathToFileURL(join(__dirname, '../support/list-modules.mjs')).href]
   const server = await startServer({ 'windrose.yaml': configuration(''), zone }, { node, env: { MODULE_LIST: list } })
   const files = (): string[] => readFileSync(list, 'utf8').trim().split('\n')
