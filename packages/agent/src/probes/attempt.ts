@@ -76,6 +76,12 @@ export class Attempt {
     this.onEnd(() => this.#sparesSockets || socket.destroy())
   }
 
+  /** Passes on the errors of a socket until the probe ends. A listener that stayed would keep the whole probe in memory with its connection. */
+  onError(socket: Socket, listener: (error: Error) => void): void {
+    socket.on('error', listener)
+    this.onEnd(() => socket.off('error', listener))
+  }
+
   /** Leaves the sockets open when the probe ends. */
   spareSockets(): void {
     this.#sparesSockets = true

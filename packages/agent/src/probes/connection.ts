@@ -26,7 +26,7 @@ export function openConnection(
   const local = check.sourceAddress === undefined ? {} : { localAddress: check.sourceAddress }
   const socket = connect({ host: address, port: check.port, noDelay: true, ...local })
   attempt.hold(socket)
-  socket.on('error', (error) => endWithError(attempt, error))
+  attempt.onError(socket, (error) => endWithError(attempt, error))
   socket.once('connect', () => {
     attempt.endConnect()
     probing.onConnect?.()

@@ -32,10 +32,7 @@ export function reuseConnection(
   else if (!(idle instanceof OpenConnection) || idle.address !== probing.address)
     attempt.giveUp('the name has another address')
   else {
-    const { socket } = idle.connection
-    const onError = (error: Error): void => endWithError(attempt, error)
-    socket.on('error', onError)
-    attempt.onEnd(() => socket.off('error', onError))
+    attempt.onError(idle.connection.socket, (error) => endWithError(attempt, error))
     use(idle)
   }
 }

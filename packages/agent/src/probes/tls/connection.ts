@@ -1,5 +1,5 @@
 import { isIP, type Socket } from 'node:net'
-import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls'
+import { connect, type DetailedPeerCertificate, type PeerCertificate, type TLSSocket } from 'node:tls'
 import { NOT_BEFORE_MS, type TlsOptions } from '@windrose/health'
 import type { Attempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
@@ -80,24 +80,20 @@ function shakeHands(
     return
   }
   attempt.waitingFor = 'no TLS handshake'
-  let seen: DetailedPeerCertificate | undefined
+  const seen: Seen = { chain: undefined }
   const socket = connect({
     socket: lower,
     // SNI allows only names, no addresses (RFC 6066 section 3).
     ...(isIP(name) === 0 ? { servername: name } : {}),
     ...(alpn === undefined ? {} : { ALPNProtocols: [alpn] }),
     secureContext: trusted.context,
-    checkServerIdentity: (_, certificate) => {
-      // Node passes the whole chain, and reading it again would take up to a millisecond.
-      seen = certificate as DetailedPeerCertificate
-      return checkName(name, certificate)
-    },
+    checkServerIdentity: checkIdentity(name, seen),
     // The certificate is checked below, where the reason can be reported in full.
     rejectUnauthorized: false,
   })
   attempt.hold(socket)
   let handshaken = false
-  socket.on('error', (error) => {
+  attempt.onError(socket, (error) => {
     if (!handshaken && isHangUp(error)) attempt.fail(HUNG_UP, 'closed')
     else endWithError(attempt, error)
   })
@@ -109,12 +105,12 @@ function shakeHands(
     if (attempt.isOver) return
     const { verify, minDaysLeft } = request.options
     const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
-    const readChain = () => seen ?? socket.getPeerCertificate(true)
+    const readChain = () => seen.chain ?? socket.getPeerCertificate(true)
     // The default of `min_days_left` would degrade endpoints whose operators have chosen to ignore the certificate.
     const readUnverified = () => ({ terms: minDaysLeft ? trusted.chains.termsOf(readChain()) : [] })
     const result = verify ? checkPeer(socket, readChain(), name, trusted.chains, clock) : readUnverified()
     // A kept connection would hold the chain in memory.
-    seen = undefined
+    seen.chain = undefined
     if ('problem' in result) attempt.fail(result.problem)
     else if ('terms' in result) open(withExpiry(socket, result.terms, minDaysLeft, surroundings))
     else if (request.readsDate && result.isExcusable) open({ socket, concern: undefined, dates: result })
@@ -128,6 +124,19 @@ function shakeHands(
     // Node crashes if the underlying socket is destroyed during the last event of the handshake (seen with 20.20).
     setImmediate(finish)
   })
+}
+
+interface Seen {
+  chain: DetailedPeerCertificate | undefined
+}
+
+/** The socket keeps this function, so it must not be made where the probe is in scope. */
+function checkIdentity(name: string, seen: Seen): (host: string, certificate: PeerCertificate) => Error | undefined {
+  return (_, certificate) => {
+    // Node passes the whole chain, and reading it again would take up to a millisecond.
+    seen.chain = certificate as DetailedPeerCertificate
+    return checkName(name, certificate)
+  }
 }
 
 /** Ends the probe unless the dates are good enough. Returns whether it goes on. */
