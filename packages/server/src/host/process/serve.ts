@@ -1,3 +1,4 @@
+import { shrinkHeap } from '@windrose/system'
 import type { Logger } from 'pino'
 import { MAP_BUILD } from '../../version.ts'
 import { compileThread } from '../threads/compile-thread.ts'
@@ -22,6 +23,8 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
     import('./start-process.ts'),
     import('@windrose/answering'),
   ])
+  // The compile thread is still at work, and the garbage of loading would otherwise add to its peak and to that of the next threads.
+  void shrinkHeap()
   return startProcess({ ...options, log, compiler, startAnswering })
 }
 

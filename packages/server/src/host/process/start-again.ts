@@ -1,23 +1,37 @@
+import { spawnSync } from 'node:child_process'
 import { setCloseOnExec } from '@windrose/answering'
 import { type Libc, loadLibc } from '@windrose/system'
 import { inheritedSockets } from './supervisor.ts'
 
-/**
- * The room for young objects, in MB for each half. V8 would let each thread take 16, and with Node.js 24 up to 64. An outage fills all
- * of that, just when the probes need most memory.
- */
-const YOUNG_GENERATION = '--max-semi-space-size=4'
+/** For the heaps of all threads. V8 takes the first only from the command line, and the others then need not change while it runs. */
+const HEAP_FLAGS: readonly string[] = [
+  // In MB. V8 would allow 16, and with Node.js 24 up to 64. An outage fills all of that, just when the probes need most memory.
+  '--max-semi-space-size=4',
+  // V8 would choose up to 300, and that garbage would be most of the peak memory.
+  '--heap-growing-percent=40',
+  // The first probes wait long for their handshakes. V8 would learn from them to put the objects of all later ones into the old generation.
+  '--no-allocation-site-pretenuring',
+]
+/** The last major version of Node.js that is known to have these flags. */
+const KNOWN_NODE = 24
 
 /**
- * Starts this program again with a limit on the young generation of all its threads, unless it has one. Call it before anything is
- * opened. V8 takes that limit only from the command line, and no first line of a script can pass it on all systems. Without libc, or
- * under a process manager that talks to this process, it returns and changes nothing.
+ * Starts this program again with flags for its heaps, unless it has its own values for them. Call it before anything is opened. No
+ * first line of a script can pass flags on all systems. Without libc, or under a process manager that talks to this process, it returns
+ * and changes nothing.
  */
-export async function limitYoungGeneration(): Promise<void> {
-  const flags = [...process.execArgv, process.env['NODE_OPTIONS'] ?? '']
-  if (flags.some((flag) => /--max.semi.space.size/.test(flag)) || process.channel !== undefined) return
+export async function limitHeaps(): Promise<void> {
+  const given = [...process.execArgv, process.env['NODE_OPTIONS'] ?? ''].join(' ').replaceAll('_', '-')
+  const flags = HEAP_FLAGS.filter((flag) => !given.includes(flag.replace(/^--(no-)?|=.*/g, ''))).filter(isKnown)
+  if (flags.length === 0 || process.channel !== undefined) return
   const libc = await loadLibc()
-  if (!('problem' in libc)) startAgain(libc, { flags: [YOUNG_GENERATION] })
+  if (!('problem' in libc)) startAgain(libc, { flags })
+}
+
+/** Node.js does not start with a flag that it has dropped. */
+function isKnown(flag: string): boolean {
+  const major = Number.parseInt(process.versions.node, 10)
+  return major <= KNOWN_NODE || spawnSync(process.execPath, [flag, '--eval', '0'], { stdio: 'ignore' }).status === 0
 }
 
 /** What the new run gets besides that of this one. */
