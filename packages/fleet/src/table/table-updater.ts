@@ -77,9 +77,10 @@ export class TableUpdater {
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)
     this.#moveEpochs(endpointIndex)
     if (hasChanged || drainsChanged) this.#knownOverrides = overrides.inForce
-    // A hundred endpoints may join in a second. After a crash they are probed at once, so their first verdicts can wait.
-    const isFirst = ({ endpoint, from }: VerdictChange): boolean =>
-      from === Verdict.unknown && endpointIndex.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
+    // Hundreds of endpoints may come up or join in a second. After a crash they are probed at once, so their first verdicts can wait.
+    const isFirst = ({ endpoint, from, to }: VerdictChange): boolean =>
+      from === Verdict.unknown &&
+      (to === Verdict.up || endpointIndex.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined)
     return {
       changes: changes.filter(({ from, to, wasPassive, isPassive }) => from !== to || wasPassive !== isPassive),
       mustSave: !changes.every(isFirst) || drainsChanged,

@@ -17,7 +17,7 @@ test('a thousand handshakes run a hundred at a time, and none times out while it
   const attempts = Array.from({ length: 1000 }, () =>
     enter(gate, (attempt) => ++begun && setTimeout(() => attempt.succeed('ok'), 400)),
   )
-  expect([begun, gate.isCongested(undefined)]).toEqual([1, true])
+  expect([begun, gate.isCongested(undefined)]).toEqual([8, true])
   await jest.advanceTimersByTimeAsync(140)
   expect(begun).toBe(100)
   attempts.pop().giveUp('stopped')
@@ -53,5 +53,5 @@ test("a team's handshakes congest only that team, and another owner's at the sam
   for (const owner of [...Array(50).fill('shop'), 'mail']) enter(gate, () => begun.push(owner), 'fra', owner)
   expect(['shop', 'mail', undefined].map((owner) => gate.isCongested(owner))).toEqual([true, false, false])
   await jest.advanceTimersByTimeAsync(1000)
-  expect([begun.indexOf('mail'), begun.length]).toEqual([2, 51])
+  expect([begun.indexOf('mail'), begun.length]).toEqual([8 + 1, 51])
 })

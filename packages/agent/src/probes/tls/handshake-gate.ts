@@ -2,7 +2,7 @@ import { FairQueue } from '../../schedule/fair-queue.ts'
 import type { Attempt } from '../attempt.ts'
 
 /**
- * Lets TLS handshakes begin one after the other. Each takes this thread and its origin some milliseconds, so a thousand at once
+ * Lets TLS handshakes begin a few at a time. Each takes this thread and its origin some milliseconds, so a thousand at once
  * would all time out, as when a site returns from a short silence. The wait does not count against the target. Owners take turns,
  * and so do the sites of each, so that one that hangs does not hold up the others.
  */
@@ -11,6 +11,8 @@ export class HandshakeGate {
   readonly #waiting = new Map<string | undefined, FairQueue<() => void>>()
   #running = 0
   #isDue = false
+  /** The handshakes that have begun in this turn of the event loop. */
+  #begun = 0
 
   /** Whether the routine probes of an owner should not connect yet. */
   isCongested(owner: string | undefined): boolean {
@@ -56,13 +58,15 @@ export class HandshakeGate {
   }
 
   #admit(): void {
-    if (this.#waiting.size === 0 || this.#isDue || this.#running >= RUNNING_MAX) return
-    const [owner, line] = this.#waiting.entries().next().value!
-    const start = line.take()
-    this.#waiting.delete(owner)
-    if (line.size > 0) this.#waiting.set(owner, line)
-    this.#admitSoon()
-    start()
+    while (this.#waiting.size > 0 && this.#begun < STARTS_IN_A_TURN && this.#running < RUNNING_MAX) {
+      const [owner, line] = this.#waiting.entries().next().value!
+      const start = line.take()
+      this.#waiting.delete(owner)
+      if (line.size > 0) this.#waiting.set(owner, line)
+      this.#begun++
+      this.#admitSoon()
+      start()
+    }
   }
 
   #admitSoon(): void {
@@ -70,11 +74,14 @@ export class HandshakeGate {
     this.#isDue = true
     setImmediate(() => {
       this.#isDue = false
+      this.#begun = 0
       this.#admit()
     })
   }
 }
 
+/** A turn also starts 32 probes on kept connections. With only one handshake, these would take most of the time of a start. */
+const STARTS_IN_A_TURN = 8
 const CONGESTED = 16
 const RUNNING_MAX = 100
 const OCCUPIED_MS = 150
