@@ -8,18 +8,20 @@ export interface ProbeSignal {
 /** In Node 20 each AbortSignal has a hidden class of its own. Thousands of them overflow V8's caches, which slows the whole thread. */
 export class ProbeAbort implements ProbeSignal {
   aborted = false
-  readonly #listeners = new Set<() => void>()
+  /** A set would make a new table for each probe, which lives until the next one. */
+  readonly #listeners: (() => void)[] = []
 
   addEventListener(_: 'abort', listener: () => void): void {
-    this.#listeners.add(listener)
+    this.#listeners.push(listener)
   }
 
   removeEventListener(_: 'abort', listener: () => void): void {
-    this.#listeners.delete(listener)
+    const at = this.#listeners.lastIndexOf(listener)
+    if (at >= 0) this.#listeners.splice(at, 1)
   }
 
   abort(): void {
     this.aborted = true
-    for (const listener of this.#listeners) listener()
+    for (const listener of [...this.#listeners]) listener()
   }
 }

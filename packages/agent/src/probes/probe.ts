@@ -42,7 +42,7 @@ async function begin(
   { address: name, family, connectTo, site, owner }: ProbeTarget,
   check: ProbedCheck,
   surroundings: ProbeSurroundings,
-  hooks: ProbeHooks,
+  { onConnect, onHandshake, reuse }: ProbeHooks,
 ): Promise<void> {
   const before = attempt.waitingFor
   attempt.waitingFor = `no address for ${name}`
@@ -56,7 +56,10 @@ async function begin(
   if ('failure' in resolved) attempt.fail(resolved.failure)
   else if ('ownTrouble' in resolved) attempt.giveUp(resolved.ownTrouble)
   else if (!attempt.isOver)
-    await ask({ attempt, address: resolved.address, name, site, owner, surroundings, ...hooks }, check)
+    await ask(
+      { attempt, address: resolved.address, name, site, owner, surroundings, onConnect, onHandshake, reuse },
+      check,
+    )
 }
 
 const NOT_PROBED: ProbeResult = {

@@ -297,7 +297,7 @@ export class ProbeRunner {
       if (family !== 'name' || connectTo !== undefined) connectMs ??= Math.max(0, ranMs() - startedAt)
       hooks.onConnect?.()
     }
-    const result = await probe(target, signal, { ...hooks, onConnect }, pace)
+    const result = await probe(target, signal, { onConnect, onHandshake: hooks.onHandshake, reuse: hooks.reuse }, pace)
     return { result, connectMs }
   }
 
