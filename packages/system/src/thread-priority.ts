@@ -2,10 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 
 /* When the processor is busy, answers come first, and what can wait comes last. */
-const ANSWERING_NICE = -5
+const ANSWERING_NICE = -10
 const STARTING_NICE = 5
-const HELPING_NICE = 10
-const WAITING_NICE = 11
+
+/**
+ * A thread at nice 10 gets a tenth of what another program gets, so a reload beside a busy web site would take half a minute. The
+ * helpers go that far back only if answers cannot go ahead, as in a container, whose priorities do not count outside.
+ */
+function helpingNice(): number {
+  const own = getPriority()
+  return setNice(0, ANSWERING_NICE) && setNice(0, own) ? 3 : 10
+}
 
 /** Gives the calling thread priority over the others. Has no effect without CAP_SYS_NICE. */
 export function preferThread(): void {
@@ -27,7 +34,7 @@ export function standBeside(): void {
 
 /** Gives the calling thread the lowest priority of the process. */
 export function yieldThread(): void {
-  setNice(0, WAITING_NICE)
+  setNice(0, helpingNice() + 1)
 }
 
 /**
@@ -36,7 +43,8 @@ export function yieldThread(): void {
  * Call it from the main thread, before it starts others.
  */
 export function yieldHelpers(): void {
-  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, HELPING_NICE)
+  const nice = helpingNice()
+  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, nice)
 }
 
 /**
@@ -45,9 +53,10 @@ export function yieldHelpers(): void {
  */
 export function waitForHelpers(limitMs: number): void {
   // In a process that was started at a low priority, the helpers are not behind.
-  if (availableParallelism() > 1 || getPriority() >= HELPING_NICE) return
+  const nice = helpingNice()
+  if (availableParallelism() > 1 || getPriority() >= nice) return
   const end = performance.now() + limitMs
-  const helpers = threadsOfProcess().filter((thread) => niceOf(thread) === HELPING_NICE)
+  const helpers = threadsOfProcess().filter((thread) => niceOf(thread) === nice)
   const neverChanged = new Int32Array(new SharedArrayBuffer(4))
   while (helpers.some(isRunnable) && performance.now() < end) Atomics.wait(neverChanged, 0, 0, POLL_MS)
 }
