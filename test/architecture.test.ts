@@ -132,7 +132,8 @@ describe('the host', () => {
     ['timers', /(?<!socket\.)\b(setTimeout|setInterval|setImmediate|AbortSignal\.timeout)\b/],
     ['the time', /\b(Date\.now|Date\(\)|new Date\b(?!\()|performance|hrtime)/],
     ['random numbers', /\b(Math\.random|random[A-Z]\w*|getRandomValues)\b/],
-    ['the process', /(?<![.\w])(process\.|(?<!async )fetch\()/],
+    // The names of HTTP's status codes are constants.
+    ['the process', /(?<![.\w])((?<!\{ STATUS_CODES \} = )process\.|(?<!async )fetch\()/],
     ['a real part of the host', /\breal(Machine|Clock|Chance|Disk|DnsClient|Host)\b/],
     ['files', /(?<![.\w])(readRegularFile|readText|readSecret|replaceFile|replaceFileSync)\(/],
     ['the network', /(?<![.\w])(askServer|exchangeUdp|descriptorLimit)\(/],

@@ -123,7 +123,12 @@ const ON_ONE_CORE = [
 ]
 
 test.each([
-  ['a busy helper, up to the limit', 'while (true);', 'system.yieldHelpers()', getPriority() < (process.getuid() === 0 ? 3 : 10)],
+  [
+    'a busy helper, up to the limit',
+    'while (true);',
+    'system.yieldHelpers()',
+    getPriority() < (process.getuid() === 0 ? 3 : 10),
+  ],
   ['no helper that sleeps', 'Atomics.wait(workerData, 0, 0)', 'system.yieldHelpers()', false],
   ['no other busy thread of a low priority', 'system.yieldThread(); while (true);', '', false],
   [

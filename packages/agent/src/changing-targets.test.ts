@@ -16,6 +16,7 @@ test('a target that is added later is probed at once, and one that is gone never
     scores: new Scores(realClock),
     clock: realClock,
     ...{ agent: 'a', random: () => 0, maxRunning: 9, isCongested: () => false, isInTransition: () => false },
+    isLost: () => false,
     probe: async ({ address }) => ({ outcome: 'success', reason: `${probed.push(address)}`, durationMs: 1 }),
     onResult: () => undefined,
   })

@@ -282,6 +282,7 @@ describe('the doubts about one target', () => {
       clock: { ...realClock, monotonicMs: Date.now },
       turns: { add: () => undefined, remove: () => undefined },
       isCongested: () => false,
+      isLost: () => false,
       mayFall: () => world.mayFall,
       probeNow: () => ++world.asked < 0,
       onDoubt: () => world.told++,

@@ -13,6 +13,7 @@ beforeEach(() => {
     agent: 'eu-1',
     random: () => 0.5,
     isCongested: () => false,
+    isLost: () => false,
     isInTransition: () => false,
     onResult: () => undefined,
     // A probe outlasts the interval, so some are skipped.

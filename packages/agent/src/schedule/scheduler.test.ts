@@ -33,6 +33,7 @@ function start(durationMs: number, change: Partial<SchedulerOptions> = {}) {
     random: () => 0.5,
     maxRunning: 1000,
     isCongested: () => false,
+    isLost: () => false,
     onResult: (target) => results.push(target.id),
     isInTransition: () => false,
     probe: (target, signal) =>
