@@ -7,8 +7,8 @@ import { inheritedSockets } from './supervisor.ts'
 const HEAP_FLAGS: readonly string[] = [
   // In MB. V8 would allow 16, and with Node.js 24 up to 64. An outage fills all of that, just when the probes need most memory.
   '--max-semi-space-size=4',
-  // V8 would choose up to 300, and that garbage would be most of the peak memory.
-  '--heap-growing-percent=50',
+  // V8 would choose up to 300, and that garbage would be most of the peak memory. With 50, a start collects so often that it costs a tenth more.
+  '--heap-growing-percent=100',
   // The first probes wait long for their handshakes. V8 would learn from them to put the objects of all later ones into the old generation.
   '--no-allocation-site-pretenuring',
 ]
