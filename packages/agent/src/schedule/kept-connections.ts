@@ -71,6 +71,11 @@ export class KeptConnections {
     return isUsable
   }
 
+  /** Whether the last response of a target was an error. */
+  isErring(id: string): boolean {
+    return this.#erring.has(id)
+  }
+
   /** The next probe of the target will connect. */
   close(id: string): void {
     const kept = this.#kept.get(id)
@@ -149,8 +154,8 @@ export class KeptConnections {
   #countRenewal(site: string, hasFailed: boolean): void {
     const failures = hasFailed ? (this.#failures.get(site) ?? 0) + 1 : 0
     this.#failures.set(site, failures % FAILURES_OF_A_SITE)
-    if (failures === FAILURES_OF_A_SITE)
-      for (const { target } of this.#queue.itemsOf(`${site} success`)) this.close(target.id)
+    if (failures < FAILURES_OF_A_SITE) return
+    for (const [id, { target }] of this.#kept) if ((target.site ?? '') === site && !this.#erring.has(id)) this.close(id)
   }
 
   /** Call it often. `isSparing` picks only one of each site a second, for a prober that is short of time. */

@@ -125,6 +125,32 @@ test('endpoints that respond with errors on new connections do not wait behind t
   expect((await world.pass(20_000)).filter(({ number }) => number >= 300).length).toBeGreaterThan(0.6 * 4 * 300)
 })
 
+test('the endpoints of a team return while those of another keep answering with errors, faster than the room allows', async () => {
+  const options = { ownerOf: (number) => (number < 300 ? 'shop' : 'mail') }
+  const world = await watchSites([310], { keepConnectionMs: undefined }, options)
+  const erring = { ...ERRING, afterMs: 400 }
+  world.origin = (number) => (number < 300 ? erring : HUNG)
+  await world.pass(60_000)
+  world.origin = (number) => (number < 300 ? erring : WELL)
+  expect(await secondsUntil(world, () => countUp(world) === 10)).toBeLessThanOrEqual(20)
+})
+
+test('an endpoint whose old connection gets errors returns on a new one, while many neighbours hang', async () => {
+  const world = await watchSites([300], {}, { poolOf: (number) => (number === 0 ? 'web' : 'old') })
+  world.origin = (number) => (number === 0 ? ERRING : HUNG)
+  await world.pass(60_000)
+  world.origin = (number, isKept) => (number > 0 ? HUNG : isKept ? ERRING : WELL)
+  expect(await secondsUntil(world, () => countUp(world) === 1)).toBeLessThanOrEqual(20)
+})
+
+test('a site whose new connections hang while the old ones work is found as soon as one that hangs altogether', async () => {
+  const timing = { intervalMs: 10_000, downAfterMs: undefined, fastIntervalMs: undefined }
+  const [closed, hung] = [await watchSites([200], timing), await watchSites([200], timing)]
+  closed.origin = (_, isKept) => (isKept ? WELL : HUNG)
+  hung.origin = () => HUNG
+  expect(await closed.msUntilDown(200)).toBeLessThanOrEqual((await hung.msUntilDown(200)) + 5000)
+})
+
 test('endpoints that hang take no renewals from their site, and no room from another', async () => {
   const world = await watchSites([600, 300])
   world.origin = (number) => (number < 300 || number >= 600 ? HUNG : WELL)

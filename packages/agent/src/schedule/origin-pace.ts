@@ -10,6 +10,8 @@ interface Site {
   paced: number
   /** All others, from the moment at which they have a connection. */
   others: number
+  /** How many of the paced ones have been answered. */
+  answers: number
   readonly waiting: PoolQueue<() => void>
 }
 
@@ -81,11 +83,12 @@ export class OriginPace {
 
   /**
    * Handshakes that hang hold their room for long. So one that is `answered` leaves its room to a target that will probably answer too:
-   * one of its pool, which usually returns as a whole, or one that has answered before.
+   * one of its pool, which usually returns as a whole, or one that has answered before. Now and then the room goes in turn all the
+   * same, or targets that keep answering with errors would never give it up.
    */
   #admit(site: Site, answered: ProbeTarget | undefined): void {
     const { waiting } = site
-    if (answered !== undefined && site.paced < ROOM) {
+    if (answered !== undefined && site.paced < ROOM && ++site.answers % ANSWERS_IN_A_ROW !== 0) {
       const [ofPool] = waiting.itemsOf(groupOf(answered.owner, 'connection'), answered.pool ?? '')
       const [next] = ofPool === undefined ? waiting.itemsOf(groupOf(answered.owner, 'handshake')) : [ofPool]
       if (next !== undefined) waiting.delete(next)
@@ -95,7 +98,7 @@ export class OriginPace {
   }
 
   #siteOf(name: string | undefined): Site {
-    if (!this.#sites.has(name)) this.#sites.set(name, { paced: 0, others: 0, waiting: new PoolQueue() })
+    if (!this.#sites.has(name)) this.#sites.set(name, { paced: 0, others: 0, answers: 0, waiting: new PoolQueue() })
     return this.#sites.get(name)!
   }
 }
@@ -103,6 +106,8 @@ export class OriginPace {
 function groupOf(owner: Owner, reached: Entry['reached']): string {
   return `${owner ?? ''} ${reached}`
 }
+
+const ANSWERS_IN_A_ROW = 16
 
 /**
  * Both kinds together are as many handshakes as the renewals cause in half a timeout. So a front that carries the renewals answers

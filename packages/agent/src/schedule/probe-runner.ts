@@ -112,9 +112,7 @@ export class ProbeRunner {
   /** Calls the entry's `start` when it is its turn. */
   enqueue(entry: Entry): void {
     const { target, hurried, start } = entry
-    // A renewal must not make a target wait that is about to return.
-    if (this.#options.isLost(target.id) ? this.#pace.hasRoom(target) : this.#pace.hasSpareRoom(target))
-      this.#connections.closeIfDue(target.id)
+    if (this.#mayRenew(target)) this.#connections.closeIfDue(target.id)
     const isCostly = usesTls(target.check) && !this.#connections.hasIdle(target)
     this.#awaitTurn(entry, 'withdraw', hurried ? 'urgent' : isCostly ? 'costly' : 'cheap', start)
   }
@@ -160,6 +158,12 @@ export class ProbeRunner {
     }
     entry[withdraw] = () => this.#queue.delete(awaitLimit)
     this.#queue.add(awaitLimit, lane, entry.target.owner)
+  }
+
+  /** A renewal must not make a target wait that is about to return. One that gets errors may need a new connection to return. */
+  #mayRenew(target: ProbeTarget): boolean {
+    if (!this.#options.isLost(target.id)) return this.#pace.hasSpareRoom(target)
+    return this.#pace.hasRoom(target) || this.#connections.isErring(target.id)
   }
 
   /** No probe waits for its origin if its failure could change a vote, or if it costs the origin no handshake. */
