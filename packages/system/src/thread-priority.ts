@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 
 /* When the processor is busy, answers come first, and what can wait comes last. */
-const ANSWERING_NICE = -10
+const ANSWERING_NICE = -5
 const STARTING_NICE = 5
 
 /**
@@ -11,7 +11,7 @@ const STARTING_NICE = 5
  */
 function helpingNice(): number {
   const own = getPriority()
-  return setNice(0, ANSWERING_NICE) && setNice(0, own) ? 3 : 10
+  return setNice(0, ANSWERING_NICE) && setNice(0, own) ? 6 : 10
 }
 
 /** Gives the calling thread priority over the others. Has no effect without CAP_SYS_NICE. */
