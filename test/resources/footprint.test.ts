@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -36,17 +36,41 @@ test.each([
   }
 })
 
-test('an agent limits its young objects, and still reads a file that it has got as a descriptor', async () => {
+test.each([
+  ['under a parent that talks to it', 'process.channel = {}', null],
+  [
+    'on a later Node.js, which has the flags',
+    'Object.defineProperty(process.versions, "node", { value: "99.0.0" })',
+    ['--max-semi-space-size=4'],
+  ],
+])('a server that starts %s gets the right limits', async (_, code, limits) => {
+  const node = ['--import', `data:text/javascript,${code}`]
+  const server = await startServer({ 'windrose.yaml': configuration(''), zone }, { node })
+  try {
+    expect(limitsOf(server.running)).toEqual(limits)
+  } finally {
+    await server.stop()
+  }
+})
+
+test('an agent limits its young objects, and keeps the descriptors that it has got: a file to read, and a lock', async () => {
   writeFileSync(join(folder, 'password'), 'secret', { mode: 0o600 })
   const own = ['--vantage', 'fra', '--state-dir', join(folder, 'agent'), '--no-control', '--resolver', '127.0.0.1:1']
   const args = [WINDROSE, 'agent', ...own, '--store', 'redis://127.0.0.1:1', '--password-file', '/dev/fd/7']
-  const agent = new Running('sh', ['-c', 'exec "$@" 7< "$0"', join(folder, 'password'), process.execPath, ...args])
+  const agent = new Running('sh', [
+    '-c',
+    'exec "$@" 7< "$0" 9< "$0"',
+    join(folder, 'password'),
+    process.execPath,
+    ...args,
+  ])
   try {
     await eventually(
       () => agent.output,
       (output) => output.includes('"event":"started"'),
     )
     expect(limitsOf(agent)).toEqual(['--max-semi-space-size=4'])
+    expect(readlinkSync(`/proc/${agent.process.pid}/fd/9`)).toBe(join(folder, 'password'))
   } finally {
     await agent.stop()
   }
@@ -127,7 +151,7 @@ test.each([
     'a busy helper, up to the limit',
     'while (true);',
     'system.yieldHelpers()',
-    getPriority() < (process.getuid() === 0 ? 3 : 10),
+    getPriority() < (process.getuid() === 0 ? 6 : 10),
   ],
   ['no helper that sleeps', 'Atomics.wait(workerData, 0, 0)', 'system.yieldHelpers()', false],
   ['no other busy thread of a low priority', 'system.yieldThread(); while (true);', '', false],

@@ -61,7 +61,7 @@ export async function playYear(used: AgeingFleet, healthy: AgeingFleet, rounds: 
   return [...card.figures, ...figures]
 }
 
-/** V8 returns the 32 MB of its young generation at a time of its own. A leak stays, however long the rest is. */
+/** V8 returns the free room of its heaps at a time of its own. A leak stays, however long the rest is. */
 function measureGrowth(fleet: AgeingFleet, warm: Uses): Promise<Figure[]> {
   const measure = async (): Promise<Figure[]> => compareUses(WARM_ROUND, warm, await measureAtRest(fleet))
   return eventually(measure, (figures) => figures.every(passes)).catch(measure)

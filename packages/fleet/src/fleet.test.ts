@@ -34,6 +34,18 @@ describe('a server by itself', () => {
     expect(Object.keys(server.saved!.verdicts['']!)).toHaveLength(4000)
   })
 
+  test.each([
+    ['up', 0],
+    ['down', 1],
+  ])('after a first verdict "%s", saves %d states at once', async (verdict, count) => {
+    const server = new TestServer('ns1', [])
+    await server.pass(2)
+    const before = server.saved
+    server.see(verdict, 'up')
+    await server.pass(2)
+    expect(Number(server.saved !== before)).toBe(count)
+  })
+
   test('uses its own check results, and a reload causes no transitions', async () => {
     const server = new TestServer('ns1', [])
     expect(server.fleet.hasSeenHealth).toBe(false)
@@ -96,7 +108,7 @@ describe('a server by itself', () => {
   test('does not answer by its disk what its first probe finds dead', async () => {
     const first = new TestServer('ns1', [])
     first.see('up', 'up')
-    await first.pass(2)
+    await first.pass(10)
     const second = new TestServer('ns1', [new SharedMemory()], { saved: first.saved })
     expect(second.verdicts()).toBe('up up')
     second.see('none', 'up')

@@ -21,8 +21,8 @@ export function findSizeLimit(freeOctets: number = freeMemory()): SizeLimit {
     return { octets: OCTETS_MAX, refusal: new CommandFailure(`the database is larger than ${OCTETS_MAX / MB} MiB`) }
   const message =
     `not enough memory, keeping the current database: ${Math.floor(freeOctets / MB)} MB are free, which is enough for a file of ` +
-    `${Math.floor(octets / MB)} MB. DB-IP's file needs 600 MB. Run "windrose geo update --to regions.mmdb" on a larger machine, ` +
-    'and copy that file into state_dir'
+    `${Math.floor(octets / MB)} MB. The default one needs 600 MB. Run this command with "--to FILE" on a larger machine, ` +
+    'and copy the file to this one'
   return { octets, refusal: new CommandFailure(message) }
 }
 

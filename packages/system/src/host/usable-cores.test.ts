@@ -6,7 +6,7 @@ test.each([
   ['no cgroups', '', {}, 16],
   ['no limit', '0::/\n', { 'cpu.max': 'max 100000\n' }, 16],
   ['a container with two cores', '0::/\n', { 'cpu.max': '200000 100000\n' }, 2],
-  ['a limit of 2.5 cores', '0::/\n', { 'cpu.max': '250000 100000\n' }, 3],
+  ['a limit of 2.5 cores', '0::/\n', { 'cpu.max': '250000 100000\n' }, 2],
   ['a limit of a tenth of a core', '0::/\n', { 'cpu.max': '10000 100000\n' }, 1],
   ['a limit above the machine', '0::/\n', { 'cpu.max': '6400000 100000\n' }, 16],
   [

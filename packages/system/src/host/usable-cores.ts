@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 
 /**
- * The cores that this process can keep busy: those that it may run on, within the CPU limit of its container or unit. A limit of
- * 1.5 cores counts as 2. Node.js 20 knows no such limit, and later versions miss that of a parent group.
+ * The cores that this process can keep busy: those that it may run on, within the CPU limit of its container or unit. Node.js 20
+ * knows no such limit. Later versions round it down, and so does this.
  */
 export function usableCores(
   read: (file: string) => string = readOrEmpty,
@@ -12,7 +12,7 @@ export function usableCores(
   const limits = [...read('/proc/self/cgroup').matchAll(/^\d+:(|(?:[^:]*,)?cpu(?:,[^:]*)?):(\/.*)$/gm)].flatMap(
     ([, controllers, path]) => groupsOf(path!).map((group) => limitOf(read, controllers !== '', group)),
   )
-  return Math.min(cores, ...limits.filter((limit) => limit > 0).map(Math.ceil))
+  return Math.max(1, Math.floor(Math.min(cores, ...limits.filter((limit) => limit > 0))))
 }
 
 /** A group and its parents. In a container, the mount may begin at the group itself, which is then found as the root. */

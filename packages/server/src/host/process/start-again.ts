@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { setCloseOnExec } from '@windrose/answering'
 import { type Libc, loadLibc } from '@windrose/system'
 import { inheritedSockets } from './supervisor.ts'
@@ -25,7 +26,13 @@ export async function limitHeaps(): Promise<void> {
   const flags = HEAP_FLAGS.filter((flag) => !given.includes(flag.replace(/^--(no-)?|=.*/g, ''))).filter(isKnown)
   if (flags.length === 0 || process.channel !== undefined) return
   const libc = await loadLibc()
-  if (!('problem' in libc)) startAgain(libc, { flags })
+  if (!('problem' in libc)) startAgain(libc, { flags, fds: openFiles() })
+}
+
+/** So early, each open file is from the parent, such as the lock of a wrapper script. */
+function openFiles(): readonly number[] {
+  const isFile = (fd: string): boolean => statSync(`/dev/fd/${fd}`, { throwIfNoEntry: false })?.isFile() ?? false
+  return existsSync('/dev/fd/') ? readdirSync('/dev/fd/').filter(isFile).map(Number) : []
 }
 
 /** Node.js does not start with a flag that it has dropped. */

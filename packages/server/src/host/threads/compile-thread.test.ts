@@ -2,12 +2,6 @@ import { Worker } from 'node:worker_threads'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { compileThread } from './compile-thread.ts'
 
-// It is called when a thread ends, which may be after the last test.
-jest.mock('@windrose/system/return-memory', () => ({
-  holdMemory: async () => undefined,
-  returnMemory: async () => undefined,
-}))
-
 const entry = (source: string): URL => new URL(`data:text/javascript,${encodeURIComponent(source)}`)
 
 test('a compilation that takes too long is aborted with a reason, and the next one starts', async () => {
