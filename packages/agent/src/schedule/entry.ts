@@ -28,8 +28,10 @@ export interface Entry {
   countedSlot: number | undefined
   /** So many of its next scheduled probes leave a kept connection, because a quick sample has failed on a new one. */
   newConnections: number
-  /** How far its last new TLS connection got. The next one will probably get as far. */
+  /** How far its last new TLS connection got. The next one will probably get as far. A handshake that fails quickly counts too. */
   reached: 'nothing' | 'connection' | 'handshake'
+  /** `startedAt` as of its last new TLS connection that the origin did not pace. */
+  unpacedAt: number
   /** A sample and a counted probe run to their end, unless the target is removed. */
   readonly sampler: Sampler
   readonly removed: ProbeAbort

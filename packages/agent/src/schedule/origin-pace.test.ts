@@ -151,6 +151,21 @@ test('a site whose new connections hang while the old ones work is found as soon
   expect(await closed.msUntilDown(200)).toBeLessThanOrEqual((await hung.msUntilDown(200)) + 5000)
 })
 
+test.each([
+  ['hangs for half a minute', HUNG, 30_000, (number) => `p${number}`],
+  ['hangs for half a minute, in their pool', HUNG, 30_000, () => 'web'],
+  ['resets connections for five minutes', { ...REFUSED, connects: true }, 300_000, (number) => `p${number}`],
+])('beside 300 that have long hung, an endpoint returns at once after it %s', async (_, course, ms, poolOf) => {
+  const world = await watchSites([301], {}, { poolOf, origin: (number) => (number === 0 ? WELL : HUNG) })
+  await world.pass(200_000)
+  for (let i = 0; i < 3; i++) {
+    world.origin = (number) => (number === 0 ? course : HUNG)
+    await world.pass(ms)
+    world.origin = (number) => (number === 0 ? WELL : HUNG)
+    expect(await secondsUntil(world, () => countUp(world) === 1)).toBeLessThanOrEqual(10)
+  }
+})
+
 test('endpoints that hang take no renewals from their site, and no room from another', async () => {
   const world = await watchSites([600, 300])
   world.origin = (number) => (number < 300 || number >= 600 ? HUNG : WELL)

@@ -44,9 +44,10 @@ export class OriginPace {
   }
 
   /** For a target without room: calls `start` when it is its turn. Owners and their pools take turns. */
-  wait({ target: { site, owner, pool = '' }, reached }: Entry, start: () => void): Cancel {
+  wait({ target: { site, owner, pool = '' }, reached, startedAt, unpacedAt }: Entry, start: () => void): Cancel {
     const { waiting } = this.#siteOf(site)
-    waiting.add(start, groupOf(owner, reached), pool)
+    const outlook = reached === 'handshake' ? 'answers' : startedAt - unpacedAt < LATELY_MS ? 'hangs lately' : 'hangs'
+    waiting.add(start, groupOf(owner, outlook), pool)
     return () => waiting.delete(start)
   }
 
@@ -65,6 +66,7 @@ export class OriginPace {
       if (isPaced && !isWaiting) this.#admit(site, reached === 'handshake' ? target : undefined)
     }
     if (isPaced) weigh(true)
+    else entry.unpacedAt = entry.startedAt
     return {
       onConnect: () => {
         reached = 'connection'
@@ -75,7 +77,9 @@ export class OriginPace {
         weigh(false)
       },
       onEnd: (result) => {
-        if (result !== undefined && result.outcome !== 'inconclusive') entry.reached = reached
+        const isQuick =
+          reached === 'connection' && result !== undefined && result.durationMs < target.check.timeoutMs / 4
+        if (result !== undefined && result.outcome !== 'inconclusive') entry.reached = isQuick ? 'handshake' : reached
         weigh(false)
       },
     }
@@ -89,8 +93,12 @@ export class OriginPace {
   #admit(site: Site, answered: ProbeTarget | undefined): void {
     const { waiting } = site
     if (answered !== undefined && site.paced < ROOM && ++site.answers % ANSWERS_IN_A_ROW !== 0) {
-      const [ofPool] = waiting.itemsOf(groupOf(answered.owner, 'connection'), answered.pool ?? '')
-      const [next] = ofPool === undefined ? waiting.itemsOf(groupOf(answered.owner, 'handshake')) : [ofPool]
+      const { owner, pool = '' } = answered
+      const firstOf = (outlook: Outlook, ofPool?: string): (() => void) | undefined => {
+        const [first] = waiting.itemsOf(groupOf(owner, outlook), ofPool)
+        return first
+      }
+      const next = firstOf('hangs lately', pool) ?? firstOf('hangs', pool) ?? firstOf('answers')
       if (next !== undefined) waiting.delete(next)
       next?.()
     }
@@ -103,10 +111,14 @@ export class OriginPace {
   }
 }
 
-function groupOf(owner: Owner, reached: Entry['reached']): string {
-  return `${owner ?? ''} ${reached}`
+/** These take turns, so an endpoint that restarts does not wait behind all that have hung for days. */
+type Outlook = 'answers' | 'hangs lately' | 'hangs'
+
+function groupOf(owner: Owner, outlook: Outlook): string {
+  return `${owner ?? ''} ${outlook}`
 }
 
+const LATELY_MS = 120_000
 const ANSWERS_IN_A_ROW = 16
 
 /**

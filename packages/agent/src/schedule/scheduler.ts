@@ -157,6 +157,7 @@ export class Scheduler {
       countedSlot: undefined,
       newConnections: 0,
       reached: 'nothing',
+      unpacedAt: 0,
       sampler: new Sampler(),
       removed: new ProbeAbort(),
       start: (waitedFor) => this.#fire(entry, waitedFor),
