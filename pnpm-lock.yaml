@@ -194,9 +194,6 @@ importers:
 
   packages/cli:
     dependencies:
-      '@peculiar/x509':
-        specifier: 3.1.0
-        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
       '@windrose/answering':
         specifier: workspace:*
         version: link:../answering
@@ -239,6 +236,9 @@ importers:
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/provisioning':
+        specifier: workspace:*
+        version: link:../provisioning
       '@windrose/server':
         specifier: workspace:*
         version: link:../server
@@ -251,6 +251,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/terminal':
+        specifier: workspace:*
+        version: link:../terminal
       '@windrose/text':
         specifier: workspace:*
         version: link:../text
@@ -263,15 +266,6 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
-      modern-tar:
-        specifier: 0.8.7
-        version: 0.8.7
-      reflect-metadata:
-        specifier: 0.2.2
-        version: 0.2.2
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   packages/compat:
     dependencies:
@@ -533,6 +527,54 @@ importers:
         specifier: workspace:*
         version: link:../zone
 
+  packages/provisioning:
+    dependencies:
+      '@peculiar/x509':
+        specifier: 3.1.0
+        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/geo':
+        specifier: workspace:*
+        version: link:../geo
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/terminal':
+        specifier: workspace:*
+        version: link:../terminal
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
+      reflect-metadata:
+        specifier: 0.2.2
+        version: 0.2.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   packages/server:
     dependencies:
       '@windrose/agent':
@@ -748,6 +790,21 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/terminal:
+    dependencies:
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/text: {}
 

@@ -24,6 +24,8 @@ packages:
   - packages/dashboard
   - packages/server
   - packages/kubernetes
+  - packages/terminal
+  - packages/provisioning
   - packages/cli
   - packages/simulator
   - bench

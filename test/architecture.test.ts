@@ -205,6 +205,17 @@ describe('the features', () => {
   })
 })
 
+test('the folders of provisioning do not import each other in a circle', () => {
+  const folderOf = (path: string) => /^packages\/provisioning\/src\/[^/]+(?=\/)/.exec(path)?.[0] ?? []
+  const folders = [...new Set(SOURCES.flatMap(({ path }) => folderOf(path)))].map((folder) => {
+    const imports = SOURCES.filter(({ path }) => folderOf(path) === folder).flatMap((one) =>
+      one.imports.flatMap(folderOf),
+    )
+    return { path: folder, imports: imports.filter((other) => other !== folder) }
+  })
+  expect([folders.length > 5, circles(folders)]).toEqual([true, []])
+})
+
 /** Files that a script generates from data may be longer. */
 const GENERATED = ['packages/geo/src/places/country-coordinates.ts']
 

@@ -19,7 +19,7 @@ import { readCommit } from './read-commit.mjs'
 const ENTRIES = {
   main: 'cli/src/main.ts',
   run: 'cli/src/run.ts',
-  'progress-thread': 'cli/src/progress/progress-thread.ts',
+  'progress-thread': 'terminal/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',

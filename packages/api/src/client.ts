@@ -67,3 +67,6 @@ function composeRequest(key: CallableKey, input: object): ApiRequest {
 export function hasBody(method: string): boolean {
   return method === 'POST' || method === 'PUT'
 }
+
+/** The most other servers that a command may turn to. */
+export const FALLBACKS_MAX = 32

@@ -13,6 +13,7 @@ export {
   type CallableKey,
   type CallOptions,
   createClient,
+  FALLBACKS_MAX,
   type Transport,
 } from './client.ts'
 export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'

@@ -5,10 +5,10 @@
  * when one of its verbs is used.
  */
 
+export type { Surroundings } from '@windrose/terminal'
+export { CommandFailure } from '@windrose/terminal'
 export { failureOf, ResponseLost } from './client/request-failures.ts'
 export { deploy } from './deploy/deploy-steps.ts'
 export type { Pipeline } from './deploy/pipeline.ts'
-export { CommandFailure } from './exit-code.ts'
 export { createProgram } from './program.ts'
 export { run } from './run.ts'
-export type { Surroundings } from './surroundings.ts'

@@ -1,4 +1,4 @@
-import { ExitCode } from './exit-code.ts'
+import { ExitCode } from '@windrose/terminal'
 import { run } from './run.ts'
 
 // The reader has closed the pipe, as `head` does: that is no error.

@@ -1,7 +1,7 @@
 import { printBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
+import type { ExitCode } from '@windrose/terminal'
 import { Command } from 'commander'
-import type { ExitCode } from './exit-code.ts'
 import { addVerb, pathOf, type Verb } from './verbs/define-verb.ts'
 import { GROUPS } from './verbs/groups.ts'
 

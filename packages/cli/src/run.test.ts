@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { COMPILE_LIMIT_MS } from '@windrose/snapshot'
+import type { Surroundings } from '@windrose/terminal'
+import { capture } from '../../terminal/src/testing/capture.ts'
 import { ControlClient } from './client/control-client.ts'
 import { run } from './run.ts'
-import type { Surroundings } from './surroundings.ts'
-import { capture } from './testing/capture.ts'
 
 let folder: string
 beforeEach(() => {

@@ -1,13 +1,19 @@
 import { constants } from 'node:os'
 import { translateArguments } from '@windrose/compat'
 import { isJournal } from '@windrose/server'
+import {
+  CommandFailure,
+  ExitCode,
+  Interrupted,
+  print,
+  printNote,
+  type Surroundings,
+  withSurroundings,
+} from '@windrose/terminal'
 import { type Command, CommanderError } from 'commander'
 import { complete } from './completion/complete.ts'
 import { COMPLETE_VERB } from './completion/shell-scripts.ts'
-import { CommandFailure, ExitCode } from './exit-code.ts'
-import { print, printNote } from './output.ts'
 import { allCommands, createProgram } from './program.ts'
-import { Interrupted, type Surroundings, withSurroundings } from './surroundings.ts'
 import { addVerb } from './verbs/define-verb.ts'
 import { OVERRIDE_HISTORY } from './verbs/groups.ts'
 

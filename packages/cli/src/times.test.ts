@@ -1,5 +1,5 @@
+import { capture } from '../../terminal/src/testing/capture.ts'
 import { run } from './run.ts'
-import { capture } from './testing/capture.ts'
 import { printTime, printTimeHere, readMoment } from './times.ts'
 
 const TIME = '2026-03-09T11:19:40.000Z'

@@ -1,6 +1,6 @@
 import { readTime } from '@windrose/system'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { readDuration } from '@windrose/text'
-import { CommandFailure, ExitCode } from './exit-code.ts'
 
 /** A time of the API as `2026-03-09 11:19:40 UTC`. Options such as `--at` read this form. */
 export function printTime(time: string): string {

@@ -1,14 +1,12 @@
 import { dirname } from 'node:path'
+import { confirm, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
-import { ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
 import { askTeamPlan, packTeamFiles, teamFileNamer } from '../plan/ask-plan.ts'
 import { planText } from '../plan/plan-text.ts'
-import { progress } from '../progress/progress.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { followBase, originOf, refuseStalePull } from './refuse-undoing.ts'
-import { admitPlan, checkFleet, confirm, refuseFailingChecks, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE` for a team. Returns the exit code. */
 export async function applyTeam(client: ControlClient, input: InputOf<typeof APPLY>, team: string): Promise<ExitCode> {

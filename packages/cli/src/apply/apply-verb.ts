@@ -1,24 +1,30 @@
 import { dirname } from 'node:path'
 import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
+import { pulledContentOf } from '@windrose/provisioning'
+import {
+  CommandFailure,
+  confirm,
+  ExitCode,
+  print,
+  printJson,
+  printNote,
+  progress,
+  readTextFile,
+  reportProblems,
+} from '@windrose/terminal'
 import { printCount } from '@windrose/text'
-import { reportProblems } from '../check/report-problems.ts'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { compareMachine } from '../config/compare-machine.ts'
 import { findServerOf } from '../config/find-own-file.ts'
-import { pulledContentOf } from '../config/pulled-header.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
 import { advisingTeam } from '../plan/advise-team.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { planText } from '../plan/plan-text.ts'
-import { progress } from '../progress/progress.ts'
-import { readTextFile } from '../read-text-file.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { applyTeam } from './apply-team.ts'
 import { followBase, originOf, refuseStalePull, refuseUndoing } from './refuse-undoing.ts'
-import { admitPlan, checkFleet, confirm, refuseFailingChecks, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
 export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {

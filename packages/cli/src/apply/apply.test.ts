@@ -12,7 +12,7 @@ import { followRollout } from './run-rollout.ts'
 jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn(), userName: () => 'ann' }))
 jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
 jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
-jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
+jest.mock('@windrose/terminal', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-apply-'))
 const file = join(folder, 'new.yaml')

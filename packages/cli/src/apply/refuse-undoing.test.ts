@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { readBase, writeBase } from '../config/folder-base.ts'
+import { readBase, writeBase } from '@windrose/provisioning'
 import { followBase, originOf, refuseStalePull } from './refuse-undoing.ts'
 
 let [root, dir, file] = []

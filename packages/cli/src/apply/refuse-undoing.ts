@@ -1,11 +1,10 @@
 import { hostname } from 'node:os'
 import { dirname } from 'node:path'
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
+import { type FolderBase, readBase, writeBase } from '@windrose/provisioning'
+import { CommandFailure, printNote } from '@windrose/terminal'
 import { printableText, printFirst } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
-import { type FolderBase, readBase, writeBase } from '../config/folder-base.ts'
-import { CommandFailure } from '../exit-code.ts'
-import { printNote } from '../output.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
 /** A file of this machine as a rollout records it. */

@@ -1,9 +1,7 @@
 import type { PlanBody } from '@windrose/api'
+import { CommandFailure, printNote, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 import { NotFound } from '../client/request-failures.ts'
-import { CommandFailure } from '../exit-code.ts'
-import { printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 

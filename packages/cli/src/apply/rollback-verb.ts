@@ -1,13 +1,12 @@
+import { CommandFailure, confirm, type ExitCode, print, printNote } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
-import { CommandFailure, type ExitCode } from '../exit-code.ts'
-import { print, printNote } from '../output.ts'
 import { planText } from '../plan/plan-text.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { askRollbackPlan } from './rollback-plan.ts'
 import { planLines, rolloutTitle } from './rollout-lines.ts'
-import { admitPlan, checkFleet, confirm, isRunning, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, isRunning, runRollout } from './run-rollout.ts'
 
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {

@@ -1,5 +1,5 @@
 import type { RolloutBody } from '@windrose/api'
-import { foreignLines } from '../output.ts'
+import { foreignLines } from '@windrose/terminal'
 
 /** `apply 3f2a829e by alice: new site` */
 export function rolloutTitle({

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { withSurroundings } from '@windrose/terminal'
 import { refuseUnlessReady } from '../../../server/src/features/rollouts/requests/roll-out.ts'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { askTeamPlan } from '../plan/ask-plan.ts'
-import { withSurroundings } from '../surroundings.ts'
-import { capture } from '../testing/capture.ts'
 import { runRollout } from './run-rollout.ts'
 
 jest.mock('node:timers/promises', () => ({ setTimeout: async () => undefined }))

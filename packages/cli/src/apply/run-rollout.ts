@@ -1,16 +1,21 @@
-import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import {
+  CommandFailure,
+  ExitCode,
+  endProgress,
+  interruptible,
+  print,
+  printJson,
+  printNote,
+  progress,
+  userName,
+} from '@windrose/terminal'
 import { printCount, printFirst, printList } from '@windrose/text'
-import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import { TURN_MS } from '../client/waits.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
 import { planSummary } from '../plan/plan-text.ts'
-import { endProgress, progress } from '../progress/progress.ts'
-import { interruptible, surroundings } from '../surroundings.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { ownerView } from './owner-view.ts'
@@ -234,17 +239,3 @@ const MISSED_MAX = 60
 /** A poll of a server that drops packets takes seconds, so the count alone would allow minutes. */
 const SILENCE_MAX_MS = 60_000
 const SETTLING_POLLS = 60
-
-/** Asks on the terminal, unless `yes` is given. Throws a CommandFailure if the answer is not yes, or nobody can be asked. */
-export async function confirm(question: string, { yes }: { readonly yes?: boolean }): Promise<void> {
-  if (yes) return
-  const { stdin, stderr } = surroundings()
-  if (!stdin.isTTY) throw new CommandFailure('nothing has changed: without a terminal, add --yes', ExitCode.usage)
-  endProgress()
-  const terminal = createInterface({ input: stdin, output: stderr, prompt: `${question} [y/N] ` })
-  terminal.prompt()
-  // Unlike `question`, the iterator ends at Ctrl-C and Ctrl-D.
-  const { value = '' } = await terminal[Symbol.asyncIterator]().next()
-  terminal.close()
-  if (!/^y(es)?$/i.test(value.trim())) throw new CommandFailure('cancelled, nothing has changed')
-}

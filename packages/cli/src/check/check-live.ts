@@ -23,11 +23,9 @@ import { askServer, realDnsClient, resolverAddresses, type ServerAddress } from 
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
 import { realClock } from '@windrose/system'
+import { CommandFailure, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import { buildZone, linkZones } from '@windrose/zone'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 

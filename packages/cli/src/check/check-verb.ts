@@ -6,14 +6,12 @@ import type { Problem } from '@windrose/dns'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
+import { ExitCode, print, printJson, printNote, reportProblems } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import { findServerOf } from '../config/find-own-file.ts'
-import { ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 import { findOutageTime, printOutageTime } from './outage-time.ts'
-import { reportProblems } from './report-problems.ts'
 
 const OFF_SERVER =
   "this was checked as a server's local configuration; away from the servers, check a file that has only fleet settings, such as gslb.yaml"

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Something between a fleet and real traffic. `hint` is its remedy. */
 export interface Finding {

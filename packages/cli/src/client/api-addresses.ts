@@ -1,4 +1,5 @@
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { FALLBACKS_MAX } from '@windrose/api'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Reads the URL of a control API, and returns its origin. Throws a CommandFailure, which has `where` and hides a password. */
 export function readApiAddress(text: string, where = ''): string {
@@ -19,6 +20,4 @@ export function readFallbacks(text: string): readonly string[] {
   return words.map((word) => readApiAddress(word, ' in WINDROSE_API_FALLBACKS'))
 }
 
-/** The most URLs in WINDROSE_API_FALLBACKS. */
-export const FALLBACKS_MAX = 32
 const SHOWN_MAX = 200

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
 import { readFallbacks } from './api-addresses.ts'
@@ -32,12 +31,3 @@ export function localApi(): string {
 }
 
 const DEFAULT_API = 'http://127.0.0.1:8053'
-
-/** The user who runs the command. In containers, a user id often has no name. */
-export function userName(): string {
-  try {
-    return userInfo().username
-  } catch {
-    return `uid ${process.getuid?.()}`
-  }
-}

@@ -1,4 +1,4 @@
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 interface ChosenServer {
   readonly api: string

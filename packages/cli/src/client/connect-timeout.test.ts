@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import http from 'node:http'
-import { ExitCode } from '../exit-code.ts'
+import { ExitCode } from '@windrose/terminal'
 import { ControlClient } from './control-client.ts'
 
 afterEach(() => jest.restoreAllMocks())

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { printNote } from '../output.ts'
+import { printNote } from '@windrose/terminal'
 import { NotConnected, NotReady, ResponseLost } from './request-failures.ts'
 
 /** Repeats a request that meets a restart or an upgrade of its server, as long as that cannot make a change twice. */

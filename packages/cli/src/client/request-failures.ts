@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls'
 import type { ProblemBody } from '@windrose/api'
 import { isLoopback } from '@windrose/config'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** The token is wrong, expired or revoked. */
 export class Unauthorized extends CommandFailure {}

@@ -1,24 +1,16 @@
 import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
-import {
-  type LaidOutRevision,
-  layOutRevision,
-  type RevisionFiles,
-  readRevisionFiles,
-  readTexts,
-} from '@windrose/config'
+import { FLEET_FILE, layOut, textsOf } from '@windrose/provisioning'
+import { CommandFailure, print, printJson, printNote, userName } from '@windrose/terminal'
 import { printCount } from '@windrose/text'
 import { rolloutTitle } from '../apply/rollout-lines.ts'
-import { clientOf, userName } from '../client/api-options.ts'
+import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { NotFound } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { CommandFailure } from '../exit-code.ts'
-import { foreignLines, print, printJson, printNote } from '../output.ts'
 import type { CONFIG_DISMISS, CONFIG_PULL, CONFIG_SHOW } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { planPull, planTeamPull } from './plan-pull.ts'
-import { FLEET_FILE } from './pulled-header.ts'
 import { writePull } from './write-pull.ts'
 
 /** `windrose config show`. */
@@ -85,22 +77,6 @@ async function askConfig(
       'this server is of an earlier release, and cannot show its configuration: ask an upgraded one',
     )
   }
-}
-
-export function layOut(body: ConfigBody): LaidOutRevision {
-  return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
-}
-
-/** The paths are written to, so they are checked. */
-function textsOf({ files = {} }: ConfigBody): RevisionFiles {
-  return orInvalid(
-    readTexts(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')]))),
-  )
-}
-
-function orInvalid(read: RevisionFiles | { readonly problem: string }): RevisionFiles {
-  if ('problem' in read) throw new CommandFailure(`invalid response of the server: ${read.problem}`)
-  return read
 }
 
 function describeSource(

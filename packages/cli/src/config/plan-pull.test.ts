@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { layOutRevision } from '@windrose/config'
+import { pulledContentOf } from '@windrose/provisioning'
 import { planPull } from './plan-pull.ts'
-import { pulledContentOf } from './pulled-header.ts'
 import { writePull } from './write-pull.ts'
 
 const ZONE = '$TTL 60\n@ SOA ns1 h 1 2h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n'

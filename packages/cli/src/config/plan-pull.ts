@@ -14,10 +14,9 @@ import {
   TEAM_FILE,
   type TeamTexts,
 } from '@windrose/config'
+import { BASE_FILES, FLEET_FILE, withPulledHeader } from '@windrose/provisioning'
 import { readText, reasonOf } from '@windrose/system'
-import { CommandFailure } from '../exit-code.ts'
-import { BASE_FILES } from './folder-base.ts'
-import { FLEET_FILE, withPulledHeader } from './pulled-header.ts'
+import { CommandFailure } from '@windrose/terminal'
 
 /** What a pull does to a folder. Paths are relative to it. */
 export interface PullPlan {

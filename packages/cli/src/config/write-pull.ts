@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { CommandFailure } from '../exit-code.ts'
-import { type FolderBase, writeBase } from './folder-base.ts'
+import { type FolderBase, writeBase } from '@windrose/provisioning'
+import { CommandFailure } from '@windrose/terminal'
 import { PULLED_LIST, type PullPlan } from './plan-pull.ts'
 
 /**

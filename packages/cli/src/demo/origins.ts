@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Configuration } from '@windrose/config'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { originProgram } from './demo-files.ts'
 import type { OriginReport } from './origin.ts'
 

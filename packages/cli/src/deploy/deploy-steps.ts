@@ -1,5 +1,6 @@
 import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
 import { type Cancel, maxOf } from '@windrose/system'
+import { CommandFailure, progress } from '@windrose/terminal'
 import {
   Forbidden,
   lacksParameter,
@@ -8,9 +9,7 @@ import {
   ResponseLost,
   Unauthorized,
 } from '../client/request-failures.ts'
-import { CommandFailure } from '../exit-code.ts'
 import { sendWithLinger } from '../overrides/linger.ts'
-import { progress } from '../progress/progress.ts'
 import { printTimeHere } from '../times.ts'
 import { awaitCaches, awaitHealth, type Healthy } from './follow-drain.ts'
 import { refuseUndrained, warnOfUndrained } from './other-servers.ts'

@@ -1,4 +1,4 @@
-import { CommandFailure } from '../exit-code.ts'
+import { CommandFailure } from '@windrose/terminal'
 import { awaitCaches, awaitHealth } from './follow-drain.ts'
 
 const override = { id: 'a', target: 'site:fra', outage: ['tax'] }

@@ -1,10 +1,9 @@
 import type { DeployCheckBody } from '@windrose/api'
+import { CommandFailure, ExitCode, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
 import { NotFound } from '../client/request-failures.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { printLinger } from '../overrides/linger.ts'
 import { describeObstacles } from '../overrides/obstacles.ts'
-import { progress } from '../progress/progress.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
 
 /** Waits until the target has been out of the answers for a TTL and a linger (T12). Throws a CommandFailure as soon as clients would be worse off. */

@@ -1,6 +1,5 @@
+import { CommandFailure, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { CommandFailure } from '../exit-code.ts'
-import { progress } from '../progress/progress.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
 
 /* A drain stays on its server if that has no store. These steps look at the other name servers of the zones (T7). */

@@ -2,9 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import { CommandFailure } from '../exit-code.ts'
-import { endProgress } from '../progress/progress.ts'
-import { Interrupted, surroundings } from '../surroundings.ts'
+import { CommandFailure, endProgress, Interrupted, surroundings } from '@windrose/terminal'
 
 /** A command that has begun. */
 export interface Running {

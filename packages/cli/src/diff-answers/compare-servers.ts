@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
-import { progress } from '../progress/progress.ts'
+import { progress } from '@windrose/terminal'
 import type { AskedQuery, Asker } from './asker.ts'
 import { type DifferenceKind, differencesOf, isUndecided } from './differences.ts'
 import { SeenAnswers, summarise } from './seen-answers.ts'

@@ -1,4 +1,4 @@
-import { table } from '../output.ts'
+import { table } from '@windrose/terminal'
 import type { AnswerDifference, DiffReport, SideReport } from './compare-servers.ts'
 import type { DifferenceKind } from './differences.ts'
 

@@ -1,12 +1,19 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { OverrideBody } from '@windrose/api'
-import { clientOf, userName } from '../client/api-options.ts'
+import {
+  CommandFailure,
+  ExitCode,
+  interruptible,
+  print,
+  printJson,
+  printNote,
+  progress,
+  userName,
+  visible,
+} from '@windrose/terminal'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote, visible } from '../output.ts'
-import { progress } from '../progress/progress.ts'
-import { interruptible } from '../surroundings.ts'
 import { printTimeHere, readDurationOption } from '../times.ts'
 import type { DRILL } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'

@@ -8,10 +8,10 @@ import type {
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
+import { paint, print, printJson } from '@windrose/terminal'
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { paint, print, printJson } from '../output.ts'
 import { printTime, readMoment } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { EXPLAIN } from '../verbs/inspect.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/config'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
 import { findSizeLimit, type SizeLimit } from './size-limit.ts'

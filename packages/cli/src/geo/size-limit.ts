@@ -1,5 +1,5 @@
 import { freemem } from 'node:os'
-import { CommandFailure } from '../exit-code.ts'
+import { CommandFailure } from '@windrose/terminal'
 
 /** The largest download, and the most that it may unpack to. */
 export interface SizeLimit {

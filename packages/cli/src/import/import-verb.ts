@@ -10,10 +10,8 @@ import {
   readInput,
   subjectOf,
 } from '@windrose/importers'
+import { CommandFailure, ExitCode, ownStyles, print, printJson, printNote, surroundings } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { ownStyles, print, printJson, printNote } from '../output.ts'
-import { surroundings } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { IMPORT } from '../verbs/manage.ts'
 

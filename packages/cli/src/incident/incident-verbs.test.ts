@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
 import { reportWith, stranded } from '../../../api/src/testing/incident-report.ts'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { run } from '../run.ts'
-import { capture } from '../testing/capture.ts'
 
 /** Runs `windrose incident` against a server that has one response. */
 async function incident(line: string, body: object = {}, status = 200) {

@@ -1,7 +1,7 @@
 import { type IncidentReportBody, reportSummary, reportTables } from '@windrose/api'
+import { paint, table } from '@windrose/terminal'
 import { printableText, printCount } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'
-import { paint, table } from '../output.ts'
 
 /** More rows of one table would push the summary out of a terminal's sight. */
 const ROWS_SHOWN = 60

@@ -14,9 +14,7 @@ import {
 } from '@windrose/config'
 import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
 import { replaceFileSync } from '@windrose/system'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printNote, table } from '../output.ts'
-import { readTextFile } from '../read-text-file.ts'
+import { CommandFailure, ExitCode, print, printNote, readTextFile, table } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DNSSEC_DS, DNSSEC_GENERATE, DNSSEC_IMPORT, DNSSEC_LIST, DNSSEC_ROLLOVER } from '../verbs/manage.ts'
 

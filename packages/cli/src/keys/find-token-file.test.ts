@@ -1,8 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { run } from '../run.ts'
-import { capture } from '../testing/capture.ts'
 
 let directory: string
 beforeEach(() => {

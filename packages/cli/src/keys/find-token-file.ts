@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { readDocument } from '@windrose/config'
 import { readText } from '@windrose/system'
-import { printNote } from '../output.ts'
+import { printNote } from '@windrose/terminal'
 
 const LOCAL_FILE = 'tokens.yaml'
 /** That of `windrose serve`, and that of the systemd unit. */

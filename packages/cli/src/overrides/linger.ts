@@ -1,5 +1,5 @@
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { lacksParameter } from '../client/request-failures.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../times.ts'
 
 const LINGER_MAX_MS = 3_600_000

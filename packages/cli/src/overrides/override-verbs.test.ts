@@ -1,9 +1,8 @@
+import { CommandFailure, withSurroundings } from '@windrose/terminal'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { NotFound, ResponseLost } from '../client/request-failures.ts'
 import { beginDeploy } from '../deploy/deploy-verbs.ts'
-import { CommandFailure } from '../exit-code.ts'
-import { withSurroundings } from '../surroundings.ts'
-import { capture } from '../testing/capture.ts'
 import { clearOverrides, drain, undrain } from './override-verbs.ts'
 
 afterEach(() => jest.restoreAllMocks())

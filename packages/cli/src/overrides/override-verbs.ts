@@ -9,15 +9,12 @@ import type {
 } from '@windrose/api'
 import { actionWords, chooseDrains, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
+import { CommandFailure, ExitCode, pause, print, printJson, printNote, progress, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
-import { clientOf, userName } from '../client/api-options.ts'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { NotFound, ResponseLost } from '../client/request-failures.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
 import { overrideTable } from '../status/status-tables.ts'
-import { pause } from '../surroundings.ts'
 import { printTime, printTimeHere, readDurationOption, readMoment } from '../times.ts'
 import type {
   DEPLOY_BEGIN,

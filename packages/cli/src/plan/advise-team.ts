@@ -1,5 +1,5 @@
 import { packTeam } from '@windrose/config'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Does the work of a verb on the platform's file. If that is refused and has the shape of a team's file, the error says so. */
 export async function advisingTeam<Result>(file: string, work: () => Promise<Result>): Promise<Result> {

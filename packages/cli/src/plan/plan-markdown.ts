@@ -1,5 +1,5 @@
 import type { PlanBody } from '@windrose/api'
-import { visible } from '../output.ts'
+import { visible } from '@windrose/terminal'
 import { planHeadline } from './plan-headline.ts'
 import { planSections } from './plan-sections.ts'
 import { LINES_MAX, remarks, sidesText } from './plan-text.ts'

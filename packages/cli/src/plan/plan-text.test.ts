@@ -1,5 +1,5 @@
 import type { PlanBody } from '@windrose/api'
-import { withForeignTexts } from '../output.ts'
+import { withForeignTexts } from '@windrose/terminal'
 import { planMarkdown } from './plan-markdown.ts'
 import { planSummary, planText } from './plan-text.ts'
 import { planFailures } from './plan-verb.ts'

@@ -1,6 +1,6 @@
 import type { PlanBody, ProblemBody } from '@windrose/api'
 import { teamsWithRemovedSites } from '@windrose/config'
-import { paint, visible } from '../output.ts'
+import { paint, visible } from '@windrose/terminal'
 import { planHeadline } from './plan-headline.ts'
 import { type PlanLine, planSections } from './plan-sections.ts'
 

@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns/promises'
 import { isLoopback, readServerAddress } from '@windrose/config'
 import type { ServerAddress } from '@windrose/dns-client'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type ApiOptions, clientOf } from '../client/api-options.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
 
 /** Where to send a query. */
 export interface FoundNameServer extends ServerAddress {

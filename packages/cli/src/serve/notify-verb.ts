@@ -1,8 +1,7 @@
+import { CommandFailure, ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { NotFound } from '../client/request-failures.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, printNote, table } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { NOTIFY_TEST } from '../verbs/start.ts'
 

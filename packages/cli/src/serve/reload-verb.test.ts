@@ -1,6 +1,6 @@
 import { reload } from './reload-verb.ts'
 
-jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
+jest.mock('@windrose/terminal', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
 afterEach(() => jest.restoreAllMocks())
 
 test.each([

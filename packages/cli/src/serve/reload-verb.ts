@@ -1,7 +1,6 @@
+import { print, printJson, printNote, progress } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
-import { print, printJson, printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { RELOAD } from '../verbs/start.ts'
 

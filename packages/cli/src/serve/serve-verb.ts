@@ -2,7 +2,7 @@ import { ListenError } from '@windrose/answering'
 import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { shrinkHeapSoon, yieldHelpers } from '@windrose/system'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SERVE } from '../verbs/start.ts'
 import { saveMemory } from './save-memory.ts'
@@ -41,7 +41,7 @@ export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
 
 async function startFailure(error: unknown): Promise<unknown> {
   if (error instanceof ConfigurationRefused) {
-    const { reportProblems } = await import('../check/report-problems.ts')
+    const { reportProblems } = await import('@windrose/terminal')
     reportProblems(error.problems)
     return new CommandFailure(`not started: ${error.message}`, ExitCode.refused)
   }

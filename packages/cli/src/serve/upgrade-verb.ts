@@ -1,10 +1,8 @@
 import { resolve } from 'node:path'
 import { printBuild } from '@windrose/api'
 import { requestUpgrade } from '@windrose/server'
+import { CommandFailure, ExitCode, print, progress } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print } from '../output.ts'
-import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { UPGRADE } from '../verbs/start.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
+import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
-import { CommandFailure } from '../exit-code.ts'
 import { printDay, readRange } from './availability-range.ts'
 
 const NOW = Date.parse('2028-03-09T12:00:00Z')

@@ -1,5 +1,5 @@
 import { readTime } from '@windrose/system'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
 
 export interface RangeOptions {

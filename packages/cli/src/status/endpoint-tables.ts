@@ -1,6 +1,6 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { shownVerdict } from '@windrose/api'
-import { age, paint, table } from '../output.ts'
+import { age, paint, table } from '@windrose/terminal'
 
 /** The answers of this server that led to each site. */
 export function rateTable({ sites }: ServiceBody): string {

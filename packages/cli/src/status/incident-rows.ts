@@ -1,7 +1,7 @@
 import type { IncidentBody } from '@windrose/api'
 import { departuresOf, extentWords, incidentText, largestMove, stagesOf, WEIGHT_WORDS } from '@windrose/api'
+import { paint } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { paint } from '../output.ts'
 
 /** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
 export function incidentLine(incident: IncidentBody): string {

@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
+import { paint } from '@windrose/terminal'
 import { printFirst, printPlainCount } from '@windrose/text'
-import { paint } from '../output.ts'
 
 /** The clients that a view has moved, perhaps only those of one service or site. They are served, so this is not a problem. */
 export function movedLines({ views }: StatusBody, service?: string, site?: string): readonly string[] {

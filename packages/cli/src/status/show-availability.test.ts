@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { run } from '../run.ts'
-import { capture } from '../testing/capture.ts'
 
 /** Runs the verb against a server that has one response. */
 async function availability(args: string[], body: object, status = 200) {

@@ -1,6 +1,6 @@
+import { withSurroundings } from '@windrose/terminal'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
-import { withSurroundings } from '../surroundings.ts'
-import { capture } from '../testing/capture.ts'
 import { showHistory } from './show-history.ts'
 
 afterEach(() => jest.restoreAllMocks())

@@ -1,8 +1,8 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
+import { withSurroundings } from '@windrose/terminal'
 import { incidentAt } from '../../../api/src/testing/incident.ts'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
-import { withSurroundings } from '../surroundings.ts'
-import { capture } from '../testing/capture.ts'
 import { showStatus } from './show-status.ts'
 import { shortStatusText, statusText } from './status-text.ts'
 

@@ -1,8 +1,8 @@
 import type { TrafficBody } from '@windrose/api'
 import { queryRate, trafficWords } from '@windrose/api'
+import { numberTable, print, printJson, table } from '@windrose/terminal'
 import { printNumber, printPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { numberTable, print, printJson, table } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { TOP } from '../verbs/inspect.ts'
 

@@ -11,7 +11,7 @@ import {
   shownNotes,
   worstIncidentsFirst,
 } from '@windrose/api'
-import { age, paint } from '../output.ts'
+import { age, paint } from '@windrose/terminal'
 import { incidentLine } from './incident-rows.ts'
 
 /** The lines that somebody on call must see; none if all is healthy. */

@@ -8,8 +8,8 @@ import {
   type SiteBody,
   type StatusBody,
 } from '@windrose/api'
+import { age, paint, table } from '@windrose/terminal'
 import { printSpan, printWholePercent } from '@windrose/text'
-import { age, paint, table } from '../output.ts'
 import { printTime } from '../times.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */

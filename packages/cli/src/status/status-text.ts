@@ -1,7 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { failingNotes, printBuild, shownVerdict } from '@windrose/api'
+import { age, paint } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
-import { age, paint } from '../output.ts'
 import { printTime } from '../times.ts'
 import { endpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'

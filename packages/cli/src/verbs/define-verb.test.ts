@@ -1,9 +1,9 @@
+import { progress } from '@windrose/terminal'
 import { Command } from 'commander'
-import { progress } from '../progress/progress.ts'
 import { addVerb, defineVerb, runs } from './define-verb.ts'
 import { addValue, JSON_OPTION, wholeNumber } from './parameters.ts'
 
-jest.mock('../progress/progress.ts', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
+jest.mock('@windrose/terminal', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
 
 const action = jest.fn()
 const load = jest.fn(async () => action)

@@ -1,6 +1,5 @@
+import { allowProgress, ExitCode, endProgress, progress } from '@windrose/terminal'
 import { Argument, type Command, Option } from 'commander'
-import { ExitCode } from '../exit-code.ts'
-import { allowProgress, endProgress, progress } from '../progress/progress.ts'
 
 /** An argument or an option. One that has only a help text is written as that text. */
 export interface Parameter {

@@ -1,6 +1,5 @@
+import { CommandFailure, ExitCode, print } from '@windrose/terminal'
 import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print } from '../output.ts'
 import * as change from './change.ts'
 import { type Loader, runs, type Verb, type VerbGroup } from './define-verb.ts'
 import * as fleet from './fleet.ts'
@@ -22,6 +21,22 @@ const loadGeoUpdate: Loader<typeof manage.GEO_UPDATE> = async ({ every }) =>
     ? (await import('../geo/update-geo.ts')).updateGeo
     : (await import('../geo/repeat.ts')).repeatUpdate
 
+const loadSetup: Loader<typeof start.SETUP> = async () => {
+  const [{ setup }, { clientOf }] = await Promise.all([
+    import('@windrose/provisioning'),
+    import('../client/api-options.ts'),
+  ])
+  return (input) => setup(input, () => clientOf({}).call('GET /api/v1/status', { endpoints: 'off' }))
+}
+
+const loadSync: Loader<typeof fleet.FLEET_SYNC> = async () => {
+  const [{ sync }, { askZonesWith }] = await Promise.all([
+    import('@windrose/provisioning'),
+    import('../check/ask-zones.ts'),
+  ])
+  return (input) => sync(input, askZonesWith(input))
+}
+
 const DEMO: Verb = {
   ...runs(start.DEMO, async () => (await import('../demo/run-demo.ts')).runDemo),
   verbs: [
@@ -40,13 +55,13 @@ const FLEET: Verb = {
   name: 'fleet',
   description: 'set up, upgrade, add and remove servers and agents',
   verbs: [
-    runs(fleet.FLEET_SYNC, async () => (await import('../fleet/sync/sync-verb.ts')).sync),
-    runs(fleet.FLEET_ADD, async () => (await import('../fleet/add-verb.ts')).addMachine),
-    runs(fleet.FLEET_REMOVE, async () => (await import('../fleet/remove-verb.ts')).removeMachine),
-    runs(fleet.FLEET_RECOVER, async () => (await import('../fleet/recover/recover-verb.ts')).recover),
-    runs(fleet.FLEET_RENEW, async () => (await import('../fleet/renew-verb.ts')).renew),
-    runs(fleet.FLEET_TRUST, async () => (await import('../fleet/trust-verbs.ts')).trust),
-    runs(fleet.FLEET_DISTRUST, async () => (await import('../fleet/trust-verbs.ts')).distrust),
+    runs(fleet.FLEET_SYNC, loadSync),
+    runs(fleet.FLEET_ADD, async () => (await import('@windrose/provisioning')).addMachine),
+    runs(fleet.FLEET_REMOVE, async () => (await import('@windrose/provisioning')).removeMachine),
+    runs(fleet.FLEET_RECOVER, async () => (await import('@windrose/provisioning')).recover),
+    runs(fleet.FLEET_RENEW, async () => (await import('@windrose/provisioning')).renew),
+    runs(fleet.FLEET_TRUST, async () => (await import('@windrose/provisioning')).trust),
+    runs(fleet.FLEET_DISTRUST, async () => (await import('@windrose/provisioning')).distrust),
   ],
 }
 
@@ -165,8 +180,8 @@ export const GROUPS: readonly VerbGroup[] = [
     heading: 'Get started:',
     verbs: [
       DEMO,
-      runs(start.INIT, async () => (await import('../init/init-verb.ts')).init),
-      runs(start.SETUP, async () => (await import('../setup/setup-verb.ts')).setup),
+      runs(start.INIT, async () => (await import('@windrose/provisioning')).init),
+      runs(start.SETUP, loadSetup),
       FLEET,
       runs(start.CHECK, loadCheck),
       runs(

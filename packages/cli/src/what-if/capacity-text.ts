@@ -1,7 +1,7 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/api'
+import { numberTable } from '@windrose/terminal'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { numberTable } from '../output.ts'
 import { printRate } from './print-shares.ts'
 
 /** Compares the capacities of sites with their shares of the clients; empty if no site has a capacity. */

@@ -2,12 +2,10 @@ import { existsSync } from 'node:fs'
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
-import { reportProblems } from '../check/report-problems.ts'
+import { CommandFailure, ExitCode, reportProblems, withForeignTexts } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 import { Forbidden } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { withForeignTexts } from '../output.ts'
 
 /**
  * Runs a what-if question on a configuration, without a server. Problems of the configuration are printed as `check` prints them.

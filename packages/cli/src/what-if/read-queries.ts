@@ -1,9 +1,6 @@
+import { ExitCode, printNote, progress, streamTextFile } from '@windrose/terminal'
 import { printCount } from '@windrose/text'
 import { type CondensedLog, condenseQueryLog } from '@windrose/what-if'
-import { ExitCode } from '../exit-code.ts'
-import { printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
-import { streamTextFile } from '../read-text-file.ts'
 
 /** Reads a query log of any size for a request. */
 export function readQueries(file: string, code: ExitCode = ExitCode.unreachable): Promise<CondensedLog> {

@@ -7,14 +7,20 @@ import type {
   ReplayedNameBody,
   ReplayRequest,
 } from '@windrose/api'
+import {
+  CommandFailure,
+  ExitCode,
+  paint,
+  print,
+  printJson,
+  printNote,
+  progress,
+  streamTextFile,
+} from '@windrose/terminal'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { paint, print, printJson, printNote } from '../output.ts'
-import { progress } from '../progress/progress.ts'
-import { streamTextFile } from '../read-text-file.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { REPLAY } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'

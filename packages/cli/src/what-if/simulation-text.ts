@@ -1,7 +1,7 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
+import { numberTable, paint } from '@windrose/terminal'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { numberTable, paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { printSite, shareAt } from './print-shares.ts'
 

@@ -1,5 +1,5 @@
-import { clientOf, userName } from '../client/api-options.ts'
-import { print, printJson, printNote, table } from '../output.ts'
+import { print, printJson, printNote, table, userName } from '@windrose/terminal'
+import { clientOf } from '../client/api-options.ts'
 import { printTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ACME_CLEANUP, ACME_LIST, ACME_PRESENT } from '../verbs/manage.ts'

@@ -1,6 +1,6 @@
+import { print, printJson } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { TRANSFER_MS } from '../client/waits.ts'
-import { print, printJson } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ZONE_RETRANSFER } from '../verbs/manage.ts'
 

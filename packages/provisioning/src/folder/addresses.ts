@@ -1,0 +1,26 @@
+import type { DesignedServer } from './member.ts'
+import { withPort } from './read-answers.ts'
+
+export const STORE_PORT = 6380
+
+export const API_PORT = 8053
+
+export const METRICS_PORT = 9153
+
+/** A server as it sees itself. Behind NAT it listens on its private addresses, and may not reach its public ones. */
+export function fromInside(server: DesignedServer): DesignedServer {
+  return { ...server, addresses: server.addresses.map((one) => ({ ...one, address: one.private ?? one.address })) }
+}
+
+/** The address at which other machines reach a server's store and control API. */
+export function addressOf(server: DesignedServer): string {
+  return server.addresses[0]!.address
+}
+
+export function apiOf(server: DesignedServer): string {
+  return withPort(addressOf(server), API_PORT)
+}
+
+export function storeUrl(server: DesignedServer): string {
+  return `rediss://${withPort(addressOf(server), STORE_PORT)}`
+}

@@ -1,0 +1,63 @@
+import { X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { AUTHORITY_NAME, createPrivateAuthority, openPrivateAuthority, type PrivateAuthority } from './authority.ts'
+import type { NewFile } from './write-new-files.ts'
+
+/** Paths in the folder of `init`. The retiring files exist only during a renewal; `cert` then has the old authorities too. */
+export const AUTHORITY = {
+  cert: 'operator/ca.crt',
+  key: 'operator/ca.key',
+  retiring: 'operator/retiring.crt',
+  retiringKey: 'operator/retiring.key',
+} as const
+
+/** Throws a CommandFailure. */
+export async function readAuthority(dir: string): Promise<PrivateAuthority> {
+  const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
+  try {
+    return await openPrivateAuthority({ cert: readTextFile(cert), key: readTextFile(key) }, new Date())
+  } catch (error) {
+    throw new CommandFailure(
+      `cannot issue a certificate with ${cert} and ${key} (${(error as Error).message}): restore these files, or make a new authority with "windrose fleet renew"`,
+    )
+  }
+}
+
+/** The files that begin a renewal, in the order in which to write them. A company's own authorities stay. */
+export async function beginRenewal(trusted: readonly X509Certificate[]): Promise<NewFile[]> {
+  const { cert, key } = await createPrivateAuthority(new Date())
+  return [
+    { path: AUTHORITY.cert, text: cert + trusted.join('') },
+    { path: AUTHORITY.key, text: key, isSecret: true },
+    { path: AUTHORITY.retiring, text: trusted.filter(isOurs).join('') },
+  ]
+}
+
+export function isOurs({ subject = '' }: X509Certificate): boolean {
+  return subject.startsWith(AUTHORITY_NAME)
+}
+
+const PEM = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/g
+
+/** Empty if the file is missing. Throws a CommandFailure. */
+export function readCertificates(
+  file: string,
+  text: string = existsSync(file) ? readTextFile(file) : '',
+): X509Certificate[] {
+  try {
+    return (text.match(PEM) ?? []).map((pem) => new X509Certificate(pem))
+  } catch {
+    throw new CommandFailure(`${file} has a damaged certificate: replace it`)
+  }
+}
+
+export function isAmong(certificate: X509Certificate, others: readonly X509Certificate[]): boolean {
+  return others.some(({ raw }) => raw.equals(certificate.raw))
+}
+
+/** The text of a bundle without some of its certificates. */
+export function withoutCertificates(text: string, unwanted: readonly X509Certificate[]): string {
+  return text.replaceAll(PEM, (pem) => (isAmong(new X509Certificate(pem), unwanted) ? '' : pem))
+}

@@ -1,0 +1,82 @@
+import { existsSync, statSync } from 'node:fs'
+import { readDocument } from '@windrose/config'
+import { reasonOf, replaceFileSync } from '@windrose/system'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+
+/** Changes to several files. Nothing is written before all have been worked out, so a file that cannot be read changes no other. */
+export class Edits {
+  readonly #texts = new Map<string, { readonly text: string; readonly secretLike?: string }>()
+
+  get files(): readonly string[] {
+    return [...this.#texts.keys()]
+  }
+
+  /** The new text of one of `files`. */
+  textOf(file: string): string {
+    return this.#texts.get(file)!.text
+  }
+
+  /** Does nothing if the file does not exist, or if `edit` returns the same text. */
+  change(file: string, edit: (text: string) => string): void {
+    if (!existsSync(file)) return
+    const before = readTextFile(file)
+    const text = edit(before)
+    if (text !== before) this.#texts.set(file, { text })
+  }
+
+  /** Adds or replaces a file. */
+  set(file: string, text: string): void {
+    this.#texts.set(file, { text })
+  }
+
+  /** Adds a file that only the owner of the file `like` can read. */
+  addSecret(file: string, text: string, like: string): void {
+    this.#texts.set(file, { text, secretLike: like })
+  }
+
+  write(): void {
+    for (const [file, { text, secretLike }] of this.#texts) {
+      try {
+        replaceFileSync(file, text, secretLike === undefined ? undefined : { ...statSync(secretLike), mode: 0o600 })
+      } catch (error) {
+        throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
+      }
+    }
+  }
+}
+
+/** The keys of the files of `init` that the verbs of a fleet look at. `windrose check` judges their values. */
+export interface WrittenSettings {
+  readonly include?: unknown
+  readonly geo?: { readonly networks?: unknown }
+  readonly server?: { readonly nsid?: unknown; readonly proxy_protocol?: { readonly listen?: unknown } }
+  readonly listen?: readonly string[]
+  readonly revisions?: unknown
+  readonly state_dir?: unknown
+  readonly control?: { readonly tokens?: string; readonly cert_file?: string; readonly key_file?: string }
+  readonly health?: {
+    readonly signing_key?: string
+    readonly vantage?: string
+    readonly name?: string
+    readonly vantages?: Readonly<Record<string, object | null>>
+    readonly stores?: readonly (
+      | string
+      | ({ readonly url: string } & {
+          readonly [Key in 'username' | 'password_file' | 'cert_file' | 'key_file']?: string
+        })
+    )[]
+  }
+  readonly zones?: Readonly<Record<string, { readonly records?: unknown } | null>>
+}
+
+/** Reads within the limits of the configuration. Throws a CommandFailure. */
+export function parseSettings(file: string, text: string = readTextFile(file)): WrittenSettings {
+  const { document, problems } = readDocument(file, text)
+  if (document !== undefined && problems.length === 0) return document.value ?? {}
+  const { message, position } = problems[0]!
+  throw new CommandFailure(`${file}: ${message}, at line ${position.line}. Correct it first; nothing has changed`)
+}
+
+export function storesOf({ health }: WrittenSettings): readonly string[] {
+  return (Array.isArray(health?.stores) ? health.stores : []).map((store) => store?.url ?? store)
+}

@@ -1,0 +1,44 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
+import { readTextFile } from '@windrose/terminal'
+import { KEY_FILE } from './layout.ts'
+import { readProgress, writeProgress } from './machine-progress.ts'
+import { AGENT_PREFIX, agentAt } from './member.ts'
+import { readMembers } from './members-file.ts'
+import { asFolderServer, type FolderMember, printRecord, readServer } from './read-folder.ts'
+
+/** A machine, and its folder. */
+export interface Filed {
+  readonly member: FolderMember
+  readonly folder: string
+  /** Whether it was removed with `--lost`. */
+  readonly isLost?: boolean
+}
+
+/** In the folder of a removed machine. It has what members.yaml had about it. */
+const MEMBER_FILE = 'member.yaml'
+
+/** The machines that `fleet remove` has taken out of a folder. Of two with one name, the later comes last. */
+export function readLeavers(dir: string): Filed[] {
+  const entries = readdirSync(dir).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  return entries.flatMap((entry): Filed[] => {
+    const [folder, name] = [join(dir, entry), /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]]
+    if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
+    // 0.5.0 wrote no such file.
+    const file = join(folder, MEMBER_FILE)
+    const text = existsSync(file) ? readTextFile(file) : ''
+    const member = name.startsWith(AGENT_PREFIX)
+      ? agentAt(name.slice(AGENT_PREFIX.length))
+      : asFolderServer(readMembers(file, text).servers[0] ?? readServer(folder, name))
+    return [{ folder, member, isLost: /^lost: true/m.test(text) }]
+  })
+}
+
+export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
+  replaceFileSync(join(folder, MEMBER_FILE), `${printRecord(zone, [member])}lost: ${isLost}\n`)
+  // Resolvers have not learnt of a server that `fleet sync` has begun to add, unless a look still finds it in a zone.
+  const { phase, agreed } = readProgress(folder)
+  const isUnpublished = phase === 'joining' && Object.keys(agreed).length > 0
+  writeProgress(folder, { phase: isLost ? 'lost' : 'leaving', forgottenAt: isUnpublished ? 0 : undefined })
+}

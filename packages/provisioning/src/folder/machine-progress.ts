@@ -1,0 +1,49 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { readText, reasonOf, replaceFileSync } from '@windrose/system'
+import { CommandFailure } from '@windrose/terminal'
+
+/** In the folder of a machine. */
+const PROGRESS_FILE = 'sync.json'
+const PHASES = ['founding', 'joining', 'leaving', 'lost', 'retired'] as const
+
+/** What `fleet sync` needs to know of a machine, and cannot see on it. */
+export interface Progress {
+  /** `founding` lasts until the parent's records are printed. Undefined for a full member, and in a folder of 0.5.0. */
+  readonly phase: (typeof PHASES)[number] | undefined
+  /** For a server that leaves: when no resolver asks it any more, in milliseconds since 1970. */
+  readonly forgottenAt: number | undefined
+  /** The digest that each file of the folder had at the last sync, by its path below /etc. */
+  readonly agreed: Readonly<Record<string, string>>
+  /** The same for edited files that were sent since, and may have arrived. */
+  readonly sent: Readonly<Record<string, string>>
+}
+
+/** Throws a CommandFailure. */
+export function readProgress(folder: string): Progress {
+  const file = join(folder, PROGRESS_FILE)
+  try {
+    const { phase, forgottenAt, agreed = {}, sent = {} } = JSON.parse(existsSync(file) ? readText(file) : '{}')
+    if (![undefined, ...PHASES].includes(phase)) throw new Error('unknown phase')
+    return {
+      phase,
+      forgottenAt: Number.isNaN(new Date(forgottenAt ?? '').getTime()) ? undefined : new Date(forgottenAt).getTime(),
+      sent: Object.fromEntries(Object.entries<string>(sent)),
+      agreed: Object.fromEntries(Object.entries<string>(agreed)),
+    }
+  } catch (error) {
+    throw new CommandFailure(`cannot read ${file} (${reasonOf(error)}): restore it, or delete it`)
+  }
+}
+
+/** Replaces these fields. Throws a CommandFailure. */
+export function writeProgress(folder: string, fields: Partial<Progress>): void {
+  const [file, before] = [join(folder, PROGRESS_FILE), readProgress(folder)]
+  const after = { ...before, ...fields }
+  try {
+    if (!isDeepStrictEqual(before, after)) replaceFileSync(file, `${JSON.stringify(after, null, 2)}\n`, { mode: 0o600 })
+  } catch (error) {
+    throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
+  }
+}

@@ -1,0 +1,73 @@
+import { createHash, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
+import type { EntryWriter } from '@windrose/system'
+import { type FleetKeys, printFleetKeys } from '@windrose/system'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
+import type { ServerAddress } from './read-answers.ts'
+import type { NewFile } from './write-new-files.ts'
+
+/** A server or an agent. */
+export type Member = EntryWriter
+
+/** What only a member's own folder gets. */
+export interface Secrets {
+  readonly password: string
+  readonly publicKey: KeyObject
+  readonly privateKey: KeyObject
+}
+
+export const AGENT_PREFIX = 'agent-'
+
+export function agentAt(vantage: string): Member {
+  return { kind: 'agent', vantage, name: 'agent' }
+}
+
+/** The name of a member's folder and of its machine: `ns1` or `agent-sin`. */
+export function machineOf({ kind, vantage, name }: Member): string {
+  return kind === 'agent' ? AGENT_PREFIX + vantage : name
+}
+
+export function makeSecrets(): Secrets {
+  return { password: randomSecret(), ...generateKeyPairSync('ed25519') }
+}
+
+export function secretFiles(member: Member, { password, privateKey }: Secrets): NewFile[] {
+  const [folder, key] = [`${machineOf(member)}/windrose`, privateKey.export({ format: 'pem', type: 'pkcs8' })]
+  return [
+    { path: `${folder}/fleet.key`, text: key.toString(), isSecret: true },
+    { path: `${folder}/redis.password`, text: `${password}\n`, isSecret: true },
+  ]
+}
+
+export function randomSecret(): string {
+  return randomBytes(32).toString('base64url')
+}
+
+/** As Redis wants it in a rule. */
+export function hashPassword(password: string): string {
+  return createHash('sha256').update(password).digest('hex')
+}
+
+export interface DesignedServer {
+  readonly name: string
+  readonly vantage: string
+  /** Other machines reach its store and its control API at the first one. */
+  readonly addresses: readonly ServerAddress[]
+}
+
+export const INIT_LIMITS = { sites: 100, servers: 13, agents: 100 } as const
+
+/** Throws a usage error if a server's folder or host name would be that of something else. */
+export function refuseReserved(name: string): void {
+  if (['operator', 'gslb', 'www'].includes(name) || name.startsWith(AGENT_PREFIX))
+    throw new CommandFailure(`the name ${name} is reserved: choose another for the server, such as ns1`, ExitCode.usage)
+}
+
+/** The Redis user of a machine. */
+export function userOf(machine: string): string {
+  return `windrose-${machine}`
+}
+
+/** fleet.yaml. */
+export function printKeyFile(keys: FleetKeys): string {
+  return `# Public keys of all servers and agents\n${printFleetKeys(keys)}`
+}

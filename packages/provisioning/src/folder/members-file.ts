@@ -1,0 +1,78 @@
+import { readSocketAddress } from '@windrose/config'
+import { CommandFailure } from '@windrose/terminal'
+import { parse } from 'yaml'
+import { list, scalar } from './edits/edit-yaml.ts'
+import type { DesignedServer } from './member.ts'
+import { invalid, readLabel, readZone, withPort, withPrivate } from './read-answers.ts'
+
+/** In the folder of `init`. */
+export const MEMBERS_FILE = 'operator/members.yaml'
+
+export interface RecordedServer extends DesignedServer {
+  readonly hasStore: boolean
+}
+
+/** The machines of a fleet, as `init` and `fleet` record them. Their own files may be edited, and so cannot tell. */
+export interface Members {
+  /** The servers' host names are in this zone. */
+  readonly zone: string | undefined
+  readonly servers: readonly RecordedServer[]
+  /** The vantage of each agent. */
+  readonly agents: readonly string[]
+}
+
+const CHARACTERS_MAX = 65_536
+
+export function printMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
+  const lines = servers.map(({ name, vantage, addresses, hasStore }) => {
+    const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
+    // It has a key of its own, which 0.5.0 skips.
+    const inner = addresses.flatMap((one) => one.private ?? [])
+    const behindNat = inner.length === 0 ? '' : `, private: ${list(inner)}`
+    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore} }`
+  })
+  return `# The machines of the fleet, with the addresses that others use. "windrose fleet add" and "windrose fleet remove" rewrite this file.
+zone: ${scalar(zone)}
+servers:${lines.join('')}
+agents: ${list(agents)}
+`
+}
+
+/** Every key at the top may be missing. Throws a CommandFailure. */
+export function readMembers(file: string, text: string): Members {
+  try {
+    if (text.length > CHARACTERS_MAX) throw new Error(`more than ${CHARACTERS_MAX} characters`)
+    const { zone, servers, agents } = mappingOf('the file', parse(text, { logLevel: 'error' }))
+    return {
+      zone: zone === undefined ? undefined : readZone(String(zone)),
+      servers: Object.entries(mappingOf('servers', servers)).map(([name, keys]) => readServer(name, keys)),
+      agents: [...new Set([agents ?? []].flat().map((vantage) => readLabel('agent', String(vantage))))],
+    }
+  } catch (error) {
+    const reason = (error as Error).message.split('\n')[0]!.replace(/[.:]$/, '')
+    throw new CommandFailure(`${file}: ${reason}. Correct it first; nothing has changed`)
+  }
+}
+
+function readServer(name: string, keys: unknown): RecordedServer {
+  const { vantage = '', addresses = [], private: inner = [], store } = mappingOf(name, keys)
+  const texts = [addresses].flat().map(String)
+  if (texts.length === 0 || typeof store !== 'boolean')
+    throw invalid('server', name, 'expected "addresses", and "store" with true or false')
+  return {
+    name: readLabel('server name', name),
+    vantage: readLabel('vantage', String(vantage)),
+    addresses: texts.map((text) => {
+      const address = readSocketAddress(text)
+      if ('problem' in address) throw invalid('address', text, 'expected ADDRESS:PORT, such as 192.0.2.53:53')
+      const isOfFamily = (one: string): boolean => one.includes(':') === (address.family === 6)
+      return withPrivate(address, [inner].flat().map(String).find(isOfFamily))
+    }),
+    hasStore: store,
+  }
+}
+
+function mappingOf(what: string, value: unknown): Readonly<Record<string, unknown>> {
+  if (typeof (value ?? {}) !== 'object' || Array.isArray(value)) throw new Error(`expected keys and values in ${what}`)
+  return (value ?? {}) as Record<string, unknown>
+}

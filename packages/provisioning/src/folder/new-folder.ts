@@ -1,0 +1,185 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
+import { isLoopback, readSocketAddress } from '@windrose/config'
+import { isWildcard } from '@windrose/ip'
+import { readTextFile } from '@windrose/terminal'
+import { fromInside, storeUrl } from './addresses.ts'
+import {
+  AGENT_FILE,
+  agentFile,
+  agentOptions,
+  printAgentFile,
+  readAgentFile,
+  valuesOf,
+  withIdentity,
+  withoutOption,
+} from './agent-file.ts'
+import { readAuthority } from './authorities.ts'
+import { certificateFiles } from './authority.ts'
+import { type Change, changeKeys, changeStores, changeUsers } from './edits/change-machine.ts'
+import { removeKey, replaceValue } from './edits/edit-yaml.ts'
+import { parseSettings, storesOf } from './edits/edits.ts'
+import { INSTALLED, KEY_FILE, OWN_FILE } from './layout.ts'
+import { type Member, machineOf, userOf } from './member.ts'
+import { ownValues } from './own-values.ts'
+import { type Fleet, type FolderServer, storesOfInit } from './read-folder.ts'
+import { SETUP_FOLDER } from './setup-record.ts'
+import { STORE_FILE, storeFiles } from './store-files.ts'
+import type { NewFile } from './write-new-files.ts'
+
+/** The folder of a new machine, without its secrets. */
+export interface NewFolder {
+  readonly files: readonly NewFile[]
+  /** The settings of the model that may name that machine, and have no counterpart for the new one. */
+  readonly leftOut: readonly string[]
+}
+
+/** A server whose files a new one gets, and the text of its windrose.yaml. */
+export interface Model {
+  readonly server: FolderServer
+  readonly file: string
+  readonly text: string
+}
+
+export function modelIn(folder: string, server: FolderServer): Model {
+  const file = join(folder, OWN_FILE)
+  return { server, file, text: readTextFile(file) }
+}
+
+/** What a server has in /etc/windrose for itself alone. All else there is the same on every server. */
+export function ownFilesOf({ server: { name }, file, text }: Model): readonly string[] {
+  const { control, health } = parseSettings(file, text)
+  const logins = (health?.stores ?? []).flatMap((store) =>
+    typeof store === 'object' ? [store.password_file, store.cert_file, store.key_file] : [],
+  )
+  const renamed = [health?.signing_key, control?.cert_file, control?.key_file, ...logins].map((path) =>
+    relative(INSTALLED, resolve(INSTALLED, String(path ?? ''))),
+  )
+  const own = ['windrose.yaml', 'fleet.key', 'redis.password', `${name}.crt`, `${name}.key`, SETUP_FOLDER, ...renamed]
+  return [...new Set(own.filter((one) => one !== ''))]
+}
+
+/** A new server gets the files of the first server, with what was edited there. */
+export async function serverFiles(fleet: Fleet, server: FolderServer, change: Change): Promise<NewFolder> {
+  const { dir, zone, isTrial } = fleet
+  const model = modelIn(join(dir, fleet.servers[0]!.name), fleet.servers[0]!)
+  const from = dirname(model.file)
+  const own = [...ownFilesOf(model), 'fleet.yaml']
+  const shared = readdirSync(from, { recursive: true, encoding: 'utf8' }).flatMap((path): NewFile[] => {
+    // A server of a trial keeps its state here.
+    if (own.includes(path) || path.startsWith('state/')) return []
+    const info = statSync(join(from, path), { throwIfNoEntry: false })
+    if (!info?.isFile()) return []
+    return [
+      {
+        path: `${server.name}/windrose/${path}`,
+        text: readFileSync(join(from, path)),
+        isSecret: (info.mode & 0o044) === 0,
+      },
+    ]
+  })
+  const authority = await readAuthority(dir)
+  const { text, leftOut } = adaptOwnFile(
+    { ...model, text: changeStores(model.file, model.text, change) },
+    server,
+    isTrial,
+  )
+  const files = [
+    ...shared,
+    keyFile(fleet, change),
+    { path: `${server.name}/${OWN_FILE}`, text, isSecret: true },
+    ...(isTrial ? [] : await certificateFiles(authority, zone, server, `windrose/${server.name}`)),
+  ]
+  if (server.store === undefined) return { files, leftOut }
+  const other = fleet.servers.find(({ store }) => store !== undefined)
+  const users = changeUsers(other ? readTextFile(join(dir, other.name, STORE_FILE)) : '', change).match(
+    /^user windrose-.*/gm,
+  )
+  files.push(
+    ...storeFiles(server, users ?? [], isTrial ? resolve(dir) : undefined),
+    ...(await certificateFiles(authority, zone, server, 'redis/windrose')),
+  )
+  return { files, leftOut }
+}
+
+/** A new agent gets the options of the first agent, with what was edited there. */
+export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFolder {
+  const {
+    dir,
+    servers,
+    agents: [model],
+  } = fleet
+  const files = [
+    {
+      path: `${machineOf(agent)}/windrose/ca.crt`,
+      text: readTextFile(join(dir, machineOf(model ?? servers[0]!), 'windrose/ca.crt')),
+    },
+    keyFile(fleet, change),
+  ]
+  if (fleet.isTrial) return { files, leftOut: [] }
+  const edited = model && join(dir, machineOf(model), AGENT_FILE)
+  const { options, variables } = readAgentFile(edited !== undefined && existsSync(edited) ? readTextFile(edited) : '')
+  const ofModel = ['cert-file', 'key-file', ...(valuesOf(options, 'metrics').some(isOfOneMachine) ? ['metrics'] : [])]
+  const leftOut = ofModel.filter((name) => valuesOf(options, name).length > 0)
+  const own =
+    options === ''
+      ? agentOptions(agent.vantage, storesOfInit(fleet), INSTALLED)
+      : withIdentity(leftOut.reduce(withoutOption, options), agent.vantage, INSTALLED)
+  return {
+    files: [...files, agentFile(agent.vantage, printAgentFile(own, variables))],
+    leftOut: leftOut.map((name) => `--${name}`),
+  }
+}
+
+function keyFile({ dir, servers }: Fleet, change: Change): NewFile {
+  const file = join(dir, servers[0]!.name, KEY_FILE)
+  return { path: `${machineOf(change.member)}/${KEY_FILE}`, text: changeKeys(file, readTextFile(file), change) }
+}
+
+/** The model's windrose.yaml, made into that of `server`. */
+export function adaptOwnFile(
+  { server: model, file, text }: Model,
+  server: FolderServer,
+  isTrial: boolean,
+): { readonly text: string; readonly leftOut: readonly string[] } {
+  const values = {
+    ...ownValues(server, isTrial),
+    'health.signing_key': 'fleet.key',
+    'control.cert_file': `${server.name}.crt`,
+    'control.key_file': `${server.name}.key`,
+  }
+  for (const [key, value] of Object.entries(values)) text = replaceValue(text, key.split('.'), value)
+  const settings = parseSettings(file, text)
+  const ofModel: (readonly (string | number)[])[] = [
+    ['control', 'url'],
+    ['server', 'chaos', 'id'],
+  ]
+  if (settings.server?.nsid === model.name) text = replaceValue(text, ['server', 'nsid'], server.name)
+  else ofModel.push(['server', 'nsid'])
+  if ([settings.server?.proxy_protocol?.listen ?? []].flat().some(isOfOneMachine))
+    ofModel.push(['server', 'proxy_protocol'])
+  // A server reaches its own store at its private address.
+  const urls = new Map([
+    [storeUrl(fromInside(model)), storeUrl(model)],
+    [storeUrl(server), storeUrl(fromInside(server))],
+  ])
+  for (const [i, store] of (settings.health?.stores ?? []).entries()) {
+    const url = urls.get(storesOf(settings)[i]!)
+    if (url !== undefined) text = replaceValue(text, ['health', 'stores', i, 'url'], `"${url}"`)
+    text = replaceValue(text, ['health', 'stores', i, 'password_file'], 'redis.password')
+    if (typeof store === 'object' && store.username === userOf(model.name))
+      text = replaceValue(text, ['health', 'stores', i, 'username'], userOf(server.name))
+    ofModel.push(['health', 'stores', i, 'cert_file'], ['health', 'stores', i, 'key_file'])
+  }
+  const leftOut = ofModel.filter((path) => removeKey(text, path) !== text)
+  return {
+    text: leftOut.reduce(removeKey, text),
+    leftOut: leftOut.map((path) => path.join('.').replace(/\.(\d+)/, '[$1]')),
+  }
+}
+
+/** Every machine can listen on a wildcard or a loopback address. */
+function isOfOneMachine(text: unknown): boolean {
+  const read = readSocketAddress(String(text))
+  return 'problem' in read || !(isLoopback(read) || isWildcard(read.address))
+}

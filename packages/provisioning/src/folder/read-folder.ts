@@ -1,0 +1,221 @@
+import { X509Certificate } from 'node:crypto'
+import { existsSync, readdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
+import { printAddress, readAddress } from '@windrose/ip'
+import { groupBy, readFleetKeys, writerKey } from '@windrose/system'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import { fromInside, storeUrl } from './addresses.ts'
+import { parseSettings, storesOf } from './edits/edits.ts'
+import { KEY_FILE, OWN_FILE } from './layout.ts'
+import type { DesignedServer } from './member.ts'
+import { AGENT_PREFIX, agentAt, type Member, machineOf } from './member.ts'
+import { MEMBERS_FILE, printMembers, type RecordedServer, readMembers } from './members-file.ts'
+import { readLabel, readZone, type ServerAddress, withPort } from './read-answers.ts'
+import { ADMINISTRATOR_FILE, STORE_FILE } from './store-files.ts'
+
+export interface FolderServer extends DesignedServer {
+  readonly kind: 'server'
+  /** The URL of the store beside it. */
+  readonly store: string | undefined
+}
+
+/** A server with its addresses, or an agent. */
+export type FolderMember = FolderServer | (Member & { readonly addresses?: undefined; readonly store?: undefined })
+
+/** The fleet that a folder of `init --servers` describes. */
+export interface Fleet {
+  readonly dir: string
+  /** The servers' host names are in this zone. */
+  readonly zone: string
+  /** At least one. A new server is modelled on the first. */
+  readonly servers: readonly FolderServer[]
+  readonly agents: readonly Member[]
+  /** The stores of the first server that `init` did not make. */
+  readonly otherStores: readonly string[]
+  /** The servers whose store was made by 0.3.0 or earlier, and cannot change its users while it runs. */
+  readonly withoutAdministrator: readonly string[]
+  /** Whether it was made with `--no-store`. */
+  readonly sharesNothing: boolean
+  readonly isTrial: boolean
+  /** What the record does not have, and was taken from other files, in sentences. */
+  readonly assumptions: readonly string[]
+}
+
+/**
+ * Takes the zone and the members from the record of `init`. Earlier releases wrote none, and do not update it, so a machine that has
+ * only a folder is read from that. Throws a CommandFailure.
+ */
+export function readFolder(dir: string): Fleet {
+  const has = (name: string, file: string): boolean => existsSync(join(dir, name, file))
+  const file = join(dir, MEMBERS_FILE)
+  const record = readMembers(file, existsSync(file) ? readTextFile(file) : '')
+  const sharesNothing =
+    record.servers.length > 0 && record.servers.every(({ name }) => has(name, OWN_FILE) && !has(name, KEY_FILE))
+  const recorded = [...record.servers.map(({ name }) => name), ...record.agents.map(agentAt).map(machineOf)]
+  const lost = recorded.find((name) => !has(name, KEY_FILE))
+  if (lost !== undefined && !sharesNothing)
+    throw new CommandFailure(
+      `${file} lists ${lost}, but ${join(dir, lost, KEY_FILE)} is missing: restore that folder, or delete ${lost} from the list if it has left the fleet`,
+    )
+
+  const others = (existsSync(join(dir, 'operator')) ? readdirSync(dir) : [])
+    .filter((name) => /^[a-z][a-z\d-]*$/.test(name) && has(name, KEY_FILE) && !recorded.includes(name))
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  const otherServers = others
+    .filter((name) => !name.startsWith(AGENT_PREFIX))
+    .map((name) => readServer(join(dir, name), name))
+  const otherAgents = others.flatMap((name) => (name.startsWith(AGENT_PREFIX) ? readAgent(dir, name) : []))
+  const servers = [...record.servers, ...otherServers].map(asFolderServer)
+  const [first] = servers
+  if (first === undefined) {
+    throw new CommandFailure(
+      `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: run this in that folder, or pass --dir. If that folder is lost, see "windrose fleet recover --help"`,
+    )
+  }
+  const zone = record.zone ?? guessZone(dir, servers)
+  return {
+    dir,
+    zone,
+    servers,
+    agents: [...record.agents, ...otherAgents].map(agentAt),
+    otherStores: storesOf(parseSettings(join(dir, first.name, OWN_FILE))).filter(
+      (url) => !servers.some(({ store }) => store === url) && url !== storeUrl(fromInside(first)),
+    ),
+    withoutAdministrator: servers.flatMap(({ name, store }) =>
+      store === undefined || has(name, ADMINISTRATOR_FILE) ? [] : name,
+    ),
+    sharesNothing,
+    isTrial: first.addresses.every(isLoopback),
+    assumptions: [
+      ...(record.zone === undefined ? [`the servers have their names in the zone ${zone}`] : []),
+      ...otherServers.map(
+        ({ name, vantage, addresses, hasStore }) =>
+          `${name} is a server at ${vantage}, with ${printList(addresses.map(({ address }) => address))}${hasStore ? ', and a store' : ''}`,
+      ),
+      ...otherAgents.map((vantage) => `there is an agent at ${vantage}`),
+    ],
+  }
+}
+
+/** `readFolder` for the verbs that change the members. */
+export function readChangeableFolder(dir: string): Fleet {
+  const fleet = readFolder(dir)
+  if (!fleet.sharesNothing) return fleet
+  throw new CommandFailure(
+    `${dir} was made with --no-store, so its servers share nothing: run init again in another folder, with all machines. "Add stores later" in the how-to "Set up a fleet" has the steps that keep drains and tokens`,
+  )
+}
+
+export function asFolderServer(server: RecordedServer): FolderServer {
+  return { ...server, kind: 'server', store: server.hasStore ? storeUrl(server) : undefined }
+}
+
+export function isServer(member: FolderMember): member is FolderServer {
+  return member.kind === 'server'
+}
+
+export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>): readonly FolderMember[] {
+  return [...servers, ...agents]
+}
+
+/** The text of members.yaml. */
+export function printRecord(zone: string, members: readonly FolderMember[]): string {
+  return printMembers({
+    zone,
+    servers: members.filter(isServer).map((one) => ({ ...one, hasStore: one.store !== undefined })),
+    agents: members.flatMap((one) => (isServer(one) ? [] : one.vantage)),
+  })
+}
+
+/** A certificate may have further names, such as that of the dashboard. */
+export function certifiedZones(dir: string, servers: readonly DesignedServer[]): string[] {
+  return servers.flatMap(({ name }) =>
+    (certificateOf(join(dir, name), name)?.hosts ?? []).flatMap((host) =>
+      host.startsWith(`${name}.`) ? host.slice(name.length + 1) : [],
+    ),
+  )
+}
+
+function guessZone(dir: string, servers: readonly DesignedServer[]): string {
+  const zones = certifiedZones(dir, servers)
+  if (new Set(zones).size === 1) return readZone(zones[0]!)
+  throw new CommandFailure(
+    `the certificates of the servers do not tell their zone: write "zone: NAME" into ${join(dir, MEMBERS_FILE)}`,
+  )
+}
+
+export function storesOfInit({ servers }: Fleet): readonly string[] {
+  return servers.flatMap(({ store }) => store ?? [])
+}
+
+/** Returns its vantage. A copy of a folder must not become a member. */
+function readAgent(dir: string, name: string): string {
+  const [file, vantage] = [join(dir, name, KEY_FILE), name.slice(AGENT_PREFIX.length)]
+  const keys = readFleetKeys(readTextFile(file))
+  if ('problem' in keys || keys.has(writerKey(agentAt(vantage)))) return vantage
+  throw new CommandFailure(`${file} has no key for an agent at ${vantage}: correct it, or move ${name}/ away`)
+}
+
+/** Reads a server from its own files. */
+export function readServer(folder: string, name: string): RecordedServer {
+  const file = join(folder, OWN_FILE)
+  const { health, listen } = parseSettings(file)
+  const read = (texts: unknown): SocketAddress[] =>
+    [texts ?? []]
+      .flat()
+      .map((text) => readSocketAddress(String(text)))
+      .flatMap((one) => ('problem' in one ? [] : one))
+  const listening = read(listen)
+  // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
+  const certified = read(certificateOf(folder, name)?.addresses.map((address) => withPort(address, 53)))
+  const socketOf = ({ address }: SocketAddress): SocketAddress | undefined =>
+    listening.find((one) => one.address === address)
+  const addresses = [...groupBy(certified, ({ family }) => family).values()].flatMap(
+    (group): readonly ServerAddress[] => {
+      const inner = group.length === 2 && socketOf(group[0]!) === undefined ? socketOf(group[1]!) : undefined
+      if (inner === undefined) return group.map((one) => socketOf(one) ?? one)
+      return [{ ...inner, address: group[0]!.address, private: inner.address }]
+    },
+  )
+  if (health?.name !== name || health.vantage === undefined || addresses.length + listening.length === 0)
+    throw new CommandFailure(
+      `${file} lacks listen, health.vantage or "health.name: ${name}": correct it, or move ${basename(folder)}/ away`,
+    )
+  const vantage = readLabel('vantage', String(health.vantage))
+  return {
+    name,
+    vantage,
+    addresses: addresses.length > 0 ? addresses : listening,
+    hasStore: existsSync(join(folder, STORE_FILE)),
+  }
+}
+
+/** The servers of a trial have a certificate only for their stores. */
+function certificateOf(folder: string, name: string): CertifiedNames | undefined {
+  return readCertificate(join(folder, `windrose/${name}.crt`)) ?? readCertificate(join(folder, 'redis/windrose.crt'))
+}
+
+interface CertifiedNames {
+  readonly hosts: readonly string[]
+  readonly addresses: readonly string[]
+}
+
+/** Undefined if the file is missing. */
+export function readCertificate(file: string): CertifiedNames | undefined {
+  if (!existsSync(file)) return undefined
+  const text = readTextFile(file)
+  try {
+    return certifiedNames(new X509Certificate(text))
+  } catch {
+    throw new CommandFailure(`${file} is not a certificate in PEM: replace it; nothing has changed`)
+  }
+}
+
+export function certifiedNames({ subjectAltName }: X509Certificate): CertifiedNames {
+  const names = subjectAltName?.split(', ') ?? []
+  const ofKind = (kind: string): string[] =>
+    names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
+  return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => printAddress(readAddress(one)!)) }
+}

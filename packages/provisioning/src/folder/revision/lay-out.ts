@@ -1,0 +1,25 @@
+import type { ConfigBody } from '@windrose/api'
+import {
+  type LaidOutRevision,
+  layOutRevision,
+  type RevisionFiles,
+  readRevisionFiles,
+  readTexts,
+} from '@windrose/config'
+import { CommandFailure, foreignLines } from '@windrose/terminal'
+
+export function layOut(body: ConfigBody): LaidOutRevision {
+  return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
+}
+
+/** The paths are written to, so they are checked. */
+export function textsOf({ files = {} }: ConfigBody): RevisionFiles {
+  return orInvalid(
+    readTexts(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')]))),
+  )
+}
+
+function orInvalid(read: RevisionFiles | { readonly problem: string }): RevisionFiles {
+  if ('problem' in read) throw new CommandFailure(`invalid response of the server: ${read.problem}`)
+  return read
+}

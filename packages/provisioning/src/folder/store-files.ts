@@ -1,0 +1,66 @@
+import { join } from 'node:path'
+import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
+import { ADMINISTRATOR_ACL, agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
+import { addressOf, fromInside, STORE_PORT } from './addresses.ts'
+import type { DesignedServer } from './member.ts'
+import { hashPassword, type Member, machineOf, randomSecret, userOf } from './member.ts'
+import type { NewFile } from './write-new-files.ts'
+
+/** Paths in a machine's folder, which are also those below /etc. */
+export const STORE_FILE = 'redis/redis-windrose.conf'
+export const ADMINISTRATOR_FILE = 'redis/windrose-admin.password'
+
+/** The Redis user that `windrose fleet trust` logs in as. Its password never leaves the machine of its store. */
+export const ADMINISTRATOR = 'windrose_admin'
+
+/** The files of the store beside a server, except its certificate. `trialDir` has the folders of a fleet that runs from them. */
+export function storeFiles(server: DesignedServer, users: readonly string[], trialDir: string | undefined): NewFile[] {
+  const password = randomSecret()
+  const text = printRedis(
+    server,
+    [printAdministrator(password), ...users],
+    trialDir && join(trialDir, server.name, 'redis'),
+  )
+  return [
+    { path: `${server.name}/${STORE_FILE}`, text },
+    { path: `${server.name}/${ADMINISTRATOR_FILE}`, text: `${password}\n`, isSecret: true },
+  ]
+}
+
+/** A line of redis.conf. */
+export function printUser(member: Member, passwordHash: string, namespace = 'default'): string {
+  const rules = member.kind === 'server' ? serverAcl(namespace) : agentAcl(namespace, member, WRITTEN_BY_AGENTS)
+  return `user ${userOf(machineOf(member))} #${passwordHash} ${rules}`
+}
+
+export function printAdministrator(password: string): string {
+  return `user ${ADMINISTRATOR} #${hashPassword(password)} ${ADMINISTRATOR_ACL}`
+}
+
+/** For Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; or to run from `trialFolder`. */
+function printRedis(server: DesignedServer, users: readonly string[], trialFolder: string | undefined): string {
+  const pathOf = (name: string): string => JSON.stringify(join(trialFolder ?? '/etc/redis', name))
+  return `# A store for windrose, for Redis 7 or Valkey. Made by "windrose init".
+bind ${addressOf(fromInside(server))}
+
+# TLS only. Clients log in with a password.
+port 0
+tls-port ${STORE_PORT}
+tls-cert-file ${pathOf('windrose.crt')}
+tls-key-file ${pathOf('windrose.key')}
+tls-auth-clients no
+
+# Nothing is saved: servers and agents write their entries again after a restart.
+save ""
+appendonly no
+dbfilename windrose.rdb
+
+# One agent cannot fill the memory.
+maxmemory ${STORE_MEMORY}
+${STORE_LIMITS.replaceAll(/(\S+ \S+) /g, '$1\n')}
+
+# One user for each machine, with the SHA-256 hash of its password. "${ADMINISTRATOR}" can only add and remove users.
+user default off
+${users.join('\n')}
+`
+}

@@ -1,0 +1,53 @@
+import { CommandFailure } from '@windrose/terminal'
+import { readCheck, readReceiver, readZone } from '../folder/read-answers.ts'
+import { DEFAULT_CHECK, design, type InitAnswers } from './design.ts'
+
+/** The terminal, as the questions use it. */
+export interface Dialogue {
+  ask(question: string): Promise<string>
+  show(text: string): void
+}
+
+/** Asks for what the flags left open. A wrong answer is explained, and the question is asked again. */
+export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: Dialogue): Promise<InitAnswers> {
+  const until = async (question: string, verify: (answer: string) => unknown): Promise<string> => {
+    for (;;) {
+      const answer = (await ask(question)).trim()
+      try {
+        verify(answer)
+        return answer
+      } catch (error) {
+        if (!(error instanceof CommandFailure)) throw error
+        show(error.message)
+      }
+    }
+  }
+  // A wrong flag would make every later answer look wrong.
+  const zone = readZone(
+    given.zone ?? (await until('Zone that windrose answers for, such as gslb.example.com: ', readZone)),
+  )
+  const site = [...(given.site ?? [])]
+  if (site.length > 0) design({ zone, site })
+  else {
+    show('Name each site with the addresses of its endpoints: fra=192.0.2.10, or dc1@Frankfurt=192.0.2.10,192.0.2.11')
+    for (;;) {
+      const question = site.length === 0 ? 'First site: ' : 'Next site (Enter if there is none): '
+      const answer = await until(
+        question,
+        (text) => (text === '' && site.length > 0) || design({ zone, site: [...site, text] }),
+      )
+      if (answer === '') break
+      site.push(answer)
+    }
+  }
+  const checkQuestion = `Health check, such as https://www.example.com/healthz (Enter for ${DEFAULT_CHECK}): `
+  const check = given.check ?? (await until(checkQuestion, (text) => readCheck(text || DEFAULT_CHECK)))
+  const serversQuestion =
+    'Name servers, such as fra=192.0.2.53,iad=198.51.100.53 (Enter to try windrose on this machine): '
+  const servers = given.servers ?? [await until(serversQuestion, (text) => design({ zone, site, servers: [text] }))]
+  const answers = { ...given, zone, site, check: check || undefined, servers }
+  if (given.notify !== undefined || design(answers).servers.length === 0) return answers
+  const notifyQuestion = 'Where pages go: alertmanager=URL, slack=URL or json=URL (Enter to decide later): '
+  const notify = await until(notifyQuestion, (text) => text === '' || readReceiver(text))
+  return { ...answers, notify: notify || undefined }
+}

@@ -1,0 +1,162 @@
+import { isLoopback } from '@windrose/config'
+import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
+import { type DesignedServer, INIT_LIMITS, refuseReserved } from '../folder/member.ts'
+import {
+  type GivenCheck,
+  type GivenReceiver,
+  type GivenServer,
+  readCheck,
+  readLabel,
+  readReceiver,
+  readServers,
+  readSite,
+  readZone,
+} from '../folder/read-answers.ts'
+import { placeSite, type SitePlace } from './place-site.ts'
+
+/** The flags of `windrose init`, or the answers to its questions. */
+export interface InitAnswers {
+  readonly zone: string
+  readonly site: readonly string[]
+  readonly check?: string | undefined
+  readonly servers?: readonly string[] | undefined
+  readonly notify?: string | undefined
+  readonly agent?: readonly string[] | undefined
+  /** False for `--no-store`. */
+  readonly store?: boolean | undefined
+}
+
+export interface DesignedSite extends SitePlace {
+  readonly name: string
+  readonly addresses: readonly string[]
+}
+
+/** The installation that `windrose init` writes. */
+export interface Design {
+  readonly zone: string
+  readonly sites: readonly DesignedSite[]
+  readonly check: GivenCheck | undefined
+  /** Empty without `--servers`. */
+  readonly servers: readonly DesignedServer[]
+  /** The servers that have a store beside them. Empty with `--no-store`. */
+  readonly stores: readonly DesignedServer[]
+  /** The vantage of each agent. */
+  readonly agents: readonly string[]
+  readonly receiver: GivenReceiver | undefined
+  /** Whether all servers have loopback addresses, and so run on this machine. */
+  readonly isTrial: boolean
+  /** All that was guessed, in sentences. */
+  readonly assumptions: readonly string[]
+}
+
+/** Any one store is enough, and each more costs every server a connection and all its writes. */
+const STORES_MAX = 3
+export const DEFAULT_CHECK = 'tcp:443'
+
+/** Turns answers into a design. Throws a usage error for the first answer that is wrong. */
+export function design(answers: InitAnswers): Design {
+  const zone = readZone(answers.zone)
+  const sites = designSites(answers.site)
+  const assumptions = sites.map(({ assumption }) => assumption)
+  if (answers.check === undefined)
+    assumptions.push('an endpoint is healthy if TCP port 443 is open; --check takes a URL')
+  const servers = designServers(readServers((answers.servers ?? []).join(',')), sites, assumptions)
+  const agents = [...new Set(answers.agent?.map((place) => readLabel('agent', place)))]
+  limit('agents', agents)
+  if (agents.length > 0 && servers.length === 0)
+    throw usage('--agent needs --servers: agents report through their stores')
+  if (answers.store === false && servers.length === 0) throw usage('--no-store needs --servers')
+  if (answers.store === false && agents.length > 0)
+    throw usage('--agent cannot be used with --no-store: agents report through the stores')
+  if (answers.notify !== undefined && servers.length === 0)
+    throw usage('--notify needs --servers: for a first try, add "notify" to windrose.yaml')
+  for (const { name } of servers) refuseReserved(name)
+  const kinds = new Set(servers.flatMap(({ addresses }) => addresses.map(isLoopback)))
+  if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
+  if (answers.notify === undefined && kinds.has(false))
+    assumptions.push('nobody is paged when a site fails; --notify takes a receiver')
+  return {
+    zone,
+    sites,
+    check: readCheck(answers.check ?? DEFAULT_CHECK),
+    servers,
+    stores: answers.store === false ? [] : chooseStores(servers),
+    agents,
+    receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify),
+    isTrial: kinds.has(true),
+    assumptions,
+  }
+}
+
+/** A site that is given twice gets the addresses of both. */
+function designSites(texts: readonly string[]): DesignedSite[] {
+  const given = texts.map(readSite)
+  const names = [...new Set(given.map(({ name }) => name))]
+  limit('sites', names)
+  const sites = names.map((name) => {
+    const parts = given.filter((site) => site.name === name)
+    const addresses = [...new Set(parts.flatMap((site) => site.addresses))]
+    return { name, addresses, ...placeSite({ name, addresses, place: parts.find(({ place }) => place)?.place }) }
+  })
+  // Two sites that are both called Frankfurt could not be told apart in an alert.
+  const isShared = (title: string | undefined): boolean => sites.filter((site) => site.title === title).length > 1
+  return sites.map((site) => (isShared(site.title) ? { ...site, title: undefined } : site))
+}
+
+/** Entries with the same label are one server, unless they have the same family: then a site has two servers. */
+function designServers(
+  given: readonly GivenServer[],
+  sites: readonly DesignedSite[],
+  assumptions: string[],
+): DesignedServer[] {
+  const isSite = (name: string | undefined): boolean => sites.some((site) => site.name === name)
+  const machines: GivenServer[][] = []
+  for (const one of given) {
+    if (given.some((other) => other !== one && other.address.address === one.address.address)) {
+      throw usage(`two servers have the address ${one.address.address}: give each its own`)
+    }
+    const isOfFamily = ({ address }: GivenServer): boolean => address.family === one.address.family
+    const same = machines.find(
+      (parts) => one.label !== undefined && parts[0]!.label === one.label && !parts.some(isOfFamily),
+    )
+    if (same === undefined) machines.push([one])
+    else same.push(one)
+    limit('servers', machines)
+  }
+  const servers = machines.map((parts, i) => {
+    const { label, site, address } = parts[0]!
+    const name = label === undefined || (site === undefined && isSite(label)) ? `ns${i + 1}` : label
+    const named = site ?? (isSite(label) ? label : undefined)
+    const vantage = named ?? (siteBeside(address.address, sites) ?? sites[i % sites.length]!).name
+    if (named === undefined)
+      assumptions.push(`${name} stands at site ${vantage}; if not, write ${name}@PLACE=${address.address}`)
+    return { name, vantage, addresses: parts.map((part) => part.address) }
+  })
+  const twice = servers.find(({ name }, i) => servers.findIndex((other) => other.name === name) < i)
+  if (twice !== undefined) throw usage(`two servers have the name ${twice.name}: give each its own`)
+  return servers
+}
+
+/** The site with an endpoint in the same /24 or /48. */
+function siteBeside(text: string, sites: readonly DesignedSite[]): DesignedSite | undefined {
+  const address = readAddress(text)!
+  const length = address.length === 4 ? 24 : 48
+  const network = { address: maskAddress(address, length), length }
+  return sites.find(({ addresses }) => addresses.some((one) => containsAddress(network, readAddress(one)!)))
+}
+
+/** Stores at different sites come first: they are not lost together. */
+function chooseStores(servers: readonly DesignedServer[]): DesignedServer[] {
+  const firsts = servers.filter(({ vantage }, i) => servers.findIndex((other) => other.vantage === vantage) === i)
+  return firsts.length > 1 ? firsts.slice(0, STORES_MAX) : servers.slice(0, 2)
+}
+
+function limit(what: keyof typeof INIT_LIMITS, list: readonly unknown[]): void {
+  if (list.length > INIT_LIMITS[what])
+    throw usage(`more than ${INIT_LIMITS[what]} ${what}: add the others to the files later`)
+}
+
+function usage(message: string): CommandFailure {
+  return new CommandFailure(message, ExitCode.usage)
+}

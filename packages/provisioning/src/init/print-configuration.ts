@@ -1,0 +1,134 @@
+import { CITY_KM, NEAREST_CITY } from '@windrose/config'
+import { greatCircleKm } from '@windrose/geo'
+import { isPrivateAddress, readAddress } from '@windrose/ip'
+import { fromInside, storeUrl } from '../folder/addresses.ts'
+import { list, scalar } from '../folder/edits/edit-yaml.ts'
+import { FLEET_FOLDER, RECEIVER_FILE } from '../folder/layout.ts'
+import type { DesignedServer } from '../folder/member.ts'
+import { ownValues, printStore } from '../folder/own-values.ts'
+import { addressRecords, nameServers } from '../folder/parent-records.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
+import type { Design, DesignedSite } from './design.ts'
+import { printPoint } from './place-site.ts'
+
+/** windrose.yaml for a first try on this machine. */
+export function printSingleFile(design: Design): string {
+  const header = '# Made by "windrose init". After a change: windrose check, then windrose reload.'
+  return [header, ALONE, printSteering(design)].join('\n\n')
+}
+
+/** The fleet settings: the file for git, or the copy that a server starts with. */
+export function printFleetFile(design: Design, isCopy: boolean): string {
+  const vantages = new Set([...design.servers.map(({ vantage }) => vantage), ...design.agents])
+  const header = isCopy
+    ? `# Made by "windrose init". A copy of ${FLEET_FOLDER}/${FLEET_FILE} for the first start: edit and apply that file, not this one.
+# "windrose config pull FOLDER" brings this copy up to date.`
+    : `# Made by "windrose init". The settings of all servers, without any secret: keep this folder in git.
+# After a change: windrose check ${FLEET_FILE}, then windrose apply ${FLEET_FILE}.`
+  const health = `health:
+  # Each place with a server or an agent has one vote on what is healthy.
+  vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
+  // Without a store, a server would miss the votes of the others.
+  return [header, ...(design.stores.length > 0 ? [health] : []), printSteering(design)].join('\n\n')
+}
+
+function printSteering({ zone, sites, check }: Design): string {
+  const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
+  // A private address may be reachable only from its own site.
+  const isPrivate = sites.some(({ addresses }) => addresses.some((one) => isPrivateAddress(readAddress(one)!)))
+  const sharesCity = sites.some(({ at }, i) =>
+    sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
+  )
+  const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
+  return [
+    `sites:\n${sites.map(printSite).join('\n')}`,
+    `# For all checks, also those of teams.
+check_defaults:
+  # A check that sets one of these keys still inherits the others.
+  inherit: per_key
+  # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
+  interval: 5s
+  fast_interval: 1s
+  down_after: 2s
+  keep_connection: 10m
+  # Clients also leave a pool that stays up, but fails a steady share of its probes.
+  when_unreliable: avoid${isPrivate ? '' : '\n  vantages: all'}`,
+    ...(check === undefined ? [] : [`checks:\n  web: { ${keys.join(', ')} }`]),
+    `services:
+  web:
+    policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
+    # Browsers and Java keep an address for longer than its TTL. Deploys wait for them.
+    linger: 70s
+    pools:
+${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
+    `zones:
+  ${zone}:
+    records: ${zone}.zone
+    steer: { www: web }\n`,
+  ].join('\n\n')
+}
+
+const ALONE = `# For a first try on this machine. In production: the server's own addresses with port 53, and /var/lib/windrose.
+listen: [127.0.0.1:5300]
+state_dir: state`
+
+const CHECK_DS = `
+server:
+  # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
+  check_ds: 5m
+`
+
+const CHECK_NAME_SERVERS = `  # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
+  check_name_servers: on
+`
+
+/** A server's own file, with its machine settings. */
+export function printOwnFile({ servers, stores, receiver, isTrial }: Design, server: DesignedServer): string {
+  const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
+  const notify =
+    receiver === undefined
+      ? ''
+      : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format}, problems: ticket, page_after: 15s }\n`
+  // NS records have no port, so the check would not find servers on another one.
+  const isOnPort53 = servers.every(({ addresses }) => addresses.every(({ port }) => port === 53))
+  const checks = isOnPort53 ? CHECK_DS + CHECK_NAME_SERVERS : CHECK_DS
+  const own = ownValues(server, isTrial)
+  const sharing = `  keys: fleet.yaml
+  signing_key: fleet.key
+  stores:
+${stores.map((store) => `    - ${printStore(storeUrl(store === server ? fromInside(store) : store), server.name)}\n`).join('')}`
+  return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
+# For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
+include: ${FLEET_FILE}
+
+listen: ${own.listen}
+state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
+# "windrose apply FILE" changes ${stores.length > 0 ? 'all servers at once' : 'this server'}. Turn it off if other tools deploy these files.
+revisions: on
+${isTrial ? '' : checks}
+control:
+  listen: ${own['control.listen']}${tls}
+  tokens: tokens.yaml
+  # /metrics, /livez and /readyz, without a token.
+  metrics: ${own['control.metrics']}
+${notify}
+health:
+  name: ${own['health.name']}
+  vantage: ${own['health.vantage']}
+${stores.length > 0 ? sharing : ''}`
+}
+
+function printSite({ name, title, at, country }: DesignedSite): string {
+  const titled = title === undefined ? '' : `title: ${scalar(title)}, `
+  return `  ${scalar(name)}: { ${titled}at: ${printPoint(at)}, country: ${scalar(country)} }`
+}
+
+export function printZoneFile(design: Design): string {
+  const servers = nameServers(design)
+  const note = design.servers.length > 0 ? '' : '; Examples: put in the addresses of your name servers.\n'
+  return `; The static records of ${design.zone}. The steered names are in ${design.servers.length > 0 ? FLEET_FILE : 'windrose.yaml'}.
+$TTL 1h
+@ IN SOA ${servers[0]!.name} hostmaster ( 1 1h 15m 1w 30s )
+${servers.map(({ name }) => `@ IN NS ${name}`).join('\n')}
+${note}${addressRecords(design, (name) => name).join('\n')}\n`
+}

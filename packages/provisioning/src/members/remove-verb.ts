@@ -1,0 +1,90 @@
+import { existsSync, renameSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
+import { CommandFailure } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import { changeFolder } from '../folder/edits/change-folder.ts'
+import { STEPS_FILE } from '../folder/layout.ts'
+import { type Filed, readLeavers, recordLeaver } from '../folder/leavers.ts'
+import { machineOf } from '../folder/member.ts'
+import { type Fleet, membersOf, readChangeableFolder, storesOfInit } from '../folder/read-folder.ts'
+import { listSteps } from '../steps/list-steps.ts'
+import { report } from '../steps/report.ts'
+import { printSteps, type Step, step } from '../steps/step.ts'
+import { NO_WORK } from '../steps/work.ts'
+
+interface RemoveInput {
+  readonly dir: string
+  readonly machine: string
+  readonly lost?: boolean
+  readonly json?: boolean
+}
+
+/** `windrose fleet remove`. The machine's folder is renamed, so that no key is lost by a slip. */
+export function removeMachine({ machine, dir, lost = false, json }: RemoveInput): void {
+  const fleet = readChangeableFolder(dir)
+  const { member, folder } = findMachine(fleet, machine, lost)
+  const name = machineOf(member)
+  if (basename(folder) !== name && membersOf(fleet).some((one) => machineOf(one) === name)) {
+    // The files and the printed steps go by the name, which its successor has now.
+    recordLeaver({ member, folder }, fleet.zone, true)
+    const steps = [step('Distrust it:', 'windrose fleet sync')]
+    report(fleet, json, { headline: `Recorded the former ${name} as lost`, written: [], changed: [], steps })
+    return
+  }
+  const others = {
+    ...fleet,
+    servers: fleet.servers.filter((one) => one !== member),
+    agents: fleet.agents.filter((one) => one !== member),
+  }
+  if (others.servers.length === 0) throw new CommandFailure(`${name} is the only server: add another first`)
+  if (member.store !== undefined && others.otherStores.length + storesOfInit(others).length === 0)
+    throw new CommandFailure(`${name} has the only store: first run "windrose fleet add --server SITE=ADDRESS --store"`)
+
+  // After an earlier removal, another server may have its address.
+  const change = { member, store: storesOfInit(others).includes(member.store ?? '') ? undefined : member.store }
+  const changed = changeFolder(others, change, member)
+  const leaving = { member, change, machines: membersOf(others), isLost: lost, isRunning: !lost, mustWait: true }
+  const steps = [
+    ...warnOfRest(others, name, lost),
+    ...listSteps(others, { ...NO_WORK, leaving: [leaving], moves: [changed.move] }),
+  ]
+  let kept = basename(folder) === name ? `${folder}.removed` : folder
+  for (let i = 2; kept !== folder && existsSync(kept); i++) kept = `${folder}.removed-${i}`
+  changed.write()
+  recordLeaver({ member, folder }, fleet.zone, lost)
+  replaceFileSync(join(folder, STEPS_FILE), `${printSteps(steps)}\n`)
+  renameSync(folder, kept)
+  const headline = kept === folder ? `Recorded ${name} as lost` : `Renamed ${name}/ to ${basename(kept)}/`
+  report(fleet, json, { headline, written: [join(kept, STEPS_FILE)], changed: changed.files, steps })
+}
+
+/** A machine may turn out to be lost after it was removed. */
+function findMachine(fleet: Fleet, name: string, isLost: boolean): Filed {
+  const members = membersOf(fleet).map((member) => ({ member, folder: join(fleet.dir, machineOf(member)) }))
+  const isNamed = ({ member, folder }: Filed): boolean => [machineOf(member), basename(folder)].includes(name)
+  const found = members.find(isNamed) ?? (isLost ? readLeavers(fleet.dir).findLast(isNamed) : undefined)
+  if (found !== undefined) return found
+  throw new CommandFailure(
+    `no machine ${JSON.stringify(name.slice(0, 100))} in ${fleet.dir}: it has ${printList(membersOf(fleet).map(machineOf))}`,
+  )
+}
+
+/** What to know before the first step. */
+function warnOfRest(others: Fleet, name: string, isLost: boolean): Step[] {
+  const counts = [
+    ['two servers', others.servers.length < 2],
+    ['two stores', storesOfInit(others).length + others.otherStores.length < 2],
+    ['three vantages', new Set(membersOf(others).map(({ vantage }) => vantage)).size < 3],
+  ] as const
+  const lacking = counts.flatMap(([what, isLacking]) => (isLacking ? what : []))
+  const lines = [
+    ...(isLost
+      ? []
+      : [`If ${name} is dead or stolen, run "windrose fleet remove ${name} --lost" instead of these steps.`]),
+    ...(lacking.length === 0
+      ? []
+      : [`Production needs ${printList(lacking)}, and fewer will remain. Add a machine with "windrose fleet add".`]),
+  ]
+  return lines.length === 0 ? [] : [step(lines.join('\n'))]
+}

@@ -1,0 +1,33 @@
+import { existsSync, renameSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
+import { CommandFailure } from '@windrose/terminal'
+import { AUTHORITY, beginRenewal, isOurs, readCertificates } from '../folder/authorities.ts'
+import { readFolder } from '../folder/read-folder.ts'
+import { report } from '../steps/report.ts'
+import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
+
+interface RenewInput {
+  readonly dir: string
+  readonly json?: boolean
+}
+
+/** `windrose fleet renew`. The certificates of `init` end together with their authority, so a renewal replaces that too. */
+export async function renew({ dir, json }: RenewInput): Promise<void> {
+  const fleet = readFolder(dir)
+  const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
+  if (fleet.isTrial) throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
+  if (existsSync(join(dir, AUTHORITY.retiring)) && existsSync(key))
+    throw new CommandFailure('a renewal has begun already: "windrose fleet sync" goes on with it')
+  const trusted = readCertificates(cert)
+  if (!trusted.some(isOurs))
+    throw new CommandFailure(
+      `${cert} has no authority that windrose has made: restore it, or renew the certificates with your own authority`,
+    )
+  const files = await beginRenewal(trusted)
+  if (existsSync(key)) renameSync(key, join(dir, AUTHORITY.retiringKey))
+  for (const { path, text, isSecret } of files)
+    replaceFileSync(join(dir, path), text, { mode: isSecret ? 0o600 : 0o644 })
+  const done = { written: [join(dir, AUTHORITY.retiring)], changed: [cert, key], steps: RENEWAL_STEPS }
+  report({ ...fleet, assumptions: [] }, json, { headline: 'Made a new certificate authority', ...done })
+}

@@ -1,0 +1,128 @@
+import { groupBy, readWriterKey, writerKey } from '@windrose/system'
+import { asFailure, CommandFailure } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import { listZoneFiles } from '../folder/edits/change-settings.ts'
+import { findAddresses } from '../folder/edits/edit-zone.ts'
+import { parseSettings } from '../folder/edits/edits.ts'
+import { KEY_FILE, OWN_FILE } from '../folder/layout.ts'
+import { AGENT_PATH } from '../folder/machine-folder.ts'
+import { agentAt, INIT_LIMITS, type Member, machineOf, refuseReserved } from '../folder/member.ts'
+import { invalid, readLabel } from '../folder/read-answers.ts'
+import { identitiesOf } from '../folder/removed-keys.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
+import { ADMINISTRATOR_FILE } from '../folder/store-files.ts'
+import { look, type Sight, sideBySide } from '../remote/look.ts'
+import { openShell } from '../remote/ssh.ts'
+import { type Files, fetchInstalled } from '../remote/transfer.ts'
+import { fetchRevision, type Revision } from '../sync/revision.ts'
+
+export interface Gathered {
+  /** The first is the server that was named. */
+  readonly machines: readonly Copy[]
+  readonly lost: readonly Member[]
+  /** The agents that were set up by hand. They never had a folder. */
+  readonly leftOut: readonly Member[]
+  readonly revision: Revision
+}
+
+export interface Copy {
+  readonly name: string
+  readonly sight: Sight
+  /** All that its folder had. */
+  readonly files: Files
+}
+
+/** Copies the files of all members into memory. Rejects with a CommandFailure if one is missing, or if they disagree. */
+export async function gather(hosts: readonly string[], lostNames: readonly string[]): Promise<Gathered> {
+  const wrong = hosts.find((host) => !/^\w[\w.:@-]{0,300}$/.test(host) || lostNames.includes(host))
+  if (wrong !== undefined) throw invalid('server', wrong, 'expected a running one, as [USER@]HOST')
+  const named = await sideBySide(hosts, (host) => copy([host]))
+  const { name, sight } = named[0]!
+  if (sight.status === undefined) throw new CommandFailure(`no server runs on ${name}: name a running one first`)
+  const revision = await fetchRevision(sight.shell)
+  const listed = [...sight.keys.keys()].map((writer) => readWriterKey(writer)!)
+  const leftOut = listed.filter((one) => one.kind === 'agent' && writerKey(one) !== writerKey(agentAt(one.vantage)))
+  const members = listed.filter((one) => !leftOut.includes(one))
+  if (members.length > INIT_LIMITS.servers + INIT_LIMITS.agents)
+    throw new CommandFailure(`a folder holds at most ${INIT_LIMITS.servers} servers and ${INIT_LIMITS.agents} agents`)
+  const open = members.filter((one) => !named.some((copied) => copied.name === machineOf(one)))
+  const stray = lostNames.find((lost) => !open.some((one) => machineOf(one) === lost))
+  if (stray !== undefined)
+    throw invalid('lost machine', stray, `${name} lists ${printList(open.map(machineOf)) || 'no other'}`)
+  const lost = open.filter((one) => lostNames.includes(checkName(machineOf(one))))
+  const others = await sideBySide(
+    open.filter((one) => !lost.includes(one)),
+    (one) => copyMember(one, revision),
+  )
+  const machines = [...new Map([...named, ...others].map((one) => [one.name, one])).values()]
+  refuseDisagreement(machines, lost)
+  return { machines, lost, leftOut, revision }
+}
+
+async function copyMember(member: Member, revision: Revision): Promise<Copy> {
+  const name = machineOf(member)
+  const copied = await copy([name, ...(findHost(revision, member)?.addresses ?? [])]).catch((error: unknown) => {
+    const { message, code } = asFailure(error)
+    throw new CommandFailure(`${message}\nNothing written. If ${name} is dead or stolen, add --lost ${name}`, code)
+  })
+  if (copied.name !== name) throw new CommandFailure(`"ssh ${name}" leads to ${copied.name}: correct ~/.ssh/config`)
+  return copied
+}
+
+async function copy(hosts: readonly string[]): Promise<Copy> {
+  const sight = await look(await openShell(hosts), [ADMINISTRATOR_FILE, 'redis/windrose.crt', 'redis/windrose.key'])
+  if (sight.identity === undefined) throw new CommandFailure(`${hosts[0]} is not set up as a server or an agent`)
+  const files = new Map([...(await fetchInstalled(sight.shell)), ...sight.files])
+  // The package has put the example of the other role there.
+  for (const path of sight.settings.health?.name === undefined
+    ? [OWN_FILE, 'windrose/gslb.example.zone']
+    : [AGENT_PATH])
+    files.delete(path)
+  return { name: checkName(sight.identity), sight, files }
+}
+
+/** A name from a machine becomes that of a folder, and a word for ssh. */
+function checkName(name: string): string {
+  const label = name.replace(/^agent-/, '')
+  if (readLabel('machine', label) !== label) throw invalid('machine', name, 'expected lower-case letters')
+  if (label === name) refuseReserved(name)
+  return name
+}
+
+/** Where the zone files have a server's addresses. */
+export function findHost(
+  { texts }: Revision,
+  { kind, name }: Pick<Member, 'kind' | 'name'>,
+): { readonly zone: string; readonly addresses: readonly string[] } | undefined {
+  for (const { apex, path = '' } of kind === 'server'
+    ? listZoneFiles(parseSettings(FLEET_FILE, texts.get(FLEET_FILE)!), '.')
+    : []) {
+    const addresses = findAddresses(apex, texts.get(path) ?? '', `${name}.${apex}`)
+    if (addresses.length > 0) return { zone: apex, addresses }
+  }
+  return undefined
+}
+
+/** Only a person can tell a machine that has missed a change from one that somebody has tampered with. */
+export function refuseDisagreement(machines: readonly Pick<Copy, 'name' | 'sight'>[], lost: readonly Member[]): void {
+  const writers = new Set(machines.flatMap(({ sight }) => [...sight.keys.keys()]))
+  const lines = [...writers]
+    .filter((writer) => !lost.some((one) => writerKey(one) === writer))
+    .flatMap((writer) => {
+      const keysOn = ({ sight }: Pick<Copy, 'sight'>): string =>
+        identitiesOf(readWriterKey(writer)!, sight.keys)
+          .map((one) => one.slice(writer.length + 1))
+          .sort()
+          .join(' ')
+      const views = [...groupBy(machines, keysOn)]
+      if (views.length === 1) return []
+      return views.map(
+        ([keys, some]) => `\n  ${writer} has ${keys || 'no key'} on ${printList(some.map(({ name }) => name))}`,
+      )
+    })
+  if (lines.length > 0)
+    throw new CommandFailure(
+      `nothing written, because the machines disagree on their members or keys:${lines.join('')}\n` +
+        `Correct /etc/${KEY_FILE} where it is wrong, with "windrose fleet trust" or "windrose fleet distrust", and run this again.`,
+    )
+}

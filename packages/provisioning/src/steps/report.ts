@@ -1,0 +1,33 @@
+import { resolve } from 'node:path'
+import { print, printJson } from '@windrose/terminal'
+import { MEMBERS_FILE } from '../folder/members-file.ts'
+import type { Fleet } from '../folder/read-folder.ts'
+import { printSteps, type Step, stepBody } from './step.ts'
+
+interface Done {
+  readonly headline: string
+  readonly written: readonly string[]
+  readonly changed: readonly string[]
+  readonly steps: readonly Step[]
+}
+
+/** Prints what a verb has done to the folder, and the steps that follow. */
+export function report(
+  { dir, assumptions }: Fleet,
+  isJson: boolean | undefined,
+  { headline, written, changed, steps }: Done,
+): void {
+  if (isJson) {
+    printJson({
+      files: written,
+      changed,
+      assumptions,
+      steps: steps.map(stepBody),
+    })
+    return
+  }
+  print(changed.length === 0 ? headline : `${headline}, and changed:\n${changed.map((file) => `  ${file}`).join('\n')}`)
+  if (assumptions.length > 0)
+    print(`\nAssumed, and now recorded in ${MEMBERS_FILE}:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
+  print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`)
+}

@@ -1,0 +1,75 @@
+import { printList } from '@windrose/text'
+import type { Move } from '../folder/edits/change-settings.ts'
+import { type Member, machineOf } from '../folder/member.ts'
+import type { FolderMember } from '../folder/read-folder.ts'
+import type { Telling } from './work.ts'
+
+/** One step of a change to the fleet. A person follows its text and its lines, and `fleet sync` does its task. */
+export interface Step {
+  /** Its first line says what the step does. Where there is a task, the other lines help to do it by hand. */
+  readonly text: string
+  /** The commands to type, or the records to paste. */
+  readonly lines: readonly string[]
+  /** Undefined for what only the user can do. */
+  readonly task?: Task | undefined
+  /** Whether the user must do it before `fleet sync` begins. */
+  readonly isPreparation?: boolean
+}
+
+/** It is done on each of its machines in turn. */
+export type Task = { readonly machines: readonly FolderMember[] } & (
+  | { readonly kind: 'set up' | 'install' | 'start' | 'restart' | 'stop' | 'stop store' }
+  | { readonly kind: 'reach' | 'await' | 'confirm' }
+  | { readonly kind: 'add authority' | 'renew store' | 'renew api' | 'drop authority' }
+  | { readonly kind: 'tell'; readonly telling: Telling }
+  | { readonly kind: 'update'; readonly paths: readonly string[] }
+  | { readonly kind: 'publish'; readonly moves: readonly Move[]; readonly reason: string }
+)
+
+export const PACKAGE = 'windrose.deb'
+
+/** A step for the user. */
+export function step(text: string, ...lines: readonly string[]): Step {
+  return { text, lines }
+}
+
+/** No step if the task has no machine. */
+export function stepFor(task: Task, text: string, lines: readonly string[] = []): Step[] {
+  return task.machines.length === 0 ? [] : [{ text, lines, task }]
+}
+
+export function namesOf(machines: readonly Member[]): string {
+  return printList(machines.map(machineOf), Infinity)
+}
+
+/** The line that runs a command on these machines, or none. */
+export function onEach(machines: readonly Member[], command: string, onFailure = 'break'): string[] {
+  const names = machines.map(machineOf)
+  if (names.length <= 1) return names.map((name) => `ssh root@${name} ${command}`)
+  return [`for machine in ${names.join(' ')}; do ssh root@$machine ${command} || ${onFailure}; done`]
+}
+
+/** The numbered steps, and which of them `fleet sync` does. */
+export function printSteps(steps: readonly Step[]): string {
+  const printed = steps.map(({ text, lines }, i) =>
+    [`${i + 1}. ${text.replaceAll('\n', '\n   ')}`, ...lines.map((line) => `     ${line}`)].join('\n'),
+  )
+  const numbers = steps.flatMap(({ task }, i) => (task === undefined ? [] : `${i + 1}`))
+  if (numbers.length === 0) return printed.join('\n\n')
+  const which = `${numbers.length === 1 ? 'step' : 'steps'} ${printList(numbers, Infinity)}`
+  const option = steps.some(({ task }) => task?.kind === 'set up') ? ` --package ${PACKAGE}` : ''
+  return [
+    ...printed,
+    `This command does ${which} for you, and reminds you of the rest:\n  windrose fleet sync${option}`,
+  ].join('\n\n')
+}
+
+/** What a step does, without the advice for doing it by hand. */
+export function titleOf({ text }: Step): string {
+  return text.split('\n')[0]!.replace(/[.:]$/, '')
+}
+
+/** A step in the output of `--json`. */
+export function stepBody({ text, lines, task }: Step): object {
+  return { text: text.replaceAll('\n', ' '), lines, bySync: task !== undefined }
+}

@@ -1,0 +1,83 @@
+import { groupBy } from '@windrose/system'
+import { printList } from '@windrose/text'
+import { AUTHORITY } from '../folder/authorities.ts'
+import { machineOf } from '../folder/member.ts'
+import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
+import type { Work } from './work.ts'
+
+/* The steps that change no member: versions, stopped services, edited files and certificates. */
+
+export function install({ installs }: Work): Step[] {
+  return [...groupBy(installs, ({ from, to }) => `${from} with ${to}`)].flatMap(([versions, group]) => {
+    const machines = group.map(({ member }) => member)
+    const lines = machines
+      .map(machineOf)
+      .map((name) => `scp ${PACKAGE} root@${name}: && ssh root@${name} apt install -y ./${PACKAGE}`)
+    return stepFor({ kind: 'install', machines }, `Replace windrose ${versions} on ${namesOf(machines)}:`, lines)
+  })
+}
+
+export function start({ stopped }: Work): Step[] {
+  return stepFor({ kind: 'start', machines: stopped }, `Start the stopped services of ${namesOf(stopped)}.`)
+}
+
+export function confirmEarlier({ unconfirmed: machines }: Work): Step[] {
+  return stepFor({ kind: 'confirm', machines }, `See that the last change has done no harm on ${namesOf(machines)}.`)
+}
+
+export function update({ edited }: Work): Step[] {
+  return edited.flatMap(({ member, paths }) =>
+    stepFor(
+      { kind: 'update', machines: [member], paths },
+      `Give ${machineOf(member)} the edited ${printList(paths)} of its folder.`,
+    ),
+  )
+}
+
+export function addAuthority({ renewal: { untrusting: machines } }: Work): Step[] {
+  return stepFor(
+    { kind: 'add authority', machines },
+    `Let ${namesOf(machines)} trust the new certificate authority too.`,
+  )
+}
+
+export function renewCertificates({ renewal: { stores, apis, trustingOld } }: Work): Step[] {
+  return [
+    ...stepFor(
+      { kind: 'renew store', machines: stores },
+      `Restart the store of ${namesOf(stores)} with a new certificate.`,
+    ),
+    ...stepFor({ kind: 'renew api', machines: apis }, `Give the API of ${namesOf(apis)} a new certificate.`),
+    ...stepFor(
+      { kind: 'drop authority', machines: trustingOld },
+      `Remove the old certificate authority from ${namesOf(trustingOld)}.`,
+    ),
+  ]
+}
+
+export const TELL_CLIENTS: Step = step(
+  `Give ${AUTHORITY.cert} to every client of the APIs, such as pipelines, browsers and Kubernetes. It has both authorities.\n` +
+    'The APIs keep their certificates until you confirm that:',
+  'windrose fleet sync --clients-trust-ca',
+)
+
+/** What follows `fleet renew` and `fleet recover`. */
+export const RENEWAL_STEPS: readonly Step[] = [
+  step('Bring the new certificate authority to the machines, beside the old one:', 'windrose fleet sync'),
+  TELL_CLIENTS,
+]
+
+/** `needingOld` may have certificates of the old authority that `fleet sync` cannot renew. */
+export function endRenewal(needingOld: readonly string[]): Step {
+  const next =
+    needingOld.length === 0
+      ? 'Let the clients of the APIs drop the old authority.'
+      : `Renew those of ${printList(needingOld, Infinity)} yourself, if they are from the old authority. Then remove that from each ca.crt.`
+  return step(`The certificates are renewed. Back up this folder and each server.\n${next}`)
+}
+
+/** For a server that has no other to learn from. */
+export const CATCH_UP: Step = step(
+  'A new server starts with the configuration and the tokens of its folder. Before resolvers learn of it, give it your DNSSEC keys,\n' +
+    'apply gslb/ to it, and repeat your drains and your changes to tokens.',
+)

@@ -1,0 +1,70 @@
+import type { Change } from '../folder/edits/change-machine.ts'
+import type { PublishedMove } from '../folder/edits/change-settings.ts'
+import type { Member } from '../folder/member.ts'
+import type { FolderMember, FolderServer } from '../folder/read-folder.ts'
+
+/**
+ * How the machines differ from what the folder records. `init`, `fleet add` and `fleet remove` know the difference that they have
+ * made, and `fleet sync` finds it by looking. `listSteps` turns it into steps for both.
+ */
+export interface Work {
+  /** The running server from which new machines get what all share. Undefined in a new fleet. */
+  readonly model: FolderServer | undefined
+  /** The members that are not set up. */
+  readonly bare: readonly FolderMember[]
+  /** Whether a server begins to answer that `fleet add` has not made. */
+  readonly isFounding: boolean
+  /** The members that have no folder. */
+  readonly unknown: readonly Member[]
+  readonly trusted: readonly Telling[]
+  readonly leaving: readonly Leaving[]
+  readonly moves: readonly PublishedMove[]
+  /** Whether other tools than `apply` deploy the fleet settings. */
+  readonly lacksRevisions: boolean
+  /** The machines with another version than the package. */
+  readonly installs: readonly { readonly member: FolderMember; readonly from: string; readonly to: string }[]
+  readonly stopped: readonly FolderMember[]
+  /** The machines whose process has an earlier program or list of stores than their files. */
+  readonly outdated: readonly FolderMember[]
+  /** The machines that an earlier run has changed, and not seen come back. */
+  readonly unconfirmed: readonly FolderMember[]
+  /** The files that were edited in the folder alone, by their paths below /etc. */
+  readonly edited: readonly { readonly member: FolderMember; readonly paths: readonly string[] }[]
+  readonly renewal: Renewal
+}
+
+/** A member that joins or leaves, and the machines that do not know it yet. */
+export interface Telling {
+  readonly change: Change
+  readonly machines: readonly FolderMember[]
+  /** The identities that they shall list as removed. */
+  readonly identities?: readonly string[]
+}
+
+export interface Leaving extends Telling {
+  readonly member: FolderMember
+  readonly isLost: boolean
+  readonly isRunning: boolean
+  /** Whether the steps must tell the user to wait for resolvers. `fleet sync` lists a server only when that time is over. */
+  readonly mustWait: boolean
+}
+
+/** The machines that need each stage of a renewal of the certificates. */
+export type Renewal = Readonly<Record<'untrusting' | 'stores' | 'apis' | 'trustingOld', readonly FolderMember[]>>
+
+export const NO_WORK: Work = {
+  model: undefined,
+  bare: [],
+  isFounding: false,
+  unknown: [],
+  trusted: [],
+  leaving: [],
+  moves: [],
+  lacksRevisions: false,
+  installs: [],
+  stopped: [],
+  outdated: [],
+  unconfirmed: [],
+  edited: [],
+  renewal: { untrusting: [], stores: [], apis: [], trustingOld: [] },
+}

@@ -1,0 +1,61 @@
+import { asFailure, CommandFailure, printNote, progress } from '@windrose/terminal'
+import { printAge } from '@windrose/text'
+import { machineOf } from '../folder/member.ts'
+import type { FolderMember } from '../folder/read-folder.ts'
+import { type Step, type Task, titleOf } from '../steps/step.ts'
+import type { Plan } from './plan.ts'
+import type { TaskRunner } from './task-runner.ts'
+
+/**
+ * Does the tasks in order, adds each step that it gets past to `passed`, and returns the failures. The first failure ends the run, with
+ * two exceptions: a stolen key must not stay valid on the other machines, and a member that was broken before must not keep a dead one
+ * from being replaced.
+ */
+export async function followPlan(
+  plan: Plan,
+  runner: Pick<TaskRunner, 'carryOut'>,
+  passed: Step[],
+): Promise<readonly CommandFailure[]> {
+  const tasks = plan.steps.filter(({ task }) => task !== undefined)
+  const failures = new Map<FolderMember, CommandFailure>()
+  // The zone is changed on the model, and only for new servers that work.
+  const needed = plan.serving.filter((one) => one === plan.model || one.phase === 'joining').map(({ member }) => member)
+  const isSpare = (member: FolderMember): boolean => plan.findings.unwell.includes(member) && !needed.includes(member)
+  const mustStop = (task: Task): boolean =>
+    !(task.kind === 'tell' && task.telling.change.joins === undefined) &&
+    [...failures.keys()].some((one) => !isSpare(one) || !FOR_JOINING.includes(task.kind))
+  for (const step of plan.steps) {
+    const { task } = step
+    if (task !== undefined) {
+      if (mustStop(task)) break
+      printNote(`[${tasks.indexOf(step) + 1}/${tasks.length}] ${titleOf(step)}`)
+      for (const member of task.machines.filter((one) => !failures.has(one))) {
+        const failure = await attempt(runner, task, member)
+        if (failure !== undefined) failures.set(member, failure)
+        if (mustStop(task)) return [...failures.values()]
+      }
+    }
+    if (!task?.machines.some((one) => failures.has(one))) passed.push(step)
+  }
+  return [...failures.values()]
+}
+
+const FOR_JOINING: readonly Task['kind'][] = ['tell', 'start', 'set up', 'reach', 'restart', 'await', 'publish']
+
+async function attempt(
+  runner: Pick<TaskRunner, 'carryOut'>,
+  task: Task,
+  member: FolderMember,
+): Promise<CommandFailure | undefined> {
+  const [name, startedAt] = [machineOf(member), performance.now()]
+  progress(`working on ${name}`)
+  try {
+    await runner.carryOut(task, member)
+    printNote(`      ${name}: done in ${printAge(performance.now() - startedAt)}`)
+    return undefined
+  } catch (error) {
+    const { message, code } = asFailure(error)
+    printNote(`      ${name}: failed`)
+    return new CommandFailure(`stopped at ${name}: ${message}\n  Correct the cause, and run this again.`, code)
+  }
+}

@@ -1,0 +1,115 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { readDocument } from '@windrose/config'
+import { fromInside, storeUrl } from '../folder/addresses.ts'
+import { changeOptions } from '../folder/edits/change-machine.ts'
+import { parseSettings, storesOf } from '../folder/edits/edits.ts'
+import { digestOf } from '../folder/file-content.ts'
+import { CA_FILE, KEY_FILE, OWN_FILE } from '../folder/layout.ts'
+import { AGENT_PATH } from '../folder/machine-folder.ts'
+import { adaptOwnFile, modelIn, ownFilesOf } from '../folder/new-folder.ts'
+import { type FolderServer, isServer } from '../folder/read-folder.ts'
+import { REMOVED_FILE } from '../folder/removed-keys.ts'
+import { STORE_FILE } from '../folder/store-files.ts'
+import { pathOf } from '../remote/look.ts'
+import {
+  type CarriedFile,
+  type Files,
+  fetchFiles,
+  fetchInstalled,
+  fileOf,
+  loadFiles,
+  textIn,
+} from '../remote/transfer.ts'
+import { compareFiles } from './edited-files.ts'
+import type { Plan } from './plan.ts'
+import { comparedFiles, type SeenMachine } from './survey.ts'
+
+/** These say whom the fleet trusts, so no folder has a say in them. */
+const OF_FLEET = [KEY_FILE, CA_FILE, REMOVED_FILE]
+
+/** What a new machine gets in place of its folder's `files`: tokens, keys, settings and Redis users as the running fleet has them. */
+export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan): Promise<Files> {
+  const [{ member }, { model }] = [machine, plan]
+  if (model === undefined) return new Map()
+  const [{ shell }, server] = [model.sight, model.member as FolderServer]
+  // An edit that the model is about to get, such as a revoked token, must reach the new machine too.
+  const due = compareFiles(model).edited.filter((path) =>
+    isServer(member) ? path.startsWith('windrose/') : path === CA_FILE,
+  )
+  const installed = new Map([
+    ...(isServer(member) ? await fetchInstalled(shell) : []),
+    ...(await fetchFiles(shell, [OWN_FILE, ...OF_FLEET])),
+    ...loadFiles(comparedFiles(model).filter(({ path }) => due.includes(path))),
+  ])
+  const living = { server, file: `/etc/${OWN_FILE} on ${model.name}`, text: textIn(installed, OWN_FILE) }
+  const settings = parseSettings(living.file, living.text)
+  const own = [living, ...(isServer(member) ? [modelIn(machine.folder, member)] : [])]
+    .flatMap(ownFilesOf)
+    .map((path) => `windrose/${path}`)
+  const always = [...OF_FLEET, pathOf(settings.control?.tokens)]
+  const shared = new Map(
+    [...installed].filter(
+      ([path]) => always.includes(path) || !(own.includes(path) || isOnlyHere(machine, path, files.get(path), plan)),
+    ),
+  )
+
+  if (!isServer(member)) {
+    const filed = storesOf(parseSettings(join(model.folder, OWN_FILE)))
+    const newer = storesOf(settings).filter(
+      (url) => !filed.includes(url) && url !== storeUrl(fromInside(server)) && STORE_OF_INIT.test(url),
+    )
+    return shared.set(
+      AGENT_PATH,
+      fileOf(newer.reduce((text, url) => changeOptions(text, url, true), textIn(files, AGENT_PATH))),
+    )
+  }
+  const [filed, present] = [modelIn(model.folder, server), living].map((one) => adaptOwnFile(one, member, false).text)
+  shared.set(OWN_FILE, fileOf(repeatEdits(textIn(files, OWN_FILE), filed!, present!)))
+  const withStore = [model, ...plan.serving].find((one) => one.member.store !== undefined)
+  if (member.store === undefined || withStore === undefined) return shared
+  const users = textIn(await fetchFiles(withStore.sight.shell, [STORE_FILE]), STORE_FILE).match(USERS) ?? []
+  return shared.set(
+    STORE_FILE,
+    fileOf(`${[textIn(files, STORE_FILE).replaceAll(USERS, '').trimEnd(), ...users].join('\n')}\n`),
+  )
+}
+
+const USERS = /^user windrose-.*/gm
+const STORE_OF_INIT = /^rediss:\/\/[\da-f.:[\]]+$/
+
+/** A file that no other folder has is meant for this machine alone, such as the URL of its heartbeat. */
+function isOnlyHere(
+  machine: SeenMachine,
+  path: string,
+  file: CarriedFile | undefined,
+  { members, leavers }: Plan,
+): boolean {
+  if (file === undefined) return false
+  const copies = [...members, ...leavers].filter((one) => one !== machine).map(({ folder }) => join(folder, path))
+  return !copies.some((copy) => existsSync(copy) && digestOf(readFileSync(copy)) === digestOf(file.content))
+}
+
+/** Repeats in a YAML text what was changed from `before` to `after`, except where that text has a value of its own. */
+export function repeatEdits(text: string, before: string, after: string): string {
+  const [ours, base, theirs] = [text, before, after].map((one) => parseSettings(OWN_FILE, one))
+  if (isDeepStrictEqual(base, theirs)) return text
+  if (isDeepStrictEqual(base, ours)) return after
+  const { yaml } = readDocument(OWN_FILE, text).document!
+  const merge = (path: readonly string[], own: unknown, old: unknown, now: unknown): void => {
+    if (isMapping(own) && isMapping(now)) {
+      const former = isMapping(old) ? old : {}
+      for (const key of Object.keys({ ...former, ...now })) merge([...path, key], own[key], former[key], now[key])
+    } else if (isDeepStrictEqual(own, old) && !isDeepStrictEqual(own, now)) {
+      if (now === undefined) yaml.deleteIn(path)
+      else yaml.setIn(path, yaml.createNode(now))
+    }
+  }
+  merge([], ours, base, theirs)
+  return yaml.toString({ lineWidth: 0 })
+}
+
+function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}

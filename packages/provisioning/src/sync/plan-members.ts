@@ -1,0 +1,197 @@
+import { basename, join } from 'node:path'
+import { ExitCode } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
+import { Unit } from '../folder/machine-folder.ts'
+import { type Member, machineOf } from '../folder/member.ts'
+import { isServer } from '../folder/read-folder.ts'
+import { unitsOf } from '../remote/look.ts'
+import type { Leaving, Telling } from '../steps/work.ts'
+import type { Findings } from './findings.ts'
+import { Membership } from './membership.ts'
+import { trustedBy } from './renewal.ts'
+import type { AskZones } from './resolvers.ts'
+import { judgeMemory, type Memory, type ZoneServers } from './resolvers.ts'
+import { isSetUp, type Machine, type SeenMachine, type Survey } from './survey.ts'
+
+export interface Permits {
+  readonly allowDowngrade?: boolean
+  readonly clientsTrustCa?: boolean
+}
+
+/** Who joins, stays and leaves in one run. */
+export interface MemberPlan {
+  /** The members that are set up, and that this run may change. */
+  readonly running: readonly SeenMachine[]
+  /** The same, and the removed servers that still answer. These need new keys and stores too. */
+  readonly serving: readonly SeenMachine[]
+  /** The members that it sets up. */
+  readonly bare: readonly SeenMachine[]
+  /** The members that it leaves alone. */
+  readonly skipped: readonly Machine[]
+  readonly unknown: readonly Member[]
+  readonly model: SeenMachine | undefined
+  readonly trusted: readonly Telling[]
+  readonly departures: readonly Departure[]
+}
+
+export interface Departure {
+  readonly machine: Machine
+  /** Undefined while it must go on answering. */
+  readonly leaving: Leaving | undefined
+  readonly memory: Memory | undefined
+  /** Whether the records of its name belong to a successor. */
+  readonly isReplaced: boolean
+}
+
+interface Context extends Permits {
+  readonly findings: Findings
+  readonly askZones: AskZones
+}
+
+export async function planMembers(survey: Survey, context: Context): Promise<MemberPlan> {
+  const { findings } = context
+  const membership = new Membership(survey)
+  const accepted = survey.members.filter((machine): machine is SeenMachine => {
+    const [objection, { name, failure }] = [membership.findObjection(machine), machine]
+    if (objection !== undefined) findings.block(objection)
+    else if (failure !== undefined) findings.block(`${name} is left out: ${failure.message}`, failure.code)
+    return objection === undefined && failure === undefined
+  })
+  if (
+    !survey.fleet.sharesNothing &&
+    survey.members.some(({ failure, phase }) => failure?.code === ExitCode.unreachable && phase === undefined) &&
+    accepted.some(isSetUp)
+  )
+    findings.notes.push(
+      'if a machine that cannot be reached is dead or stolen, run "windrose fleet remove NAME --lost"',
+    )
+  const running = accepted.filter(isSetUp)
+  const answering = survey.leavers.filter(isSetUp).filter((one) => one.sight.status && membership.isTrustedOn(one, one))
+  const serving = [...running, ...answering]
+  const models = serving.filter(({ sight }) => sight.status !== undefined)
+  const model =
+    models.find(
+      (one) => one.sight.status?.ready && !one.sight.baseline && one.phase !== 'joining' && !membership.isBehind(one),
+    ) ?? models[0]
+  const departures = await planDepartures(survey, membership, { running, model }, context)
+  const bare = accepted.filter((machine) => {
+    if (running.includes(machine)) return false
+    const obstacle =
+      findPackageObstacle(machine, running, context) ?? findJoinObstacle(machine, survey, { model, departures })
+    if (obstacle !== undefined) findings.block(`${machine.name} is not set up: ${obstacle}`)
+    return obstacle === undefined
+  })
+  const taking: readonly Machine[] = [...running, ...bare]
+  const trusted = taking.flatMap((machine) => membership.findTrust(machine, serving) ?? [])
+  const { unknown } = membership
+  if (unknown.length > 0)
+    findings.notes.push(
+      `the fleet also has ${printList(unknown.map(machineOf))}, which this folder does not know. Nothing is changed there`,
+    )
+  return {
+    running,
+    serving,
+    bare,
+    skipped: survey.members.filter((one) => !taking.includes(one)),
+    unknown,
+    model,
+    trusted,
+    departures,
+  }
+}
+
+async function planDepartures(
+  { fleet, leavers }: Survey,
+  membership: Membership,
+  { running, model }: Pick<MemberPlan, 'running' | 'model'>,
+  { findings, askZones }: Context,
+): Promise<Departure[]> {
+  const departures: Departure[] = []
+  let zones: readonly ZoneServers[] | undefined
+  for (const machine of leavers) {
+    const { member, name, phase, sight } = machine
+    const telling = membership.findDistrust(
+      machine,
+      phase === 'leaving' && isServer(member) ? running : membership.listers,
+    )
+    if (phase === 'retired' && telling.machines.length === 0) continue
+    // A unit that is enabled may only be restarting.
+    const isItself = isSetUp(machine) && membership.isTrustedOn(machine, machine)
+    const active = isItself ? [...machine.sight.activeUnits, ...machine.sight.enabledUnits] : []
+    const isOutOfReach = phase === 'leaving' && sight === undefined && telling.machines.length > 0
+    let memory: Memory | undefined
+    if (isServer(member) && (isOutOfReach || active.includes(Unit.server))) {
+      zones ??= await askZones(model?.sight.status?.zones.map(({ apex }) => apex) ?? [fleet.zone])
+      memory = judgeMemory(machine, fleet.zone, zones, Date.now())
+    }
+    const isNeeded = isServer(member) && (isOutOfReach || isItself) && !canTakeOver(running, machine, fleet.otherStores)
+    const reason = memory?.reason ?? (isNeeded ? 'no other server and store are ready' : undefined)
+    if (reason !== undefined) findings.notes.push(`${name} stays in the fleet for now: ${reason}`)
+    if (isOutOfReach)
+      findings.notes.push(
+        `${name} cannot be reached, so stop it yourself. If it is dead or stolen, run "windrose fleet remove ${basename(machine.folder)} --lost"`,
+      )
+    const isRunning = unitsOf(member).some((unit) => active.includes(unit))
+    const leaving = { ...telling, member, isLost: phase !== 'leaving', isRunning, mustWait: false }
+    departures.push({
+      machine,
+      memory,
+      leaving: reason === undefined ? leaving : undefined,
+      isReplaced: membership.isReplaced(machine),
+    })
+  }
+  return departures
+}
+
+function canTakeOver(running: readonly SeenMachine[], { member }: Machine, otherStores: readonly string[]): boolean {
+  const ready = running.filter(({ sight }) => sight.status?.ready)
+  return ready.some(
+    ({ sight }) => member.store === undefined || otherStores.length > 0 || sight.activeUnits.includes(Unit.store),
+  )
+}
+
+function findPackageObstacle(
+  { offer, sight }: SeenMachine,
+  running: readonly SeenMachine[],
+  { allowDowngrade }: Permits,
+): string | undefined {
+  if (offer === undefined)
+    return sight.program === '' ? 'it has no windrose. Name the Debian package with --package' : undefined
+  const isOlder = [offer, ...running.map((one) => one.offer)].some((one) => one?.effect === 'downgrade')
+  return (
+    offer.problem ??
+    (isOlder && !allowDowngrade ? `the package has ${offer.version}, which is older than what is installed` : undefined)
+  )
+}
+
+function findJoinObstacle(
+  { name, member }: SeenMachine,
+  { fleet, members, leavers }: Survey,
+  { model, departures }: Pick<MemberPlan, 'model' | 'departures'>,
+): string | undefined {
+  const sharesAddress = ({ member: other }: Machine): boolean =>
+    other.addresses?.some(({ address }) => member.addresses?.some((own) => own.address === address)) ?? false
+  const former = departures.find(
+    ({ machine, leaving }) =>
+      isServer(machine.member) &&
+      !leaving?.isLost &&
+      leaving?.machines.length !== 0 &&
+      (machine.name === name || sharesAddress(machine)),
+  )
+  if (former !== undefined) return `the former ${former.machine.name} has its name or address, and must leave first`
+  if (model === undefined) {
+    // A machine that starts from the folder alone would bring back the first configuration and tokens.
+    const unasked = [...members, ...leavers.filter(({ phase }) => phase === 'leaving')].filter(
+      (one) => isServer(one.member) && (one.sight === undefined || isSetUp(one)),
+    )
+    const names = printList(unasked.map((one) => one.name))
+    return unasked.length === 0
+      ? undefined
+      : `${names} may have newer tokens and keys than this folder, and must not be left out`
+  }
+  const isTrusted = readCertificates(join(fleet.dir, AUTHORITY.cert)).some((one) => isAmong(one, trustedBy(model)))
+  return isTrusted || !isServer(member)
+    ? undefined
+    : `the fleet does not trust ${AUTHORITY.cert}. Get the present folder from your colleagues, or rebuild it with "windrose fleet recover"`
+}

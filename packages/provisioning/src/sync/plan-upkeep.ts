@@ -1,0 +1,176 @@
+import { printBuild } from '@windrose/api'
+import { withoutPassword } from '@windrose/system'
+import { printFirst, printList } from '@windrose/text'
+import { OWN_FILE } from '../folder/layout.ts'
+import { AGENT_PATH } from '../folder/machine-folder.ts'
+import { machineOf } from '../folder/member.ts'
+import { type Fleet, isServer } from '../folder/read-folder.ts'
+import { STORE_FILE } from '../folder/store-files.ts'
+import { unitsOf } from '../remote/look.ts'
+import { NO_WORK, type Renewal, type Work } from '../steps/work.ts'
+import { compareFiles } from './edited-files.ts'
+import type { Findings } from './findings.ts'
+import type { MemberPlan, Permits } from './plan-members.ts'
+import { type AuthorityChange, keepsCertificateElsewhere, renewedPaths } from './renewal.ts'
+import type { Machine, SeenMachine } from './survey.ts'
+
+interface Context extends Permits {
+  readonly fleet: Fleet
+  readonly findings: Findings
+  readonly authority: AuthorityChange | undefined
+}
+
+export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
+  /** How far a renewal is after these steps. */
+  readonly renewalState: 'open' | 'awaits clients' | 'done'
+  /** What may have a certificate of the old authority that is not renewed. */
+  readonly needingOld: readonly string[]
+}
+
+/** Finds the work on the members that run. While one machine is unwell, those that work keep their program and their files. */
+export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
+  const [{ running, skipped }, { findings }] = [plan, context]
+  const unwell: Machine[] = skipped.filter(({ member, phase }) => isServer(member) && phase !== 'joining')
+  for (const machine of running) {
+    const trouble = findTrouble(machine, plan)
+    if (trouble === undefined) continue
+    unwell.push(machine)
+    findings.unwell.push(machine.member)
+    findings.block(`${machine.name} ${trouble}`)
+  }
+  const wanted = running.map((machine) => ({
+    machine,
+    offer: chooseOffer(machine, context),
+    paths: chooseEdits(machine, plan, context),
+  }))
+  const due = wanted.filter(({ machine }) => unwell.length === 0 || unwell.includes(machine))
+  const held = wanted.filter((one) => !due.includes(one) && (one.offer !== undefined || one.paths.length > 0))
+  if (held.length > 0) {
+    const names = printList(held.map(({ machine }) => machine.name))
+    findings.block(
+      `no new version or file for ${names} yet: first repair or remove ${printList(unwell.map(({ name }) => name))}`,
+    )
+  }
+  const installs = due.flatMap(({ machine: { member }, offer }) =>
+    offer ? { member, from: offer.installed, to: offer.version } : [],
+  )
+  const edited = due.flatMap(({ machine: { member }, paths }) => (paths.length > 0 ? { member, paths } : []))
+  // These steps start the services themselves, and may be what they need to start.
+  const untouched = plan.serving.filter(({ member }) => ![...installs, ...edited].some((one) => one.member === member))
+  return {
+    installs,
+    edited,
+    unconfirmed: untouched.flatMap((one) => (one.sight.baseline && running.includes(one) ? one.member : [])),
+    stopped: untouched.filter(isStopped).map(({ member }) => member),
+    outdated: plan.serving
+      .filter((one) => one.sight.awaitsRestart || (untouched.includes(one) && runsEarlierProgram(one)))
+      .map(({ member }) => member),
+    ...planRenewal(plan, unwell, context),
+  }
+}
+
+function findTrouble(machine: SeenMachine, { serving }: MemberPlan): string | undefined {
+  const {
+    member,
+    sight: { status, program },
+  } = machine
+  if (isStopped(machine)) return 'has a service that does not run'
+  if (machine.sight.baseline !== undefined) return 'was not seen to come back from its last change'
+  if (!isServer(member)) {
+    const views = serving.flatMap(({ sight }) => sight.status ?? [])
+    const isHeard = views.some(({ agents }) =>
+      agents.some(({ vantage, state }) => vantage === member.vantage && state !== 'silent'),
+    )
+    return isHeard || views.length === 0 ? undefined : 'is heard by no server: see "journalctl -u windrose-agent" there'
+  }
+  if (status === undefined) return 'does not respond to "windrose status"'
+  if (!status.ready) return `is not ready: it waits for ${printFirst(status.waitingFor, 3)}`
+  return runsEarlierProgram(machine) ? `runs ${printBuild(status)}, but has ${program} installed` : undefined
+}
+
+function isStopped({ member, sight }: SeenMachine): boolean {
+  return unitsOf(member).some((unit) => !sight.activeUnits.includes(unit))
+}
+
+/** A restart into an older program would be a downgrade that nobody has asked this command for. */
+function runsEarlierProgram({ sight: { status, program } }: SeenMachine): boolean {
+  if (status === undefined || printBuild(status) === program) return false
+  return status.version.localeCompare(program.split(' ')[0]!, 'en', { numeric: true }) <= 0
+}
+
+function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }: Context): Machine['offer'] {
+  if (offer === undefined || offer.effect === 'none') return undefined
+  if (offer.problem !== undefined) findings.block(`${name} keeps its version: ${offer.problem}`)
+  else if (offer.installed === '')
+    findings.block(
+      `${name} keeps its version: its windrose is not from a Debian package. Upgrade it as you installed it`,
+    )
+  else if (offer.effect === 'downgrade' && !allowDowngrade)
+    findings.block(
+      `${name} keeps ${offer.installed}, because the package has the older ${offer.version}. To go back, add --allow-downgrade`,
+    )
+  else return offer
+  return undefined
+}
+
+function chooseEdits(machine: SeenMachine, plan: MemberPlan, { findings, authority }: Context): readonly string[] {
+  const { edited, unclear } = compareFiles(machine)
+  const renewed = authority === undefined ? [] : renewedPaths(machine)
+  // In the folder, these files already have every change of the members.
+  const isHeld =
+    plan.skipped.some(({ phase }) => phase === 'joining') ||
+    plan.departures.some(({ leaving }) => leaving === undefined)
+  const isChanging =
+    isHeld || plan.trusted.length > 0 || plan.departures.some(({ leaving }) => leaving?.machines.length !== 0)
+  const without = (paths: readonly string[], skipsLists: boolean): string[] =>
+    paths.filter((path) => !renewed.includes(path) && !(skipsLists && WITH_MEMBERS.includes(path)))
+  const kept = without(unclear, isChanging)
+  if (kept.length > 0)
+    findings.notes.push(
+      `${machine.name} keeps its own ${printList(kept.map((path) => `/etc/${path}`))}. If the folder has an edit that you need, repeat it on the machine`,
+    )
+  return without(edited, isHeld)
+}
+
+const WITH_MEMBERS = [OWN_FILE, STORE_FILE, AGENT_PATH]
+
+/** A machine that does not trust the new authority would lose each store that gets a certificate from it. */
+function planRenewal(
+  plan: MemberPlan,
+  unwell: readonly Machine[],
+  context: Context,
+): Pick<Upkeep, 'renewal' | 'renewalState' | 'needingOld'> {
+  const { fleet, findings, authority, clientsTrustCa } = context
+  const needingOld = [
+    ...fleet.otherStores.map(withoutPassword),
+    ...[...plan.unknown.filter(({ kind }) => kind === 'server'), ...plan.serving.filter(keepsCertificateElsewhere)].map(
+      ({ name }) => name,
+    ),
+  ]
+  const only = (stages: Partial<Renewal>, renewalState: Upkeep['renewalState'] = 'open') => ({
+    renewal: { ...NO_WORK.renewal, ...stages },
+    renewalState,
+    needingOld,
+  })
+  if (authority === undefined) return only({})
+  const overtaken = plan.serving.find((one) => authority.isOvertaken(one))
+  if (overtaken !== undefined) {
+    findings.block(
+      `no certificate is renewed: ${overtaken.name} has a certificate authority from another folder. Use that folder, or run "windrose fleet recover"`,
+    )
+    return only({})
+  }
+  const { untrusting, stores, apis, trustingOld } = authority.findStages(plan.serving)
+  const missing = new Set([...plan.skipped, ...unwell].map(({ name }) => name))
+  if (missing.size > 0)
+    findings.block(`no certificate is renewed yet: first repair or remove ${printList([...missing])}`)
+  if (missing.size > 0 || plan.bare.length > 0 || plan.departures.some(({ leaving }) => leaving?.isRunning))
+    return only({ untrusting })
+  if (clientsTrustCa)
+    return only({ untrusting, stores, apis, trustingOld: needingOld.length === 0 ? trustingOld : [] }, 'done')
+  if (plan.unknown.length === 0) return only({ untrusting, stores }, 'awaits clients')
+  findings.notes.push(
+    `the stores keep their certificates too: add operator/ca.crt to the ca.crt of ${printList(plan.unknown.map(machineOf))} before you confirm`,
+  )
+  return only({ untrusting }, 'awaits clients')
+}

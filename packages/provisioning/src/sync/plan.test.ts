@@ -1,0 +1,373 @@
+import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import { packBareRevision } from '@windrose/config'
+import { CommandFailure, withSurroundings } from '@windrose/terminal'
+import { changeMachine } from '../folder/edits/change-machine.ts'
+import { Edits, parseSettings } from '../folder/edits/edits.ts'
+import { readMachineFolder, Unit } from '../folder/machine-folder.ts'
+import { hashPassword, machineOf, makeSecrets } from '../folder/member.ts'
+import { readFolder } from '../folder/read-folder.ts'
+import { changeRemoved, keysIn } from '../folder/removed-keys.ts'
+import { init } from '../init/init-verb.ts'
+import { addMachine } from '../members/add-verb.ts'
+import { removeMachine } from '../members/remove-verb.ts'
+import { renew } from '../members/renew-verb.ts'
+import { loadFiles } from '../remote/transfer.ts'
+import { titleOf } from '../steps/step.ts'
+import { noteSending } from './edited-files.ts'
+import { makePlan } from './plan.ts'
+import { surveyFleet } from './survey.ts'
+
+/* The folder `etc` stands for the machines: it has a copy of the folder of each one that is set up. The lab tests the scripts. */
+
+const ANSWERS = {
+  zone: 'gslb.example',
+  site: ['fra=192.0.2.10', 'iad=198.51.100.10'],
+  servers: ['fra=192.0.2.53,iad=198.51.100.53'],
+  agent: ['sin'],
+}
+const ALL = ['ns1', 'ns2', 'agent-sin']
+const OFFER = { version: '2', installed: '1', effect: 'upgrade' }
+const STATUS = {
+  ready: true,
+  version: '1',
+  commit: 'a',
+  zones: [{ apex: 'gslb.example.' }],
+  agents: ['sin', 'syd'].map((vantage) => ({ vantage })),
+}
+const base = mkdtempSync(join(tmpdir(), 'windrose-sync-'))
+const [made, dir, etc, other] = ['made', 'dir', 'etc', 'other'].map((name) => join(base, name))
+const copy = (from, to) => cpSync(from, to, { recursive: true })
+const erase = (path) => rmSync(path, { recursive: true, force: true })
+const quietly = (verb, input = {}) =>
+  withSurroundings({ stdout: new PassThrough().resume() }, async () => verb({ dir, ...input }))
+const addServer = (input = {}) => quietly(addMachine, { server: ['sin=203.0.113.53'], ...input })
+
+beforeAll(() => quietly(init, { ...ANSWERS, dir: made }))
+beforeEach(() => {
+  for (const folder of [dir, etc, other]) {
+    erase(folder)
+    copy(made, folder)
+  }
+})
+afterAll(() => erase(base))
+
+function sightOf(name) {
+  const folder = join(etc, name)
+  if (!existsSync(folder))
+    return { files: new Map(), program: '1 (a)', addresses: ['192.0.2.53', '198.51.100.53', '203.0.113.53'] }
+  const isServer = name.startsWith('ns')
+  return {
+    shell: { read: async () => JSON.stringify(packBareRevision(join(etc, 'gslb/gslb.yaml'))) },
+    identity: name,
+    files: loadFiles(readMachineFolder(folder).files),
+    settings: isServer ? parseSettings(join(folder, 'windrose/windrose.yaml')) : {},
+    keys: keysIn(folder),
+    program: '1 (a)',
+    activeUnits: Object.values(Unit),
+    enabledUnits: Object.values(Unit),
+    status: isServer ? STATUS : undefined,
+  }
+}
+
+/** `sights` has changes to what is seen of a machine, or null if it cannot be reached. */
+async function plan({ sights = {}, offer = undefined, zone = {}, ...permits } = {}) {
+  const contacted = []
+  const survey = await surveyFleet(readFolder(dir), async ([name]) => {
+    contacted.push(name)
+    if (sights[name] === null) throw new CommandFailure('no route', 3)
+    return { sight: { ...sightOf(name), ...sights[name] }, offer }
+  })
+  const made = await makePlan(survey, permits, async () => [
+    { apex: 'gslb.example', inParent: [], anywhere: [], ttl: 60, ...zone },
+  ])
+  const tasks = made.steps.flatMap(({ task }) => (task ? `${task.kind} ${task.machines.map(machineOf)}` : []))
+  const { obstacles, notes } = made.findings
+  return {
+    ...made,
+    contacted,
+    tasks,
+    errors: obstacles.map(({ message }) => message).join('\n'),
+    notes: notes.join('\n'),
+  }
+}
+
+function tell(names, change) {
+  const edits = new Edits()
+  for (const name of names) for (const edit of [changeRemoved, changeMachine]) edit(edits, join(etc, name), change)
+  edits.write()
+}
+const [NS1, NS3] = [
+  { kind: 'server', vantage: 'fra', name: 'ns1' },
+  { kind: 'server', vantage: 'sin', name: 'ns3' },
+]
+const newKey = () => ({ publicKey: makeSecrets().publicKey, passwordHash: hashPassword('x') })
+const forgetRemovals = () => ALL.map((name) => erase(join(etc, name, 'windrose/removed-keys')))
+function rotate(member) {
+  tell(ALL, { member })
+  tell(ALL, { member, joins: newKey() })
+  forgetRemovals()
+}
+const otherFleet = () => {
+  erase(other)
+  return quietly(init, { ...ANSWERS, dir: other })
+}
+
+test('a fleet that matches its folder needs no step, also after a rotation of a key', async () => {
+  rotate(NS1)
+  expect(await plan()).toMatchObject({ steps: [], errors: '' })
+})
+
+test('the steps of sync are those that "fleet add" has printed', async () => {
+  await addServer({ store: true })
+  const { steps, tasks } = await plan()
+  expect(tasks).toEqual([`tell ${ALL}`, 'set up ns3', 'reach ns3', `restart ${ALL}`, 'await ns3', 'publish ns1'])
+  const printed = readFileSync(join(dir, 'ns3/NEXT-STEPS.txt'), 'utf8').match(/(?<=^\d+\. ).*/gm)
+  expect(steps.map(titleOf)).toEqual(printed.map((text) => titleOf({ text })))
+})
+
+test('a lost server is not contacted, and is replaced before the upgrade, with one restart, even after a rotation', async () => {
+  rotate(NS1)
+  await quietly(removeMachine, { machine: 'ns1' })
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  erase(join(dir, 'ns1.removed/sync.json'))
+  await addServer({ store: true })
+  const rest = 'ns2,agent-sin'
+  expect(await plan({ offer: OFFER })).toMatchObject({
+    contacted: ['ns2', 'ns3', 'agent-sin'],
+    tasks: [
+      `tell ${rest}`,
+      `tell ${rest}`,
+      'set up ns3',
+      'reach ns3',
+      `restart ${rest}`,
+      'await ns3',
+      'publish ns2',
+      `install ${rest}`,
+    ],
+  })
+})
+
+test("a stale folder does not remove the successor that has a lost server's name", async () => {
+  tell(ALL, { member: NS1 })
+  tell(ALL, { member: NS1, joins: newKey() })
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  expect(await plan()).toMatchObject({ tasks: [], notes: expect.stringContaining('also has ns1') })
+})
+
+test('a machine that was restored from an old backup learns who has joined and who has left', async () => {
+  await addServer()
+  await quietly(removeMachine, { machine: 'agent-sin', lost: true })
+  tell(['ns2'], { member: { kind: 'agent', vantage: 'sin', name: 'agent' } })
+  copy(dir, etc)
+  ;(await plan()).remember()
+  copy(join(made, 'ns1'), join(etc, 'ns1'))
+  expect(await plan()).toMatchObject({ tasks: ['tell ns1', 'tell ns1'], errors: '' })
+})
+
+test.each([
+  ['NS records of gslb.example name it', { zone: { anywhere: ['198.51.100.53'] } }],
+  ['are unknown .timeout', { zone: { problem: 'timeout' } }],
+  ['may remember it until', {}],
+  ['may remember it until', { sights: { ns2: { activeUnits: [], status: undefined } } }],
+  ['may remember it until.*--lost', { sights: { ns2: null } }],
+  ['no other server and store are ready', { zone: { ttl: 0 }, sights: { ns1: null } }],
+])('a server that leaves is neither stopped nor distrusted: "%s"', async (text, situation) => {
+  await quietly(removeMachine, { machine: 'ns2' })
+  expect(await plan(situation)).toMatchObject({
+    tasks: [expect.stringContaining('publish')],
+    notes: expect.stringMatching(new RegExp(text, 's')),
+  })
+})
+
+test('a server that 0.5.0 has removed from the folder is retired when resolvers have forgotten it', async () => {
+  await quietly(removeMachine, { machine: 'ns2' })
+  for (const file of ['sync.json', 'member.yaml']) erase(join(dir, 'ns2.removed', file))
+  copy(join(dir, 'gslb'), join(etc, 'gslb'))
+  expect((await plan({ zone: { ttl: 0 } })).tasks).toEqual([
+    'stop ns2',
+    'tell ns1,agent-sin',
+    'restart ns1,agent-sin',
+    'stop store ns2',
+  ])
+  copy(dir, etc)
+  expect(await plan()).toMatchObject({ steps: [], contacted: ['ns1', 'agent-sin'] })
+})
+
+const none = () => undefined
+const bare =
+  (...names) =>
+  () =>
+    names.map((name) => erase(join(etc, name)))
+const inTurn =
+  (...actions) =>
+  async () => {
+    for (const action of actions) await action()
+  }
+const distrustNs1 = () => tell(['ns2', 'agent-sin'], { member: NS1 })
+const takeAuthority = () => ALL.map((name) => copy(join(other, 'operator/ca.crt'), join(etc, name, 'windrose/ca.crt')))
+
+test.each([
+  ['ns1 was removed from the fleet', inTurn(distrustNs1, bare('ns1')), {}],
+  ['ns1 is not trusted on ns2 and agent-sin', inTurn(distrustNs1, forgetRemovals), {}],
+  ['run this there: windrose fleet trust server:', inTurn(distrustNs1, forgetRemovals), {}],
+  ['ns1 is not trusted on ns2,', inTurn(() => tell(['ns2'], { member: NS1 }), forgetRemovals), {}],
+  [
+    'has another ns3 already',
+    inTurn(addServer, () => tell(ALL, { member: { ...NS3, vantage: 'gru' }, joins: newKey() })),
+    {},
+  ],
+  ['knows ns1 by another key or password', inTurn(() => rotate(NS1), bare('ns1')), {}],
+  [
+    'knows ns1 by another key or password',
+    inTurn(() => writeFileSync(join(dir, 'ns1/windrose/redis.password'), 'x'), bare('ns1')),
+    {},
+  ],
+  ['a machine that does not have 203.0.113.53.*NAT', addServer, { sights: { ns3: { addresses: ['10.0.0.1'] } } }],
+  ['ssh leads to "ns9"', none, { sights: { ns2: { identity: 'ns9' } } }],
+  ['ns2 of another fleet', inTurn(otherFleet, () => copy(join(other, 'ns2'), join(etc, 'ns2'))), {}],
+  ['ns3 is left out: no route', addServer, { sights: { ns3: null } }],
+  ['it has no windrose', addServer, { sights: { ns3: { program: '' } } }],
+  ['ns2 may have newer tokens', bare('ns1'), { sights: { ns2: null } }],
+  ['does not trust operator/ca.crt', inTurn(otherFleet, takeAuthority, addServer), {}],
+  ['ns3 is not set up: .* older.*--allow-downgrade', addServer, { offer: { ...OFFER, effect: 'downgrade' } }],
+  [
+    'ns3 is not set up: for arm64.*ns1 keeps its version: for arm64',
+    addServer,
+    { offer: { ...OFFER, problem: 'for arm64' } },
+  ],
+  ['not from a Debian package', none, { offer: { ...OFFER, installed: '' } }],
+  ['ns1 and agent-sin yet: first repair or remove ns2', none, { offer: OFFER, sights: { ns2: null } }],
+  [
+    'ns2 is not ready: it waits for x',
+    none,
+    { sights: { ns2: { status: { ...STATUS, ready: false, waitingFor: ['x'] } } } },
+  ],
+  ['ns2 does not respond', none, { sights: { ns2: { status: undefined } } }],
+  ['agent-sin is heard by no server', none, { sights: { ns2: null, ns1: { status: { ...STATUS, agents: [] } } } }],
+  [
+    'authority from another folder',
+    inTurn(
+      () => quietly(renew),
+      () => quietly(renew, { dir: other }),
+      takeAuthority,
+    ),
+    {},
+  ],
+])('"%s" holds the steps back', async (text, prepare, situation) => {
+  await prepare()
+  expect(await plan(situation)).toMatchObject({ tasks: [], errors: expect.stringMatching(new RegExp(text, 's')) })
+})
+
+test.each([
+  ['ssh leads to the former ns2', true, none],
+  ['the former ns2 has its name or address', false, bare('ns2')],
+])('"%s" keeps a namesake from being set up', async (text, lost, prepare) => {
+  await quietly(removeMachine, { machine: 'ns2', lost })
+  await addServer({ server: ['ns2@iad=203.0.113.53'] })
+  prepare()
+  const { tasks, errors } = await plan({ sights: { '198.51.100.53': null } })
+  expect([tasks.includes('set up ns2'), errors]).toEqual([false, expect.stringContaining(text)])
+})
+
+test('only an edit of this folder is installed, and only over the file that it was made to', async () => {
+  const edit = (where, name) => appendFileSync(join(where, name, 'windrose/tokens.yaml'), `# ${where}\n`)
+  edit(etc, 'ns2')
+  const first = await plan()
+  expect(first).toMatchObject({
+    tasks: [],
+    notes: expect.stringContaining('ns2 keeps its own /etc/windrose/tokens.yaml'),
+  })
+  first.remember()
+  expect(await plan()).toMatchObject({ tasks: [], notes: '' })
+  for (const name of ['ns1', 'ns2']) edit(dir, name)
+  await addServer({ store: true })
+  const { steps, notes } = await plan()
+  expect(steps.flatMap(({ task }) => (task?.paths ? [task.machines[0].name, ...task.paths] : []))).toEqual([
+    'ns1',
+    'windrose/tokens.yaml',
+  ])
+  expect(notes).toContain('ns2 keeps its own')
+})
+
+test('the stores get new certificates only when all members can trust them, and the APIs only after the confirmation', async () => {
+  await quietly(renew)
+  await expect(quietly(renew)).rejects.toThrow('has begun already')
+  const stages = [`add authority ${ALL}`, 'renew store ns1,ns2', 'renew api ns1,ns2', `drop authority ${ALL}`]
+  expect((await plan({ clientsTrustCa: true })).tasks).toEqual(stages)
+  expect((await plan()).tasks).toEqual(stages.slice(0, 2))
+  expect((await plan({ clientsTrustCa: true, sights: { 'agent-sin': null } })).tasks).toEqual(['add authority ns1,ns2'])
+  tell(ALL, { member: NS3, joins: newKey() })
+  expect((await plan()).tasks).toEqual(stages.slice(0, 1))
+  expect((await plan({ clientsTrustCa: true })).tasks).toEqual(stages.slice(0, 3))
+})
+
+test('an edit that has stopped a run can be taken back in the folder', async () => {
+  const own = 'ns1/windrose/windrose.yaml'
+  ;(await plan()).remember()
+  appendFileSync(join(dir, own), '# harmful')
+  noteSending((await plan()).running[0], loadFiles(readMachineFolder(join(dir, 'ns1')).files))
+  copy(join(dir, own), join(etc, own))
+  copy(join(made, own), join(dir, own))
+  expect((await plan()).tasks).toEqual(['update ns1'])
+})
+
+test('a member that is left alone still learns of a lost one', async () => {
+  tell(['ns2'], { member: NS1 })
+  forgetRemovals()
+  await quietly(removeMachine, { machine: 'agent-sin', lost: true })
+  expect((await plan()).tasks[0]).toBe('tell ns1,ns2')
+})
+
+test('a server starts from its folder alone only if all others are lost, and the user is told what it lacks', async () => {
+  await addServer({ store: true })
+  for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine })
+  expect((await plan({ sights: { ns1: null, ns2: null } })).errors).toContain('ns1 and ns2 may have newer tokens')
+  for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine, lost: true })
+  const { tasks, steps } = await plan()
+  expect([tasks.includes('set up ns3'), steps[0].text]).toEqual([true, expect.stringContaining('apply gslb/')])
+})
+
+test('a setup that a loss of power has cut short is repeated', async () => {
+  await addServer()
+  copy(dir, etc)
+  const files = sightOf('ns3').files.set('windrose/.setup/installed.json', {
+    content: Buffer.from('{\n  "digests": {},'),
+  })
+  expect((await plan({ sights: { ns3: { files } } })).tasks).toEqual(['set up ns3', 'await ns3'])
+})
+
+test('a retry takes no change to the next machine until the last one was seen to come back', async () => {
+  const { tasks } = await plan({ offer: OFFER, sights: { ns2: { baseline: {} } } })
+  expect([tasks, (await plan({ sights: { ns2: { baseline: {} } } })).tasks]).toEqual([['install ns2'], ['confirm ns2']])
+})
+
+test('a lost server in an included file stays an error until that is corrected', async () => {
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  copy(dir, etc)
+  appendFileSync(join(etc, 'gslb/gslb.example.zone'), '$INCLUDE servers.zone\n')
+  writeFileSync(join(etc, 'gslb/servers.zone'), '@ NS ns1.gslb.example.\n')
+  ;(await plan()).remember()
+  expect((await plan()).errors).toContain('ns1 still has an NS record in servers.zone')
+})
+
+test('a server with a mistyped address leaves at once, and its successor keeps its records', async () => {
+  await addServer({ server: ['sin=203.0.113.35'] })
+  for (const name of ALL) copy(join(dir, name), join(etc, name))
+  writeFileSync(join(dir, 'ns3/sync.json'), JSON.stringify({ phase: 'joining', agreed: { a: 'b' } }))
+  await quietly(removeMachine, { machine: 'ns3' })
+  await addServer({ server: ['ns3@sin=203.0.113.53'] })
+  const sights = { '203.0.113.35': null }
+  expect(await plan({ sights })).toMatchObject({
+    tasks: [`tell ${ALL}`],
+    notes: expect.stringContaining('remove ns3.removed --lost'),
+  })
+  await quietly(removeMachine, { machine: 'ns3.removed', lost: true })
+  const { tasks, steps } = await plan({ sights })
+  expect([tasks.includes('set up ns3'), steps.find(({ text }) => text.startsWith('Remove these')).lines]).toEqual([
+    true,
+    ['ns3.gslb.example. 300 IN A 203.0.113.35'],
+  ])
+})

@@ -1,0 +1,123 @@
+import { asFailure } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import type { Move, PublishedMove } from '../folder/edits/change-settings.ts'
+import { writeProgress } from '../folder/machine-progress.ts'
+import type { Member } from '../folder/member.ts'
+import { type FolderServer, isServer, membersOf } from '../folder/read-folder.ts'
+import { listSteps } from '../steps/list-steps.ts'
+import type { Step } from '../steps/step.ts'
+import { CATCH_UP, endRenewal, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
+import { compareFiles } from './edited-files.ts'
+import { Findings } from './findings.ts'
+import { type MemberPlan, type Permits, planMembers } from './plan-members.ts'
+import { planUpkeep } from './plan-upkeep.ts'
+import { AuthorityChange } from './renewal.ts'
+import type { AskZones } from './resolvers.ts'
+import { editRevision, fetchRevision } from './revision.ts'
+import type { Survey } from './survey.ts'
+
+/** What one look at the fleet has found to do. */
+export interface Plan extends Survey, MemberPlan {
+  readonly steps: readonly Step[]
+  readonly findings: Findings
+  readonly authority: AuthorityChange | undefined
+  /** All members after the steps, also those without a folder. */
+  readonly staying: readonly Member[]
+  /** Writes into the folder what is finished. It is for a plan without tasks. */
+  remember(): void
+}
+
+/** It changes nothing. */
+export async function makePlan(survey: Survey, permits: Permits, askZones: AskZones): Promise<Plan> {
+  const { fleet } = survey
+  const [findings, authority] = [new Findings(), AuthorityChange.of(fleet.dir)]
+  const context = { ...permits, fleet, findings, authority, askZones }
+  const plan = await planMembers(survey, context)
+  const { renewalState, needingOld, ...upkeep } = planUpkeep(plan, context)
+  const { model, bare, departures } = plan
+  const staying = [...membersOf(fleet), ...plan.unknown]
+  const moves = await findMoves(plan, fleet.zone, staying, findings).catch((error: unknown) => {
+    findings.block(`the zones stay as they are: on ${model!.name}, ${asFailure(error).message}`)
+    return []
+  })
+  const founders = [
+    ...bare.filter(({ phase }) => phase !== 'joining'),
+    ...plan.running.filter(({ phase }) => phase === 'founding'),
+  ]
+  const steps = listSteps(fleet, {
+    ...upkeep,
+    model: model?.member as FolderServer | undefined,
+    bare: bare.map(({ member }) => member),
+    isFounding: founders.some(({ member }) => isServer(member)),
+    unknown: plan.unknown,
+    trusted: plan.trusted,
+    leaving: departures.flatMap(({ leaving }) => leaving ?? []),
+    moves,
+    lacksRevisions: !['on', true].includes(model?.sight.settings.revisions as string),
+  })
+  if (renewalState === 'awaits clients') steps.push(TELL_CLIENTS)
+  if (renewalState === 'done') steps.push(endRenewal(needingOld))
+  const startsFromFolder = fleet.sharesNothing ? model !== undefined : model === undefined && departures.length > 0
+  if (startsFromFolder && bare.some(({ member }) => isServer(member))) steps.unshift(CATCH_UP)
+  const remember = (): void => {
+    // While something is wrong, the next run must look at the zones again.
+    rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [])
+    if (renewalState === 'done') authority?.finish(needingOld.length > 0)
+  }
+  return { ...survey, ...plan, steps, findings, authority, staying, remember }
+}
+
+async function findMoves(
+  { running, bare, departures, model }: MemberPlan,
+  zone: string,
+  staying: readonly Member[],
+  findings: Findings,
+): Promise<readonly PublishedMove[]> {
+  const joining = [...running, ...bare].filter(({ phase }) => phase === 'joining')
+  const leaving = departures.filter(
+    ({ machine: { name, phase }, isReplaced }) =>
+      phase !== 'retired' && (!isReplaced || joining.some((one) => one.name === name)),
+  )
+  const moves: Move[] = [
+    ...joining.map(({ member }) => ({ member, isJoining: true })),
+    ...leaving.map(({ machine: { member } }) => ({ member, isJoining: false })),
+  ]
+  if (model === undefined || moves.length === 0) return []
+  const edited = editRevision(await fetchRevision(model.sight.shell), zone, moves, staying)
+  for (const { member, files } of edited.remnants) {
+    findings.block(
+      `${member.name} still has an NS record in ${printList(files)}, because sync edits no included file or zone. Correct the name servers there and in the parents, and apply that`,
+    )
+  }
+  return edited.moves.map((move) => {
+    const departure = leaving.find(({ machine }) => machine.member === move.member)
+    const isForgotten = departure?.machine.forgottenAt !== undefined
+    return { ...move, zones: departure?.memory?.parents ?? (isForgotten ? [] : move.zones) }
+  })
+}
+
+/** A machine has joined or left when the zones and all members know it. */
+function rememberProgress(
+  { members }: Survey,
+  { running, departures }: MemberPlan,
+  moves: readonly PublishedMove[],
+): void {
+  const isKnown = (member: Member): boolean => moves.some((move) => move.member === member)
+  for (const machine of running) {
+    const { member, folder, phase } = machine
+    writeProgress(folder, {
+      agreed: compareFiles(machine).agreed,
+      sent: {},
+      phase: phase === 'joining' && !isKnown(member) ? phase : undefined,
+    })
+  }
+  for (const { machine, leaving, memory, isReplaced } of departures) {
+    const isOver =
+      isKnown(machine.member) ||
+      (isReplaced && !members.some(({ name, phase }) => name === machine.name && phase === 'joining'))
+    writeProgress(machine.folder, {
+      phase: leaving !== undefined && isOver ? 'retired' : machine.phase,
+      ...(memory && { forgottenAt: memory.forgottenAt }),
+    })
+  }
+}

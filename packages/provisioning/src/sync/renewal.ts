@@ -1,0 +1,115 @@
+import type { X509Certificate } from 'node:crypto'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
+import { readTextFile } from '@windrose/terminal'
+import {
+  AUTHORITY,
+  isAmong,
+  isOurs,
+  readAuthority,
+  readCertificates,
+  withoutCertificates,
+} from '../folder/authorities.ts'
+import { CA_FILE } from '../folder/layout.ts'
+import { certifiedNames } from '../folder/read-folder.ts'
+import { pathOf } from '../remote/look.ts'
+import { type Files, fetchFiles, fileOf, textIn } from '../remote/transfer.ts'
+import type { Renewal } from '../steps/work.ts'
+import type { SeenMachine } from './survey.ts'
+
+type Use = 'store' | 'api'
+
+/** The change from the retiring authorities of a folder to its new one. Certificates of other authorities stay. */
+export class AuthorityChange {
+  readonly #dir: string
+  readonly #retiring: readonly X509Certificate[]
+  readonly #fresh: readonly X509Certificate[]
+
+  /** Undefined unless `fleet renew` or `fleet recover` has begun one. */
+  static of(dir: string): AuthorityChange | undefined {
+    return existsSync(join(dir, AUTHORITY.retiring)) ? new AuthorityChange(dir) : undefined
+  }
+
+  private constructor(dir: string) {
+    this.#dir = dir
+    this.#retiring = readCertificates(join(dir, AUTHORITY.retiring))
+    this.#fresh = readCertificates(join(dir, AUTHORITY.cert)).filter(
+      (one) => isOurs(one) && !isAmong(one, this.#retiring),
+    )
+  }
+
+  /** Whether a machine has an authority of a renewal from another folder. This one may then have been retired itself. */
+  isOvertaken(machine: SeenMachine): boolean {
+    return trustedBy(machine).some((one) => isOurs(one) && !isAmong(one, [...this.#retiring, ...this.#fresh]))
+  }
+
+  /** All that is left to do. */
+  findStages(machines: readonly SeenMachine[]): Renewal {
+    const those = (needs: (machine: SeenMachine) => boolean) => machines.filter(needs).map(({ member }) => member)
+    const isOld = (certificate: X509Certificate | undefined): boolean =>
+      this.#retiring.some(({ publicKey }) => certificate?.verify(publicKey))
+    return {
+      untrusting: those((machine) => this.#fresh.some((one) => !isAmong(one, trustedBy(machine)))),
+      stores: those((machine) => isOld(certificateOf(machine, 'store'))),
+      apis: those((machine) => isOld(certificateOf(machine, 'api'))),
+      trustingOld: those((machine) => this.#retiring.some((one) => isAmong(one, trustedBy(machine)))),
+    }
+  }
+
+  /** The machine's ca.crt with the new authority. */
+  async bundleFor(machine: SeenMachine, keepsOld: boolean): Promise<Files> {
+    const text = textIn(await fetchFiles(machine.sight.shell, [CA_FILE]), CA_FILE)
+    const rest = withoutCertificates(text, keepsOld ? this.#fresh : [...this.#fresh, ...this.#retiring])
+    return keep(machine, { [CA_FILE]: this.#fresh.join('') + rest })
+  }
+
+  /** A new key and certificate, with the names and addresses of the present one. */
+  async certify(machine: SeenMachine, use: Use): Promise<Files> {
+    const { hosts, addresses } = certifiedNames(certificateOf(machine, use)!)
+    const { cert, key } = await (await readAuthority(this.#dir)).issue(hosts, addresses)
+    const [certFile, keyFile] = pathsOf(machine, use)
+    return keep(machine, { [certFile!]: cert, [keyFile!]: key })
+  }
+
+  finish(keepsOld: boolean): void {
+    const file = join(this.#dir, AUTHORITY.cert)
+    if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), this.#retiring))
+    for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(this.#dir, path), { force: true })
+  }
+}
+
+/** The files that a renewal replaces. */
+export function renewedPaths(machine: SeenMachine): readonly string[] {
+  return [CA_FILE, ...pathsOf(machine, 'store'), ...pathsOf(machine, 'api')]
+}
+
+/** Whether a server has the certificate of its API where a renewal does not replace it. */
+export function keepsCertificateElsewhere(machine: SeenMachine): boolean {
+  return machine.sight.settings.control?.cert_file !== undefined && pathsOf(machine, 'api').length === 0
+}
+
+export function trustedBy({ name, sight }: Pick<SeenMachine, 'name' | 'sight'>): readonly X509Certificate[] {
+  return readCertificates(`/etc/${CA_FILE} on ${name}`, textIn(sight.files, CA_FILE))
+}
+
+/** Of a certificate and its key. Empty if either is outside the folders of windrose. */
+function pathsOf({ sight: { settings } }: SeenMachine, use: Use): readonly string[] {
+  if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
+  const [cert, key] = [pathOf(settings.control?.cert_file), pathOf(settings.control?.key_file)]
+  return cert === undefined || key === undefined || cert === key ? [] : [cert, key]
+}
+
+function certificateOf(machine: SeenMachine, use: Use): X509Certificate | undefined {
+  const [path = ''] = pathsOf(machine, use)
+  return readCertificates(`/etc/${path} on ${machine.name}`, textIn(machine.sight.files, path))[0]
+}
+
+/** The folder must be able to set the machine up again. */
+function keep({ folder }: SeenMachine, texts: Readonly<Record<string, string>>): Files {
+  for (const [path, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    replaceFileSync(join(folder, path), text, { mode: 0o600 })
+  }
+  return new Map(Object.entries(texts).map(([path, text]) => [path, fileOf(text)]))
+}

@@ -1,0 +1,115 @@
+import { join } from 'node:path'
+import type { ConfigBody } from '@windrose/api'
+import { octetsOfText } from '@windrose/config'
+import { CommandFailure, userName } from '@windrose/terminal'
+import { printableText } from '@windrose/text'
+import type { PublishedMove } from '../folder/edits/change-settings.ts'
+import { changeSettings, type Move } from '../folder/edits/change-settings.ts'
+import { Edits } from '../folder/edits/edits.ts'
+import { FLEET_FOLDER } from '../folder/layout.ts'
+import { type Member, machineOf } from '../folder/member.ts'
+import type { Fleet } from '../folder/read-folder.ts'
+import { readBase, writeBase } from '../folder/revision/folder-base.ts'
+import { layOut } from '../folder/revision/lay-out.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
+import { quote, type Shell } from '../remote/ssh.ts'
+import { changeWith } from '../remote/transfer.ts'
+
+/* `fleet sync` never applies gslb/, which may be outdated or half edited. It makes its few edits in the revision in force. */
+
+export interface Revision {
+  readonly body: ConfigBody
+  /** By their paths in a pulled folder. */
+  readonly texts: ReadonlyMap<string, string>
+}
+
+/** Rejects with a CommandFailure. */
+export async function fetchRevision(shell: Shell): Promise<Revision> {
+  const output = String(await shell.read('windrose config show --json'))
+  try {
+    const body: ConfigBody = JSON.parse(output)
+    const { main, others } = layOut(body)
+    if (others.has(FLEET_FILE)) throw new Error(`it uses the name ${FLEET_FILE} for another file than the main one`)
+    return { body, texts: new Map([...others, [FLEET_FILE, main]]) }
+  } catch (error) {
+    throw new CommandFailure(`cannot use the configuration in force: ${(error as Error).message}`)
+  }
+}
+
+interface Edited {
+  readonly moves: readonly PublishedMove[]
+  /** The new texts. */
+  readonly changed: ReadonlyMap<string, string>
+  /** The servers that leave, with the files that still have their NS records. */
+  readonly remnants: readonly { readonly member: Member; readonly files: readonly string[] }[]
+}
+
+/** `staying` are all members after these moves. */
+export function editRevision(
+  { texts }: Pick<Revision, 'texts'>,
+  zone: string,
+  moves: readonly Move[],
+  staying: readonly Member[],
+): Edited {
+  const edited = new Map(texts)
+  // A new server needs a model in the zone, which may be one that leaves. Only a namesake must leave first.
+  const rankOf = ({ member, isJoining }: Move): number =>
+    isJoining ? 1 : staying.some((one) => machineOf(one) === machineOf(member)) ? 0 : 2
+  const published = moves
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((move) => {
+      let needsApply = false
+      const change = (file: string, edit: (text: string) => string): void => {
+        const before = edited.get(file)
+        if (before !== undefined) edited.set(file, edit(before))
+        needsApply ||= edited.get(file) !== before
+      }
+      const others = move.isJoining ? [...staying, ...moves.map(({ member }) => member)] : staying
+      return { ...move, ...changeSettings({ files: { change }, dir: '.', zone }, move, others), needsApply }
+    })
+  // The records of a namesake are removed and added again, which may only move them.
+  const linesOf = (text: string): string => text.split('\n').filter(Boolean).sort().join('\n')
+  const changed = new Map(
+    [...edited].filter(([file, text]) => text !== texts.get(file) && linesOf(text) !== linesOf(texts.get(file)!)),
+  )
+  const remnants = moves
+    .filter((move) => rankOf(move) === 2 && move.member.kind === 'server')
+    .flatMap(({ member }) => {
+      const record = new RegExp(`\\bNS[ \\t]+${`${member.name}.${zone}.`.replaceAll('.', '\\.')}(?!\\S)`, 'i')
+      const files = [...edited].flatMap(([file, text]) => (record.test(text.replaceAll(/;.*/g, '')) ? file : []))
+      return files.length === 0 ? [] : { member, files }
+    })
+  return {
+    changed,
+    remnants,
+    moves: published.map((move) => ({ ...move, needsApply: move.needsApply && changed.size > 0 })),
+  }
+}
+
+interface Publication {
+  readonly moves: readonly Move[]
+  readonly staying: readonly Member[]
+  readonly reason: string
+}
+
+/** `apply` refuses a pulled folder after a colleague's change. The script covers the time before that pull. */
+export async function publishMoves(shell: Shell, fleet: Fleet, { moves, staying, reason }: Publication): Promise<void> {
+  const revision = await fetchRevision(shell)
+  const { changed } = editRevision(revision, fleet.zone, moves, staying)
+  if (changed.size === 0) return
+  const files = new Map([...changed].map(([path, text]) => [`edited/${path}`, { content: octetsOfText(text) }]))
+  const script = `pulled=$(windrose config pull "$dir/pulled" --json)
+echo "$pulled" | grep -qF ${quote(`"head": ${JSON.stringify(revision.body.head)}`)} || { echo "another apply came in between"; exit 1; }
+cp -rT "$dir/edited" "$dir/pulled"
+windrose apply "$dir/pulled/${FLEET_FILE}" --yes --reason ${quote(printableText(`${reason} (fleet sync by ${userName()})`, 200))}`
+  await changeWith(shell, files, script)
+
+  // The operator's next apply from a pulled gslb/ must not be refused for edits that the folder has.
+  const [dir, own] = [join(fleet.dir, FLEET_FOLDER), new Edits()]
+  const base = readBase(dir)
+  if (base === undefined || (base.rollout?.content ?? null) !== revision.body.content) return
+  for (const move of moves) changeSettings({ files: own, dir, zone: fleet.zone }, move, staying)
+  const { rollout, content } = (await fetchRevision(shell)).body
+  if (own.files.length === 0 && rollout?.reason.startsWith(reason))
+    writeBase(dir, { ...base, rollout: { ...rollout, content } })
+}

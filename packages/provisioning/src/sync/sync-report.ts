@@ -1,0 +1,77 @@
+import { basename } from 'node:path'
+import { print, printJson, printNote, table } from '@windrose/terminal'
+import { printCount } from '@windrose/text'
+import { printSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
+import type { Findings } from './findings.ts'
+import type { Plan } from './plan.ts'
+import type { Machine } from './survey.ts'
+
+interface Output {
+  readonly json?: boolean
+  readonly dryRun?: boolean
+}
+
+/** Shows what was seen, and what will be done. */
+export function printPlan({ members, departures, steps, findings }: Plan, { json, dryRun }: Output): void {
+  if (json && dryRun) {
+    printBody(steps, findings)
+    return
+  }
+  const show = json ? printNote : print
+  const machines = [...members, ...departures.map(({ machine }) => machine)]
+  show(
+    table(
+      ['machine', 'version', 'state'],
+      machines.map((one) => [basename(one.folder), one.sight?.program || '-', stateOf(one)]),
+    ),
+  )
+  const before = steps.filter(({ isPreparation }) => isPreparation)
+  if (before.length > 0)
+    show(`\nBefore you go on:\n${before.map(({ text }) => text.replaceAll(/^/gm, '  ')).join('\n')}`)
+  const tasks = steps.filter(({ task }) => task !== undefined)
+  show(`\nSteps, on one machine at a time:\n${tasks.map((one, i) => `  ${i + 1}. ${titleOf(one)}`).join('\n')}\n`)
+  if (dryRun) printUsersSteps(steps)
+  printFindings(findings, dryRun ? 'error' : 'warning')
+}
+
+/** Shows what is left after these steps. */
+export function printOutcome(steps: readonly Step[], findings: Findings, { json }: Output): void {
+  if (json) {
+    printBody(steps, findings)
+    return
+  }
+  const done = steps.filter(({ task }) => task !== undefined).length
+  if (done > 0) print('')
+  printUsersSteps(steps)
+  printFindings(findings, 'error')
+  if (findings.obstacles.length > 0) print(`not finished: ${printCount(done, 'step')} done`)
+  else print(done > 0 ? `${printCount(done, 'step')} done` : 'nothing to do on the machines')
+}
+
+function stateOf({ phase, sight, failure }: Machine): string {
+  if (phase === 'lost' || phase === 'retired') return 'removed, not contacted'
+  if (phase === 'leaving') return 'leaving'
+  if (failure !== undefined || sight === undefined) return 'left out'
+  if (sight.identity === undefined) return 'not set up'
+  const kinds = [...new Set(sight.status?.problems.map(({ kind }) => kind))]
+  return `${sight.status?.ready ? 'ready' : 'set up'}${kinds.length === 0 ? '' : `, reports ${kinds.join(', ')}`}`
+}
+
+function printUsersSteps(steps: readonly Step[]): void {
+  const own = withoutRepeats(steps).filter(({ task, isPreparation }) => task === undefined && !isPreparation)
+  if (own.length > 0) print(`Only you can do these steps:\n\n${printSteps(own)}\n`)
+}
+
+function printFindings({ notes, obstacles }: Findings, level: string): void {
+  for (const note of notes) printNote(`note: ${note}`)
+  for (const { message } of obstacles) printNote(`${level}: ${message}`)
+}
+
+function printBody(steps: readonly Step[], { notes, obstacles }: Findings): void {
+  printJson({ steps: withoutRepeats(steps).map(stepBody), notes, errors: obstacles.map(({ message }) => message) })
+}
+
+/** Each look lists the user's steps again. */
+function withoutRepeats(steps: readonly Step[]): Step[] {
+  return [...new Map(steps.map((one) => [[one.text, ...one.lines].join('\n'), one])).values()]
+}

@@ -1,0 +1,76 @@
+import { CommandFailure, confirm, type ExitCode, pause, progress } from '@windrose/terminal'
+import { readFolder } from '../folder/read-folder.ts'
+import { readPackage } from '../remote/debian-package.ts'
+import type { Step } from '../steps/step.ts'
+import { followPlan } from './follow-plan.ts'
+import { makePlan, type Plan } from './plan.ts'
+import type { Permits } from './plan-members.ts'
+import type { AskZones } from './resolvers.ts'
+import { surveyFleet, visitBySsh } from './survey.ts'
+import { printOutcome, printPlan } from './sync-report.ts'
+import { TaskRunner } from './task-runner.ts'
+import { STEADY_MS } from './until-back.ts'
+
+interface SyncInput extends Permits {
+  readonly dir: string
+  readonly package?: string
+  readonly dryRun?: boolean
+  readonly yes?: boolean
+  readonly json?: boolean
+}
+
+/**
+ * `windrose fleet sync`. It keeps no journal: each look finds what is left to do, so a run that was interrupted needs only another one.
+ * It looks again after its steps, and ends when that finds no task. Returns the exit code.
+ */
+export async function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
+  const fleet = readFolder(input.dir)
+  if (fleet.isTrial)
+    throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
+  const offered = input.package === undefined ? undefined : readPackage(input.package)
+  const passed: Step[] = []
+  const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
+    progress('looking at the machines')
+    const plan = await makePlan(await surveyFleet(fleet, visitBySsh(offered)), input, askZones)
+    // An interrupted run may have restarted a machine a moment ago.
+    const mayHeal = retries > 0 && plan.findings.unwell.length > 0 && !hasTasks(plan)
+    return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
+  }
+  for (let round = 0; ; round++) {
+    const plan = await look()
+    const { steps, findings } = plan
+    if (!hasTasks(plan)) {
+      printOutcome([...passed, ...steps], findings, input)
+      // Last, so that an interruption does not lose the user's steps.
+      if (!input.dryRun) plan.remember()
+      return findings.exitCode
+    }
+    printPlan(plan, input)
+    if (input.dryRun) return findings.exitCode
+    if (round === 0) await confirm('Go on?', input)
+    const refusal = round === 0 ? undefined : await refuseRound(round, input)
+    const failures = refusal
+      ? [new CommandFailure(refusal)]
+      : await followPlan(plan, new TaskRunner(plan, offered), passed)
+    if (failures.length === 0) continue
+    findings.obstacles.push(...failures)
+    printOutcome(passed, findings, input)
+    return findings.exitCode
+  }
+}
+
+function hasTasks({ steps }: Plan): boolean {
+  return steps.some(({ task }) => task !== undefined)
+}
+
+/** Some steps become due only when others are done, such as an upgrade after a repair. */
+const ROUNDS_MAX = 4
+
+/** Why a further round of steps is not done. */
+export async function refuseRound(round: number, input: SyncInput): Promise<string | undefined> {
+  if (round >= ROUNDS_MAX) return 'these steps keep coming back. Does another tool manage the machines?'
+  return confirm('These steps are due now. Go on?', input).then(
+    () => undefined,
+    () => 'cancelled; the earlier steps are done',
+  )
+}

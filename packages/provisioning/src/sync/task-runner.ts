@@ -1,0 +1,178 @@
+import { printBuild } from '@windrose/api'
+import { asFailure, CommandFailure } from '@windrose/terminal'
+import { readMachineFolder, Unit } from '../folder/machine-folder.ts'
+import { writeProgress } from '../folder/machine-progress.ts'
+import { withPort } from '../folder/read-answers.ts'
+import { type FolderMember, isServer } from '../folder/read-folder.ts'
+import { installPackage } from '../remote/debian-package.ts'
+import { BASELINE_FILE, type Baseline, baselineOf, pathOf, readStatus } from '../remote/look.ts'
+import { quote } from '../remote/ssh.ts'
+import { loadFiles } from '../remote/transfer.ts'
+import type { Task } from '../steps/step.ts'
+import { noteSending } from './edited-files.ts'
+import {
+  RESTART_STORE,
+  replaceFiles,
+  restartCommand,
+  setUpMachine,
+  startCommand,
+  tellMachine,
+} from './machine-actions.ts'
+import type { Plan } from './plan.ts'
+import { publishMoves } from './revision.ts'
+import type { SeenMachine } from './survey.ts'
+import { listFaults, STEADY_MS, untilBack, type View } from './until-back.ts'
+
+const REACH_MS = 30_000
+
+/** Does the tasks of one plan. */
+export class TaskRunner {
+  readonly #plan: Plan
+  readonly #package: Uint8Array | undefined
+  /** The members that are set up by now. */
+  readonly #running: SeenMachine[]
+
+  constructor(plan: Plan, offered: Uint8Array | undefined) {
+    this.#plan = plan
+    this.#package = offered
+    this.#running = [...plan.running]
+  }
+
+  /** Does a task on one of its machines. Rejects with a CommandFailure. */
+  async carryOut(task: Task, member: FolderMember): Promise<unknown> {
+    const { members, leavers, fleet, staying, authority } = this.#plan
+    const machine = [...members, ...leavers].find((one) => one.member === member) as SeenMachine
+    const { shell } = machine.sight
+    switch (task.kind) {
+      case 'tell':
+        return tellMachine(machine, task.telling)
+      case 'set up':
+        return this.#setUp(machine)
+      case 'await':
+        return this.#await(machine)
+      case 'reach':
+        return untilBack(() => this.#queryFromOutside(machine), 0, REACH_MS)
+      case 'confirm':
+        return this.#confirm(machine, machine.sight.baseline)
+      case 'publish':
+        // Resolvers may learn of a server from the zone until now.
+        for (const { folder } of leavers.filter((one) => task.moves.some((move) => move.member === one.member)))
+          writeProgress(folder, { forgottenAt: undefined })
+        return publishMoves(shell, fleet, { ...task, staying })
+      case 'start':
+        return shell.change(startCommand(member))
+      case 'stop':
+        return shell.change(`systemctl disable --now ${Unit[member.kind]}`)
+      case 'stop store':
+        return shell.change(`systemctl disable --now ${Unit.store}`)
+      case 'restart':
+        return this.#disturb(machine, () => shell.change(`${restartCommand(member)} || exit`))
+      case 'install':
+        return this.#disturb(machine, () => this.#install(machine))
+      case 'update':
+        return this.#disturb(machine, () => update(machine, task.paths))
+      case 'add authority':
+      case 'drop authority':
+        return replaceFiles(machine, await authority!.bundleFor(machine, task.kind === 'add authority'))
+      case 'renew store':
+        return this.#disturb(machine, async () =>
+          replaceFiles(machine, await authority!.certify(machine, 'store'), [RESTART_STORE]),
+        )
+      case 'renew api':
+        return this.#disturb(machine, async () => replaceFiles(machine, await authority!.certify(machine, 'api')))
+    }
+  }
+
+  async #setUp(machine: SeenMachine): Promise<void> {
+    const { sight, offer } = machine
+    if (offer !== undefined && offer.effect !== 'none') await installPackage(sight.shell, this.#package!, offer)
+    await setUpMachine(machine, this.#plan)
+    this.#running.push(machine)
+  }
+
+  /** The package is installed even if its server does not take over. */
+  async #install({ member, offer, sight: { shell } }: SeenMachine): Promise<void> {
+    const said = await installPackage(shell, this.#package!, offer!)
+    await shell.change(startCommand(member))
+    const status = isServer(member) ? await readStatus(shell) : undefined
+    if (status !== undefined && printBuild(status) !== String(await shell.read('windrose --version')).trim())
+      throw new CommandFailure(
+        `the new version has not taken over, and ${printBuild(status)} goes on answering:${said}`,
+      )
+  }
+
+  /** Changes a running machine, and waits until it is as well as before. */
+  async #disturb(machine: SeenMachine, change: () => Promise<unknown>): Promise<void> {
+    const { shell, baseline } = machine.sight
+    const before = baseline ?? baselineOf((await this.#view(machine)).own)
+    await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify(before)))
+    await change()
+    await this.#confirm(machine, before)
+  }
+
+  async #confirm(machine: SeenMachine, before: Baseline | undefined): Promise<void> {
+    const expected = { member: machine.member, before, stores: this.#stores }
+    await untilBack(async () => listFaults(await this.#view(machine), expected), STEADY_MS).catch((error: unknown) => {
+      throw new CommandFailure(
+        `${asFailure(error).message}\n  It keeps the change. You can take an edit back in the folder, or a version with --allow-downgrade.\n` +
+          `  To accept it as it is, delete ${BASELINE_FILE} on ${machine.name}.`,
+      )
+    })
+    await machine.sight.shell.change(`rm -f ${BASELINE_FILE}`)
+  }
+
+  #await(machine: SeenMachine): Promise<void> {
+    const expected = { member: machine.member, before: undefined, stores: this.#stores }
+    return untilBack(async () => {
+      const view = await this.#view(machine)
+      // The servers of a new fleet have nobody to be compared with.
+      return listFaults(machine.phase === 'joining' ? view : { ...view, other: undefined }, expected)
+    }, 0)
+  }
+
+  /** Two machines behind one NAT may not reach each other, so up to three are asked. */
+  async #queryFromOutside(machine: SeenMachine): Promise<readonly string[]> {
+    const [first] = machine.member.addresses ?? []
+    const others = this.#plan.serving.filter((one) => one !== machine).slice(0, 3)
+    if (first === undefined || others.length === 0) return []
+    const address = withPort(first.address, first.port)
+    const query = `windrose query ${this.#plan.fleet.zone} SOA --server ${quote(address)} || true`
+    for (const { sight } of others) if (/NOERROR, flags.* aa/.test(String(await sight.shell.read(query)))) return []
+    return [
+      `the other machines get no answer from ${address}: open that port. If the address is wrong, remove ${machine.name} and add it again`,
+    ]
+  }
+
+  get #stores(): readonly string[] {
+    return this.#running.flatMap(({ member }) =>
+      this.#plan.findings.unwell.includes(member) ? [] : (member.store ?? []),
+    )
+  }
+
+  async #view(machine: SeenMachine): Promise<View> {
+    const askOthers = async (): Promise<View['other']> => {
+      for (const other of this.#running.filter((one) => one !== machine && isServer(one.member))) {
+        const status = await readStatus(other.sight.shell)
+        if (status !== undefined) return status
+      }
+      return undefined
+    }
+    if (!isServer(machine.member)) return { own: await askOthers(), other: undefined }
+    const own = await readStatus(machine.sight.shell)
+    return { own, other: own?.problems.length ? await askOthers() : undefined }
+  }
+}
+
+/** A server notices new tokens by itself. */
+function update(machine: SeenMachine, paths: readonly string[]): Promise<void> {
+  const { member, folder, sight } = machine
+  const files = readMachineFolder(folder).files.filter(({ path }) => paths.includes(path))
+  const units = files.flatMap(({ path, unit }) => (path === pathOf(sight.settings.control?.tokens) ? [] : unit))
+  const commands = [
+    ...(units.includes(Unit.store) ? [RESTART_STORE] : []),
+    units.includes(Unit[member.kind]) ? restartCommand(member) : startCommand(member),
+  ]
+  const loaded = loadFiles(files)
+  noteSending(machine, loaded)
+  return replaceFiles(machine, loaded, commands)
+}

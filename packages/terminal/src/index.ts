@@ -1,0 +1,26 @@
+/**
+ * What all verbs of the command share: output that shows foreign text as text, progress, questions, and exit codes.
+ *
+ * Read `surroundings.ts` first, then `output.ts`.
+ */
+
+export { confirm } from './confirm.ts'
+export { asFailure, CommandFailure, ExitCode } from './exit-code.ts'
+export {
+  age,
+  foreignLines,
+  numberTable,
+  ownStyles,
+  paint,
+  print,
+  printJson,
+  printNote,
+  table,
+  visible,
+  withForeignTexts,
+} from './output.ts'
+export { allowProgress, endProgress, progress } from './progress/progress.ts'
+export { readTextFile, streamTextFile } from './read-text-file.ts'
+export { reportProblems } from './report-problems.ts'
+export { Interrupted, interruptible, pause, type Surroundings, surroundings, withSurroundings } from './surroundings.ts'
+export { userName } from './user-name.ts'

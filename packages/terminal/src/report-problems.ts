@@ -1,0 +1,10 @@
+import { printProblems } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
+import { ownStyles, printNote } from './output.ts'
+import { surroundings } from './surroundings.ts'
+
+/** Shows the problems of a configuration or zone file, in colour on a terminal. */
+export function reportProblems(problems: readonly Problem[]): void {
+  if (problems.length > 0)
+    printNote(ownStyles(printProblems(problems, { color: surroundings().stderr.isTTY === true })))
+}
