@@ -4,7 +4,6 @@
  * Read `surroundings.ts` first, then `output.ts`.
  */
 
-export { confirm } from './confirm.ts'
 export { asFailure, CommandFailure, ExitCode } from './exit-code.ts'
 export {
   age,
@@ -20,6 +19,7 @@ export {
   withForeignTexts,
 } from './output.ts'
 export { allowProgress, endProgress, progress } from './progress/progress.ts'
+export { askSecret, confirm } from './questions.ts'
 export { readTextFile, streamTextFile } from './read-text-file.ts'
 export { reportProblems } from './report-problems.ts'
 export { Interrupted, interruptible, pause, type Surroundings, surroundings, withSurroundings } from './surroundings.ts'

@@ -11,8 +11,8 @@ import { invalid, readLabel } from '../folder/read-answers.ts'
 import { identitiesOf } from '../folder/removed-keys.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { ADMINISTRATOR_FILE } from '../folder/store-files.ts'
+import type { Logins } from '../remote/logins.ts'
 import { look, type Sight, sideBySide } from '../remote/look.ts'
-import { openShell } from '../remote/ssh.ts'
 import { type Files, fetchInstalled } from '../remote/transfer.ts'
 import { fetchRevision, type Revision } from '../sync/revision.ts'
 
@@ -33,10 +33,14 @@ export interface Copy {
 }
 
 /** Copies the files of all members into memory. Rejects with a CommandFailure if one is missing, or if they disagree. */
-export async function gather(hosts: readonly string[], lostNames: readonly string[]): Promise<Gathered> {
+export async function gather(
+  logins: Logins,
+  hosts: readonly string[],
+  lostNames: readonly string[],
+): Promise<Gathered> {
   const wrong = hosts.find((host) => !/^\w[\w.:@-]{0,300}$/.test(host) || lostNames.includes(host))
   if (wrong !== undefined) throw invalid('server', wrong, 'expected a running one, as [USER@]HOST')
-  const named = await sideBySide(hosts, (host) => copy([host]))
+  const named = await sideBySide(hosts, (host) => copy(logins, [host]))
   const { name, sight } = named[0]!
   if (sight.status === undefined) throw new CommandFailure(`no server runs on ${name}: name a running one first`)
   const revision = await fetchRevision(sight.shell)
@@ -52,25 +56,27 @@ export async function gather(hosts: readonly string[], lostNames: readonly strin
   const lost = open.filter((one) => lostNames.includes(checkName(machineOf(one))))
   const others = await sideBySide(
     open.filter((one) => !lost.includes(one)),
-    (one) => copyMember(one, revision),
+    (one) => copyMember(logins, one, revision),
   )
   const machines = [...new Map([...named, ...others].map((one) => [one.name, one])).values()]
   refuseDisagreement(machines, lost)
   return { machines, lost, leftOut, revision }
 }
 
-async function copyMember(member: Member, revision: Revision): Promise<Copy> {
+async function copyMember(logins: Logins, member: Member, revision: Revision): Promise<Copy> {
   const name = machineOf(member)
-  const copied = await copy([name, ...(findHost(revision, member)?.addresses ?? [])]).catch((error: unknown) => {
-    const { message, code } = asFailure(error)
-    throw new CommandFailure(`${message}\nNothing written. If ${name} is dead or stolen, add --lost ${name}`, code)
-  })
+  const copied = await copy(logins, [name, ...(findHost(revision, member)?.addresses ?? [])]).catch(
+    (error: unknown) => {
+      const { message, code } = asFailure(error)
+      throw new CommandFailure(`${message}\nNothing written. If ${name} is dead or stolen, add --lost ${name}`, code)
+    },
+  )
   if (copied.name !== name) throw new CommandFailure(`"ssh ${name}" leads to ${copied.name}: correct ~/.ssh/config`)
   return copied
 }
 
-async function copy(hosts: readonly string[]): Promise<Copy> {
-  const sight = await look(await openShell(hosts), [ADMINISTRATOR_FILE, 'redis/windrose.crt', 'redis/windrose.key'])
+async function copy(logins: Logins, hosts: readonly string[]): Promise<Copy> {
+  const sight = await look(await logins.open(hosts), [ADMINISTRATOR_FILE, 'redis/windrose.crt', 'redis/windrose.key'])
   if (sight.identity === undefined) throw new CommandFailure(`${hosts[0]} is not set up as a server or an agent`)
   const files = new Map([...(await fetchInstalled(sight.shell)), ...sight.files])
   // The package has put the example of the other role there.

@@ -26,6 +26,7 @@ import {
 } from '../folder/read-folder.ts'
 import { writeBase } from '../folder/revision/folder-base.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
+import { withLogins } from '../remote/logins.ts'
 import { pathOf } from '../remote/look.ts'
 import { digestsOf, textIn } from '../remote/transfer.ts'
 import { nameServersFirst } from '../steps/publishing-steps.ts'
@@ -45,7 +46,7 @@ interface RecoverInput {
 /** `windrose fleet recover`. It changes no machine: `fleet sync` brings them the new authority and the new token. */
 export async function recover({ server, lost = [], dir, json }: RecoverInput): Promise<void> {
   progress('copying the files of the machines')
-  const gathered = await gather(server, lost)
+  const gathered = await withLogins((logins) => gather(logins, server, lost))
   const { machines, revision, leftOut } = gathered
   const [token, tokenName] = [randomSecret(), `admin-${new Date().toISOString().slice(0, 19).replaceAll(/\D/g, '')}`]
   const trusted = machines.flatMap(trustedBy).filter((one, i, all) => !isAmong(one, all.slice(0, i)))

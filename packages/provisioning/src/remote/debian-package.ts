@@ -3,7 +3,8 @@ import { reasonOf } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { hashOctets } from '../folder/file-content.ts'
 import { WAIT_FOR_APT } from '../setup/system-programs.ts'
-import { type Shell, SSH_LIMITS } from './ssh.ts'
+import type { Shell } from './shell.ts'
+import { SSH_LIMITS } from './ssh-session.ts'
 
 /** Throws a CommandFailure. */
 export function readPackage(file: string): Uint8Array {

@@ -9,7 +9,7 @@ import { AGENT_PATH, identityIn, Unit } from '../folder/machine-folder.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
 import { REMOVED_FILE } from '../folder/removed-keys.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
-import type { Shell } from './ssh.ts'
+import type { Shell } from './shell.ts'
 import { type Files, fetchFiles, textIn } from './transfer.ts'
 
 /** What a machine has now. Looking needs only sh, tar and the verbs of 0.5.0, so a bad day does not begin with an upgrade. */

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { packTar } from 'modern-tar'
 import { parse } from 'yaml'
 import { repeatEdits } from '../sync/inherited-files.ts'
-import { quote } from './ssh.ts'
+import { quote } from './ssh-session.ts'
 import { unpackFiles } from './transfer.ts'
 
 const entry = (name, more = {}) => ({ header: { name, size: 0, ...more }, body: '' })

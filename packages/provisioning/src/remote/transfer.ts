@@ -7,7 +7,7 @@ import { digestOf, installable } from '../folder/file-content.ts'
 import { INSTALLED } from '../folder/layout.ts'
 import { FOLDER_LIMITS, type FolderFile } from '../folder/machine-folder.ts'
 import { SETUP_FOLDER } from '../folder/setup-record.ts'
-import type { Shell } from './ssh.ts'
+import type { Shell } from './shell.ts'
 
 /* Files travel as tar archives through the input and the output of ssh. This computer keeps them in memory. */
 

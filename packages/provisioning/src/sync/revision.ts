@@ -12,7 +12,8 @@ import type { Fleet } from '../folder/read-folder.ts'
 import { readBase, writeBase } from '../folder/revision/folder-base.ts'
 import { layOut } from '../folder/revision/lay-out.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
-import { quote, type Shell } from '../remote/ssh.ts'
+import type { Shell } from '../remote/shell.ts'
+import { quote } from '../remote/ssh-session.ts'
 import { changeWith } from '../remote/transfer.ts'
 
 /* `fleet sync` never applies gslb/, which may be outdated or half edited. It makes its few edits in the revision in force. */

@@ -16,8 +16,8 @@ import { type Fleet, isServer, membersOf } from '../folder/read-folder.ts'
 import { identitiesOf, keysIn } from '../folder/removed-keys.ts'
 import { recordFileIn, UNFINISHED } from '../folder/setup-record.ts'
 import { type Offer, offerPackage } from '../remote/debian-package.ts'
+import type { Logins } from '../remote/logins.ts'
 import { look, type Sight, sideBySide } from '../remote/look.ts'
-import { openShell } from '../remote/ssh.ts'
 import { textIn } from '../remote/transfer.ts'
 import { BEHIND_NAT } from '../setup/check-server.ts'
 
@@ -53,9 +53,9 @@ type Visitor = (
   paths: readonly string[],
 ) => Promise<Pick<SeenMachine, 'sight' | 'offer'>>
 
-export function visitBySsh(offered: Uint8Array | undefined): Visitor {
+export function visitBySsh(logins: Logins, offered: Uint8Array | undefined): Visitor {
   return async (hosts, forbidden, paths) => {
-    const shell = await openShell(hosts, forbidden)
+    const shell = await logins.open(hosts, forbidden)
     return { sight: await look(shell, paths), offer: offered && (await offerPackage(shell, offered)) }
   }
 }

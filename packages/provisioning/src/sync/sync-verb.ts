@@ -1,6 +1,7 @@
 import { CommandFailure, confirm, type ExitCode, pause, progress } from '@windrose/terminal'
 import { readFolder } from '../folder/read-folder.ts'
 import { readPackage } from '../remote/debian-package.ts'
+import { type Logins, withLogins } from '../remote/logins.ts'
 import type { Step } from '../steps/step.ts'
 import { followPlan } from './follow-plan.ts'
 import { makePlan, type Plan } from './plan.ts'
@@ -23,7 +24,11 @@ interface SyncInput extends Permits {
  * `windrose fleet sync`. It keeps no journal: each look finds what is left to do, so a run that was interrupted needs only another one.
  * It looks again after its steps, and ends when that finds no task. Returns the exit code.
  */
-export async function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
+export function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
+  return withLogins((logins) => syncThrough(logins, input, askZones))
+}
+
+async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones): Promise<ExitCode> {
   const fleet = readFolder(input.dir)
   if (fleet.isTrial)
     throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
@@ -31,7 +36,7 @@ export async function sync(input: SyncInput, askZones: AskZones): Promise<ExitCo
   const passed: Step[] = []
   const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
     progress('looking at the machines')
-    const plan = await makePlan(await surveyFleet(fleet, visitBySsh(offered)), input, askZones)
+    const plan = await makePlan(await surveyFleet(fleet, visitBySsh(logins, offered)), input, askZones)
     // An interrupted run may have restarted a machine a moment ago.
     const mayHeal = retries > 0 && plan.findings.unwell.length > 0 && !hasTasks(plan)
     return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
