@@ -1,11 +1,11 @@
-import { dirname } from 'node:path'
 import { confirm, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 import { askTeamPlan, packTeamFiles, teamFileNamer } from '../plan/ask-plan.ts'
 import { planText } from '../plan/plan-text.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { followBase, originOf, refuseStalePull } from './refuse-undoing.ts'
+import { FolderHistory } from './outdated-folder.ts'
+import { originOf } from './refuse-undoing.ts'
 import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE` for a team. Returns the exit code. */
@@ -13,10 +13,10 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
   const { file, allowUnserved, keepNames } = input
   const files = packTeamFiles(file)
   const fleet = await checkFleet(client, { team })
+  const history = new FolderHistory(file, fleet, team)
   progress('planning')
-  const plan = await askTeamPlan(client, file, team, files)
+  const plan = await askTeamPlan(client, file, team, files, history.since)
   ;(input.json ? printNote : print)(planText(plan))
-  const base = followBase(dirname(file), fleet, team)
   const inForce = fleet.rollouts.find(({ id }) => id === fleet.head)
   if (
     inForce !== undefined &&
@@ -24,12 +24,12 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
     plan.before.revision === plan.after.revision &&
     fleet.lost?.length === 0
   ) {
-    base?.advance(inForce)
+    history.advance(inForce)
     if (input.json) printJson({ plan, notApplied: [], rollout: null })
     else print('nothing to apply: the servers have these files')
     return ExitCode.done
   }
-  if (base !== undefined && plan.changed && !input.force) refuseStalePull(file, base, fleet)
+  if (!input.force) history.refuseOutdated(plan)
   refuseFailingChecks(plan, input)
   await confirm('Apply this to all servers?', input)
   const request = {
@@ -42,6 +42,6 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
     origin: originOf(file),
     failIfAborted: false,
   }
-  const options = { ...input, nameFile: teamFileNamer(file), ...(base && { onDone: base.advance }) }
+  const options = { ...input, nameFile: teamFileNamer(file), onDone: history.advance.bind(history) }
   return runRollout(client, 'PUT /api/v1/teams/{team}/files', request, options, { plan, notApplied: [] })
 }

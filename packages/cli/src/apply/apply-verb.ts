@@ -1,4 +1,3 @@
-import { dirname } from 'node:path'
 import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
 import { pulledContentOf } from '@windrose/provisioning'
 import {
@@ -23,7 +22,8 @@ import { planText } from '../plan/plan-text.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { applyTeam } from './apply-team.ts'
-import { followBase, originOf, refuseStalePull, refuseUndoing } from './refuse-undoing.ts'
+import { FolderHistory } from './outdated-folder.ts'
+import { originOf, refuseUndoing } from './refuse-undoing.ts'
 import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
@@ -36,10 +36,11 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
   const { head, settled, lost = [], rollouts } = fleet
-  progress('planning')
-  const plan = await advisingTeam(file, () => askPlan(client, file, { overrule }))
-  ;(input.json ? printNote : print)(planText(plan))
   const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
+  const history = new FolderHistory(fleetFile, fleet)
+  progress('planning')
+  const plan = await advisingTeam(file, () => askPlan(client, file, { overrule, since: history.since }))
+  ;(input.json ? printNote : print)(planText(plan))
   const compared = await compareMachine(client, machineSettings)
   const notApplied = compared?.differing ?? Object.keys(machineSettings)
   if (notApplied.length > 0) {
@@ -49,13 +50,12 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   }
 
   const pulled = pulledContentOf(readTextFile(fleetFile))
-  const base = followBase(dirname(fleetFile), fleet)
   const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
   // A pull drops empty lines, which count for the hash.
   const isSame = (isApplied && plan.before.revision === plan.after.revision) || (pulled !== undefined && !plan.changed)
   // After a split, applying what is in force says that it shall stay.
   if (settled && isSame && lost.length === 0) {
-    base?.advance(rollouts.find(({ id }) => id === head) ?? null)
+    history.advance(rollouts.find(({ id }) => id === head) ?? null)
     if (input.json) printJson({ plan, notApplied, rollout: null })
     else
       print(
@@ -66,7 +66,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   // A server of an earlier release records no origin, and nothing can be pulled from it.
   const server = compared === undefined || input.force ? undefined : findServerOf(file, compared)
   if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
-  else if (base !== undefined && plan.changed && !input.force) refuseStalePull(fleetFile, base, fleet)
+  else if (!input.force) history.refuseOutdated(plan)
   const admitted = admitPlan(plan, fleet, input)
   refuseFailingChecks(plan, input)
   if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
@@ -77,7 +77,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   // A server of an earlier release refuses a field that it does not know.
   const allowed = input.allowUnserved && { allowUnserved: true }
   const request = { ...revision, ...allowed, ...admitted, parent: head, origin, overrule, keepNames }
-  const options = { ...input, ...(base && { onDone: base.advance }) }
+  const options = { ...input, onDone: history.advance.bind(history) }
   return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })
 }
 

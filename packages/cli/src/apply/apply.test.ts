@@ -9,10 +9,15 @@ import { originOf } from './refuse-undoing.ts'
 import { rollback } from './rollback-verb.ts'
 import { followRollout } from './run-rollout.ts'
 
-jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn(), userName: () => 'ann' }))
+jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn() }))
+jest.mock('@windrose/terminal/user-name', () => ({ userName: () => 'ann' }))
 jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
 jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
-jest.mock('@windrose/terminal', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
+jest.mock('@windrose/terminal/progress/progress', () => ({
+  progress() {},
+  endProgress() {},
+  aboveProgress: (print) => print(),
+}))
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-apply-'))
 const file = join(folder, 'new.yaml')

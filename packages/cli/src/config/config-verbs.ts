@@ -31,7 +31,7 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
   const { body, team } = await askConfig(input)
   const plan = team === undefined ? planPull(dir, layOut(body), body) : planTeamPull(dir, team, textsOf(body).files)
   const { server, rollout, content } = body
-  const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content } })
+  const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content }, isPulled: true })
   const inDir = (name: string): string => join(dir, name)
   const file = inDir(plan.main)
   const [written, removed, saved] = [

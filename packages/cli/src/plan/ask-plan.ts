@@ -14,6 +14,8 @@ import { readTexts } from '../what-if/from-configuration.ts'
 interface PlanOptions {
   readonly notesMachineSettings?: boolean
   readonly overrule?: readonly string[] | undefined
+  /** The first rollout whose changes the files may undo. */
+  readonly since?: string | undefined
 }
 
 /**
@@ -24,14 +26,14 @@ interface PlanOptions {
 export async function askPlan(
   client: ControlClient,
   file: string,
-  { notesMachineSettings = false, overrule }: PlanOptions = {},
+  { notesMachineSettings = false, overrule, since }: PlanOptions = {},
 ): Promise<PlanBody> {
   const config = resolve(file)
   const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
   const body = await client.call(
     'POST /api/v1/plan',
-    { ...request, overrule },
+    { ...request, overrule, since },
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
@@ -80,11 +82,12 @@ export async function askTeamPlan(
   file: string,
   team: string,
   files: TeamTexts,
+  since?: string,
 ): Promise<PlanBody> {
   const nameFile = teamFileNamer(file)
   const body = await client.call(
     'POST /api/v1/teams/{team}/plan',
-    { team, files },
+    { team, files, since },
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const warnings = body.warnings.map((warning) => ({ ...warning, file: nameFile(warning.file) }))

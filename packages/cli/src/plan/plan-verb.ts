@@ -6,8 +6,8 @@ import { ConfigurationRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress, withForeignTexts } from '@windrose/terminal'
 import { printAlignedPercent, printCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
+import { FolderHistory } from '../apply/outdated-folder.ts'
 import { ownerView } from '../apply/owner-view.ts'
-import { findStalePull, followBase } from '../apply/refuse-undoing.ts'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import type { ControlClient } from '../client/control-client.ts'
@@ -76,11 +76,18 @@ async function askServer(client: ControlClient, input: InputOf<typeof PLAN>): Pr
   const own = await chooseTeam(client, input)
   // A team may also plan a change that it proposes to the platform.
   const team = own !== input.team && (await isOfPlatform(file)) ? undefined : own
+  const history = await readHistory(client, file, team)
+  const since = history?.since
   const body =
     team === undefined
-      ? await advisingTeam(file, () => askPlan(client, file, { notesMachineSettings: true, overrule }))
-      : await askTeamPlan(client, file, team, packTeamFiles(file))
-  return body.changed ? { ...body, notes: [...body.notes, ...(await noteStalePull(client, file, team))] } : body
+      ? await advisingTeam(file, () => askPlan(client, file, { notesMachineSettings: true, overrule, since }))
+      : await askTeamPlan(client, file, team, packTeamFiles(file), since)
+  const { message, isRefused } = history?.findObjection(body) ?? {}
+  if (message === undefined) return body
+  return {
+    ...body,
+    notes: [...body.notes, isRefused ? `"windrose apply" will refuse these files: ${message}` : message],
+  }
 }
 
 /** Whether a file is valid for the platform, and not for a team. */
@@ -88,20 +95,16 @@ async function isOfPlatform(file: string): Promise<boolean> {
   return 'problems' in packTeam(file) && !('problems' in (await packRevision(file)))
 }
 
-/** What `apply` will say of a pulled folder that is behind. The plan is of use without it, so a failed call is no error. */
-async function noteStalePull(
+/** The plan is of use without it, so a failed call is no error. */
+async function readHistory(
   client: ControlClient,
   file: string,
   team: string | undefined,
-): Promise<readonly string[]> {
+): Promise<FolderHistory | undefined> {
   const { fleetFile = file } = (team === undefined && outlineFile(file)) || {}
-  if (readBase(dirname(fleetFile)) === undefined) return []
+  if (readBase(dirname(fleetFile)) === undefined) return undefined
   const all = await client.call('GET /api/v1/rollouts').catch(() => undefined)
-  const fleet = all && ownerView(all, team)
-  const base = fleet && followBase(dirname(fleetFile), fleet, team)
-  const stale = base && findStalePull(fleetFile, base, fleet)
-  if (stale === undefined) return []
-  return [stale.isRefused ? `"windrose apply" will refuse these files: ${stale.message}` : stale.message]
+  return all && new FolderHistory(fleetFile, ownerView(all, team), team)
 }
 
 function reasonsOf(error: Error): readonly string[] {

@@ -1,6 +1,10 @@
 import { reload } from './reload-verb.ts'
 
-jest.mock('@windrose/terminal', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
+jest.mock('@windrose/terminal/progress/progress', () => ({
+  progress() {},
+  endProgress() {},
+  aboveProgress: (print) => print(),
+}))
 afterEach(() => jest.restoreAllMocks())
 
 test.each([

@@ -203,7 +203,8 @@ export const APPLY = defineVerb({
     ...ALLOW_BROKEN_CHAIN,
     ...TEAM_OPTION,
     ...OVERRULE_OPTION,
-    '--force': "apply a pulled folder or a server's local configuration even if that undoes revisions from elsewhere",
+    '--force':
+      "apply an outdated folder or a server's local configuration even if that undoes revisions from elsewhere",
     ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json', 'shop.yaml --team shop'],

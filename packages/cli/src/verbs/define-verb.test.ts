@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { addVerb, defineVerb, runs } from './define-verb.ts'
 import { addValue, JSON_OPTION, wholeNumber } from './parameters.ts'
 
-jest.mock('@windrose/terminal', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
+jest.mock('@windrose/terminal/progress/progress', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
 
 const action = jest.fn()
 const load = jest.fn(async () => action)

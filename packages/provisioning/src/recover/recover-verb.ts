@@ -108,7 +108,7 @@ function record(dir: string, gathered: Gathered): Fleet {
   const zone = findZone(dir, servers, gathered)
   replaceFileSync(join(dir, MEMBERS_FILE), printRecord(zone, members))
   const { server, rollout, content } = revision.body
-  writeBase(join(dir, FLEET_FOLDER), { server, rollout: rollout && { ...rollout, content } })
+  writeBase(join(dir, FLEET_FOLDER), { server, rollout: rollout && { ...rollout, content }, isPulled: true })
   for (const { name, files } of machines) {
     for (const [path, { isExecutable }] of files) if (isExecutable) chmodSync(sourceOf(join(dir, name), path), 0o700)
     writeProgress(join(dir, name), { agreed: digestsOf(files) })

@@ -5,7 +5,7 @@ import { ProblemBody } from '../errors.ts'
 import { count, share, Weight } from '../fields.ts'
 import { compared, PopulationBody } from '../simulation.ts'
 import { PlannedChainBody } from './chain-fields.ts'
-import { overrule, RolloutBody, rollbackTarget } from './rollouts.ts'
+import { overrule, RolloutBody, rollbackTarget, since } from './rollouts.ts'
 
 export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
 export const PlannedNameBody = () =>
@@ -151,7 +151,9 @@ export const PlanBody = () =>
         caller: z.string().optional().describe("the author that the caller's token stands for, if it has a name"),
       })
       .optional()
-      .describe("the owner's latest change, if the candidate takes back all or a part of it"),
+      .describe(
+        'the owner\'s latest change, if the candidate takes back all or a part of it; with "since", the first of the changes that were compared',
+      ),
     leftOut: z
       .object({
         names: count,
@@ -175,6 +177,7 @@ const PlanRequest = z
       .optional()
       .describe('{ files: { PATH: TEXT } }: a revision, which is compiled with the machine settings of the server'),
     overrule,
+    since,
   })
   .refine(
     ({ config, revision }) => (config === undefined) !== (revision === undefined),

@@ -74,6 +74,7 @@ export const RolloutsBody = () =>
       .boolean()
       .optional()
       .describe('this server takes "allowBrokenChain"; earlier releases leave it out'),
+    plansSince: z.boolean().optional().describe('its plans take "since"; earlier releases leave it out'),
     notes: z.array(note()).optional().describe('on addresses in the answers that most vantages have never reached'),
     awaitsVantages: z
       .boolean()
@@ -103,6 +104,12 @@ export const rollbackTarget = z
   .describe(
     'the id of a rollout that was done, or "files" for the local configuration, which is read again if a revision is in force (default: what was before the running rollout, or else before the head)',
   )
+
+export const since = z
+  .string()
+  .max(64)
+  .optional()
+  .describe('the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one)')
 
 export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)
 export const overrule = z

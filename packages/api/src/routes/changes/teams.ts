@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { BodyOf, Routes } from '../../route.ts'
 import { ConfigBody } from './config.ts'
 import { PlanBody } from './plan.ts'
-import { APPLY_FIELDS, BegunBody, ROLLBACK_FIELDS, teamName } from './rollouts.ts'
+import { APPLY_FIELDS, BegunBody, ROLLBACK_FIELDS, since, teamName } from './rollouts.ts'
 
 export type TeamBody = BodyOf<typeof TeamBody>
 export const TeamBody = () =>
@@ -64,7 +64,7 @@ export const TEAM_ROUTES = {
     summary: 'Show what other files of a team change; with the role administer, run their new checks once',
     role: 'read',
     touches: 'team',
-    input: z.strictObject({ team, files }),
+    input: z.strictObject({ team, files, since }),
     output: PlanBody,
     errors: [404, 409, 422, 503],
     maxBodyKib: FILES_KIB,

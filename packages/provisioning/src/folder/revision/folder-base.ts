@@ -1,8 +1,8 @@
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, lstatSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
 import type { RolloutBody } from '@windrose/api'
 
-/** What the files of a pulled folder build on: what was pulled, or what was last applied from there. */
+/** What the files of a folder build on: what was pulled, or what was last applied from there. */
 export interface FolderBase {
   /** The server that was asked, as `vantage/name`. */
   readonly server: string
@@ -10,6 +10,8 @@ export interface FolderBase {
   readonly team?: string | undefined
   /** Null before the first rollout. */
   readonly rollout: Pick<RolloutBody, 'id' | 'generation' | 'content'> | null
+  /** This very folder was pulled, on this machine. Others may have got a colleague's change in a way that leaves no record. */
+  readonly isPulled: boolean
 }
 
 /** It ignores itself in git, so that it is never committed, and an apply leaves the working tree clean. */
@@ -19,27 +21,38 @@ const [IGNORE, BASE] = [join(FOLDER, '.gitignore'), join(FOLDER, 'base.json')]
 /** The relative paths that `writeBase` writes to. */
 export const BASE_FILES: readonly string[] = [IGNORE, BASE]
 
-/** Undefined unless this very folder was pulled on this machine. A copy of it, such as a checkout, builds on nothing known. */
+/** Undefined without a record that counts. In git, only that of a pull does: a revert undoes a change on purpose. */
 export function readBase(dir: string): FolderBase | undefined {
   try {
     const { identity, server, team, rollout } = JSON.parse(readFileSync(join(dir, BASE), 'utf8'))
     const isValid = typeof server === 'string' && (rollout === null || typeof rollout.id === 'string')
-    return isValid && identity === identityOf(dir) ? { server, team, rollout } : undefined
+    const isPulled = identity !== undefined && identity === identityOf(dir)
+    return isValid && (isPulled || !isInGit(dir)) ? { server, team, rollout, isPulled } : undefined
   } catch {
     return undefined
   }
 }
 
-/** Throws if the folder cannot be written to. */
-export function writeBase(dir: string, { server, team, rollout }: FolderBase): void {
+/** Unless it is pulled, this skips a folder in git, and one in which others could lay links, such as /tmp. Throws if it cannot write. */
+export function writeBase(dir: string, { server, team, rollout, isPulled }: FolderBase): void {
+  const isLink = (path: string): boolean =>
+    lstatSync(join(dir, path), { throwIfNoEntry: false })?.isSymbolicLink() ?? false
+  const isPublic = process.platform !== 'win32' && (statSync(dir).mode & 0o002) !== 0
+  if (!isPulled && (isInGit(dir) || isPublic || [FOLDER, ...BASE_FILES].some(isLink))) return
   mkdirSync(join(dir, FOLDER), { recursive: true })
   writeFileSync(join(dir, IGNORE), '*\n')
   const kept = rollout && { id: rollout.id, generation: rollout.generation, content: rollout.content }
-  writeFileSync(join(dir, BASE), `${JSON.stringify({ identity: identityOf(dir), server, team, rollout: kept })}\n`)
+  const identity = isPulled ? identityOf(dir) : undefined
+  writeFileSync(join(dir, BASE), `${JSON.stringify({ identity, server, team, rollout: kept })}\n`)
 }
 
 /** A move keeps it, and a copy has another one. The number of an inode alone is soon used again, and host names change. */
 function identityOf(dir: string): string {
   const { ino, birthtimeNs } = statSync(join(dir, IGNORE), { bigint: true })
   return `${ino} ${birthtimeNs}`
+}
+
+function isInGit(dir: string): boolean {
+  const [path, parent] = [resolve(dir), dirname(resolve(dir))]
+  return existsSync(join(path, '.git')) || (parent !== path && isInGit(parent))
 }

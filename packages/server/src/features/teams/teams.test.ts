@@ -462,3 +462,19 @@ test("a plan names the latest change of its owner if it undoes it, and never ano
   })
   expect(await ofPlatform(PLATFORM.replace('60s', '62s'))).toBeUndefined()
 })
+
+test('with "since", a plan finds what it undoes of earlier changes too', async () => {
+  await put('shop', textOf('shop', 'old'))
+  const bobs = (await put('shop', textOf('shop', 'new'), { author: 'bob' })).json().id
+  await put('shop', textOf('shop', 'new"\nshop 60 TXT "more'))
+  const anns = (await post('rollouts', platform(PLATFORM.replace('60s', '61s'), { author: 'ann' }))).json().id
+  await post('rollouts', platform(`${PLATFORM.replace('60s', '61s')}\n# A comment`))
+  const ofTeam = async (since) =>
+    (await post('teams/shop/plan', { files: textOf('shop', 'old"\nshop 60 TXT "more'), since })).json().undoes
+  const ofPlatform = async (since) =>
+    (await post('plan', { revision: { files: platform(PLATFORM).files }, since })).json().undoes
+  expect([await ofTeam(undefined), await ofPlatform(undefined), await ofPlatform('unknown')]).toEqual(
+    Array(3).fill(undefined),
+  )
+  expect([(await ofTeam(bobs)).rollout.author, (await ofPlatform(anns)).rollout.author]).toEqual(['bob', 'ann'])
+})

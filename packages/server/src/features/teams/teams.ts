@@ -102,11 +102,17 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     return filesOfTeam(base.teams, team)?.previous ?? {}
   }
 
-  async function plan(team: string, revision: RevisionFiles, isSent: boolean, call: Call): ReturnType<Planner> {
+  async function plan(
+    team: string,
+    revision: RevisionFiles,
+    isSent: boolean,
+    call: Call,
+    since?: string,
+  ): ReturnType<Planner> {
     return makePlan(
       admitTeamRevision(revision, { team, isSent }, served.current.compiled, (all) => problemsFor(team, all)),
       call,
-      isSent ? await findLatestChange(server, rollouts, team) : undefined,
+      isSent ? await findLatestChange(server, rollouts, { team, since }) : undefined,
     )
   }
 
@@ -120,10 +126,10 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     ),
   }))
 
-  routes.add('POST /api/v1/teams/{team}/plan', async ({ team, files }, call) => {
+  routes.add('POST /api/v1/teams/{team}/plan', async ({ team, files, since }, call) => {
     const texts = admitTexts(admit(team).configuration, files)
     // What is served, and not the head: the plan then has no change of another owner.
-    return plan(team, withTeamTexts(await orOwn(reloader.applied, call), team, texts), true, call)
+    return plan(team, withTeamTexts(await orOwn(reloader.applied, call), team, texts), true, call, since)
   })
 
   routes.add(

@@ -72,14 +72,15 @@ export function createPlanner(
 export function addPlanRoute(
   { host: { disk }, routes, served }: Server,
   plan: Planner,
-  findLatest: () => Promise<LatestChange | undefined>,
+  findLatest: (since: string | undefined) => Promise<LatestChange | undefined>,
 ): void {
-  routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule }, call) => {
+  routes.add('POST /api/v1/plan', async ({ config, files, revision, overrule, since }, call) => {
     const { caller } = call
     // Read from the disk, a candidate has its keys and databases too.
     const isHere = administersFleet(caller) && files !== undefined && (await isOnDisk(disk, files))
     const { compiled } = served.current
-    if (config === undefined) return plan(admitRevision(revision, caller, compiled, overrule), call, await findLatest())
+    if (config === undefined)
+      return plan(admitRevision(revision, caller, compiled, overrule), call, await findLatest(since))
     return plan(await admitCandidate(disk, config, isHere ? undefined : files, caller, compiled), call)
   })
 }

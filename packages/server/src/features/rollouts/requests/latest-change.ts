@@ -7,32 +7,44 @@ import type { Rollout } from '../ledger.ts'
 import { type Owner, ownRollouts, previousOf } from '../owners.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
 
-/** Undefined if the owner has applied nothing, if its rollout is running, or if this server lacks the files before the change. */
+/**
+ * With `since`, it goes back to that rollout, as far as this server has the files. Undefined if the owner has applied nothing, if its
+ * rollout is running, or if this server lacks the files before the latest change.
+ */
 export async function findLatestChange(
   { served, loader }: Server,
   rollouts: RolloutDriver,
-  team?: Owner,
+  { team, since }: { readonly team?: Owner; readonly since: string | undefined },
 ): Promise<LatestChange | undefined> {
-  const { head, running } = ownRollouts(rollouts.ledger, team)
+  const { head, running, done } = ownRollouts(rollouts.ledger, team)
   if (head === undefined || running !== undefined) return undefined
-  const revision = await revisionWithout(head, loader.reloader.applied, rollouts)
-  if (revision === undefined) return undefined
-  const { id, kind, author, reason, origin } = head
-  return {
-    rollout: { id, kind, author, reason, ...(team && { team }), ...(origin && { origin }) },
-    earlier: admitWayBack(revision, served.current.compiled).files,
+  const first = done.find(({ id }) => id === since) ?? head
+  const between = done.filter(({ generation }) => generation >= first.generation && generation < head.generation)
+  for (const rollout of [...between.toSorted((a, b) => a.generation - b.generation), head]) {
+    const revision = await revisionWithout(rollout, rollout === head, loader.reloader.applied, rollouts)
+    if (revision === undefined) continue
+    const { id, kind, author, reason, origin } = rollout
+    return {
+      rollout: { id, kind, author, reason, ...(team && { team }), ...(origin && { origin }) },
+      earlier: admitWayBack(revision, served.current.compiled).files,
+    }
   }
+  return undefined
 }
 
 /** The other owners keep their present files. */
 async function revisionWithout(
   rollout: Rollout,
+  isHead: boolean,
   inForce: RevisionFiles | undefined,
   rollouts: RolloutDriver,
 ): Promise<RevisionFiles | undefined> {
   const { team } = rollout
   if (team !== undefined) {
-    const files = filesOfTeam(inForce?.teams, team)?.previous ?? {}
+    // Each revision has a team's previous files too.
+    const brought = isHead ? inForce : rollout.content && (await rollouts.obtain(rollout.content))?.revision
+    if (!brought) return undefined
+    const files = filesOfTeam(brought.teams, team)?.previous ?? {}
     return inForce && { ...inForce, teams: { ...inForce.teams, [team]: { files } } }
   }
   // If teams have applied before the platform, their revision has the platform's first files.

@@ -25,7 +25,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
   const { host, routes, served } = server
   const { reloader } = server.loader
 
-  addPlanRoute(server, makePlan, () => findLatestChange(server, rollouts))
+  addPlanRoute(server, makePlan, (since) => findLatestChange(server, rollouts, { since }))
 
   routes.add('POST /api/v1/rollouts', async (input, call) => {
     const { caller, reply } = call
