@@ -227,6 +227,7 @@ const NOTES = {
   path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
   unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
+  tokens_differ: { ...TICKET, rule: 'none' },
   team_unprotected: UNSENT,
   site_removed: UNSENT,
   endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },

@@ -9,6 +9,7 @@ import { restoreAliases } from './features/aliases/saved-aliases.ts'
 import { startAvailability } from './features/availability/availability.ts'
 import { startCertificates } from './features/certificates/certificates.ts'
 import { startConfig } from './features/config/config.ts'
+import { watchTokens } from './features/credentials/compare-tokens.ts'
 import { startCredentials } from './features/credentials/credentials.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
 import { startDeploys } from './features/deploys/deploys.ts'
@@ -65,6 +66,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startUnreliable(server) // pools that are up, but fail a steady share of their probes
   startCertificates(server) // certificates of endpoints that expire soon
   const readEnds = startCredentials(server) // its own certificates and tokens that expire soon
+  watchTokens(server) // tokens that only some servers accept
   startDelegation(server) // compares the NS and DS records of the parent zone
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go

@@ -27,6 +27,7 @@ export type PartName =
   | 'renewals'
   | 'moves'
   | 'days'
+  | 'tokens'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -88,6 +89,8 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   moves: { writers: 'servers', maxOctets: 4 * MIB },
   // How much the server has of each day of availability, and some days that another one has requested.
   days: { writers: 'servers', maxOctets: 12 * MIB },
+  // Which tokens of the control API the server accepts.
+  tokens: { writers: 'servers', maxOctets: 4 * MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),
