@@ -149,7 +149,7 @@ export const serverSchema = z
     check_delegation: durationBetween(300_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. Default: never.',
+        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. `windrose init` sets this key to `5m`, except behind NAT. Until the first zone is delegated, the server repeats a failed test every minute, and sends no ticket. Default: never.',
       ),
     check_name_servers: switchSchema
       .optional()

@@ -43,11 +43,13 @@ export function startDelegation(server: Server): void {
       )
       const paged = new Set(pages.flatMap(({ about }) => about.zones ?? []))
       const problems = [...[...findings.values()].flat(), ...failures]
+      // A new fleet answers before its parent delegates to it. That is worth no ticket, and its end should show soon.
+      const isNew = seen.size > 0 && !zonesOf(server).some(([apex]) => standings.wasDelegated(apex))
       fleet.problems.set(
         'delegation',
-        problems.map((one) => ({ ...one, isSymptom: paged.has(one.about.zones![0]!) })),
+        problems.map((one) => ({ ...one, isSymptom: paged.has(one.about.zones![0]!) || isNew })),
       )
-      checkAfter(everyMs, everyMs)
+      checkAfter(isNew && problems.length > 0 ? FIRST_MS : everyMs, everyMs)
     })
     cancel = own
   }

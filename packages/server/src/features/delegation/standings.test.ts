@@ -89,6 +89,18 @@ test.each([
   expect(ofKind('delegation')).toMatchObject([{ level: 'error', isSymptom: true }])
 })
 
+test('a fleet that is not delegated yet sends no ticket, and notices its delegation within a minute', async () => {
+  await play('--', 'check_delegation')
+  expect(ofKind('delegation')).toMatchObject([{ message: expect.stringContaining('not delegated'), isSymptom: true }])
+  parents = '++'
+  await clock.advance(60_000)
+  // The parent has no glue, which is worth a ticket now.
+  expect(ofKind('delegation')[0]).toMatchObject({
+    message: expect.not.stringContaining('not delegated'),
+    isSymptom: false,
+  })
+})
+
 test.each([
   ['before', '++ --', '..'],
   ['during', '++', '--'],

@@ -83,6 +83,7 @@ test('after a manual failover, a deploy is admitted only for the pool that await
   const { play, deploy } = await open({ clock })
   await play('10.0.1.4 down')
   await clock.advance(40_000)
+  expect((await deploy('db/iad')).json().detail).toContain('10.0.1.4 is down')
   await play('10.0.1.4 up')
   expect((await deploy('db/iad')).json().detail).toContain('db/fra awaits "windrose failback"')
   expect((await deploy('db/fra')).statusCode).toBe(201)

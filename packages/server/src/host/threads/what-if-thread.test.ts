@@ -49,7 +49,9 @@ test('a thread that takes too long gives an explanation, and the next question c
   for (let i = 0; i < 2; i++) {
     const answer = thread.run(TASK)
     await clock.advance(70_000)
-    expect(await answer).toEqual({ unavailable: 'stopped after 60 s' })
+    expect(await answer).toEqual({
+      unavailable: expect.stringMatching(/^stopped after 60 s, because the server is too busy/),
+    })
   }
 })
 

@@ -45,7 +45,8 @@ export class WhatIfThread implements WhatIfRunner {
 
 function explain(outcome: TaskFailure): string {
   if (outcome.failure === 'crashed') return `it failed: ${outcome.message}`
-  return outcome.failure === 'late' ? `stopped after ${SECONDS_MAX} s` : 'it was stopped'
+  if (outcome.failure !== 'late') return 'it was stopped'
+  return `stopped after ${SECONDS_MAX} s, because the server is too busy or the question too large: check the load of its machine`
 }
 
 const ASKED = 'plans, simulations, replays and explanations are waiting'

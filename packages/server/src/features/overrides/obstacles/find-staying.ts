@@ -163,8 +163,10 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     const { id, index } = endpoint
     const [override, pool] = [overrideOf(id), poolOf(id)]
     if (rows.has(index)) return override?.action === 'up' ? `${pool} ${describe(override)}` : []
-    if (override !== undefined && override.action !== 'up') return `${pool} ${describe(override)}`
     const result = cellResult(checked.cells[index]!)
+    // A failback would not help a pool that is still down.
+    const isStillDown = override !== undefined && isDrainAfterFall(override) && result === Verdict.down
+    if (override !== undefined && override.action !== 'up' && !isStillDown) return `${pool} ${describe(override)}`
     if (result === Verdict.up) return reliability.isUnreliable(endpoint) ? `${id} is unreliable` : []
     if (isPassiveCell(checked.cells[index]!)) return `${id} is passive`
     return `${id} ${result === Verdict.down ? 'is down' : 'has no check result'}`
