@@ -62,7 +62,7 @@ export { defaultStateDir } from './process/state-dir.ts'
 export { type KnownKeys, readConfiguration } from './read-configuration.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
-export { outlineFile } from './revision/outline-file.ts'
+export { listLocalThings, outlineFile } from './revision/outline-file.ts'
 export { packBareRevision, packRevision } from './revision/pack-revision.ts'
 export {
   MAIN_FILE,
@@ -74,6 +74,7 @@ export {
   readTexts,
   revisionEntry,
   revisionIn,
+  textOfOctets,
   withRevisionUnpacked,
 } from './revision/revision-files.ts'
 export { editHashOf, hasSameSettings } from './revision/same-settings.ts'

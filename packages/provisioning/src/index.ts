@@ -5,6 +5,9 @@
  * between it and the machines into steps, and `remote/` reaches a machine. The other folders have the verbs.
  */
 
+export { isFleetFolder, withFolderTokens } from './folder/derived/folder-tokens.ts'
+export { printTokenList, readTokenList, type TokenList, withoutToken } from './folder/derived/token-list.ts'
+export { SHARED_FOLDER } from './folder/layout.ts'
 export { BASE_FILES, type FolderBase, readBase, writeBase } from './folder/revision/folder-base.ts'
 export { layOut, textsOf } from './folder/revision/lay-out.ts'
 export { FLEET_FILE, pulledContentOf, withPulledHeader } from './folder/revision/pulled-header.ts'

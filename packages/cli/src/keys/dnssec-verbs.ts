@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import {
   ALGORITHMS,
   DNSKEY_TTL,
@@ -13,6 +13,7 @@ import {
   type ZoneKey,
 } from '@windrose/config'
 import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
+import { isFleetFolder, SHARED_FOLDER } from '@windrose/provisioning'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote, readTextFile, table } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -32,7 +33,9 @@ export function generateKey({ zone, dir, algorithm }: InputOf<typeof DNSSEC_GENE
   const key = makeZoneKey(apex, ALGORITHMS[algorithm], { Created: now, Publish: start, Activate: start })
   writeKey(key, dir)
   printNote(
-    `1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }" there, and apply that; with "revisions: off", reload`,
+    isShared(dir)
+      ? `1. give the zone "dnssec: { keys: ${relative(SHARED_FOLDER, dir)} }" in gslb/, run "windrose fleet sync", and apply gslb/`
+      : `1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }" there, and apply that; with "revisions: off", reload`,
   )
   printNote('2. when all of them sign, add this record to the parent zone:')
   print(dsLine(key))
@@ -106,7 +109,7 @@ function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGOR
     writeKey({ ...one, times: { ...kept, Inactive: change } }, dir)
   }
   // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
-  printNote(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: copy ${dir} to every server and reload`)
+  printNote(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: ${howToDeploy(dir)}`)
   printNote(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
   printNote(`3. when the parent zone has it: windrose keys dnssec rollover ${zone} --dir ${dir} --finish`)
   print(dsLine(key))
@@ -125,7 +128,16 @@ function finishRollover(zone: string, dir: string): void {
   }
   const end = now + 2 * DAY_SECONDS
   for (const key of retired) writeKey({ ...key, times: { ...key.times, Delete: end } }, dir)
-  printNote(`copy ${dir} to every server and reload: the old key is withdrawn on ${printDate(end)}`)
+  printNote(`${howToDeploy(dir)}: the old key is withdrawn on ${printDate(end)}`)
+}
+
+/** Whether `fleet sync` carries this folder. */
+function isShared(dir: string): boolean {
+  return !relative(SHARED_FOLDER, dir).startsWith('..') && isFleetFolder('.')
+}
+
+function howToDeploy(dir: string): string {
+  return isShared(dir) ? 'run "windrose fleet sync"' : `copy ${dir} to every server and reload`
 }
 
 /** The key that will sign, old keys that stay until --finish, and one that it has withdrawn but that is still in the zone. */

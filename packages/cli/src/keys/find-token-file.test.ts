@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { run } from '../run.ts'
 
@@ -33,4 +34,30 @@ test.each([
   writeFileSync(join(directory, file), text)
   expect(await make()).toMatchObject({ code: 0, stderr: expect.stringContaining(warning) })
   expect(readdirSync(directory)).toEqual(['tokens.yaml', 'windrose.yaml'])
+})
+
+test('in the folder of a fleet, a token is made and revoked for all servers', async () => {
+  rmSync(join(directory, 'windrose.yaml'))
+  await windrose('init --zone gslb.example.com --site fra=192.0.2.10 --servers 192.0.2.53,198.51.100.53')
+  const listed = async () => (await windrose('keys tokens --file ns2/windrose/tokens.yaml')).stdout
+  expect((await make()).stderr).toContain('added to shared/tokens.yaml; run "windrose fleet sync"')
+  expect(await listed()).toContain('ann')
+  expect((await windrose('keys revoke ann')).stderr).toContain('the servers accept it until you run')
+  expect(await listed()).not.toContain('ann')
+  expect(await windrose('keys revoke ann')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('made on a server'),
+  })
+})
+
+test('init writes nothing without the password of the mail server', async () => {
+  const line =
+    'init --dir new --zone a.example --site fra=192.0.2.10 --servers 192.0.2.53 --notify email=a@b --smtp smtp://me@b'
+  const [given, captured] = capture({ directory })
+  const code = await run(line.split(' '), { ...given, stdin: Readable.from(['\n']) })
+  expect([code, captured.stderr, readdirSync(directory)]).toEqual([
+    2,
+    expect.stringContaining('needs a password'),
+    ['windrose.yaml'],
+  ])
 })

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { readDocument } from '@windrose/config'
+import { isFleetFolder, withFolderTokens } from '@windrose/provisioning'
 import { readText } from '@windrose/system'
 import { printNote } from '@windrose/terminal'
 
@@ -8,15 +9,26 @@ const LOCAL_FILE = 'tokens.yaml'
 /** That of `windrose serve`, and that of the systemd unit. */
 const CONFIGURATIONS = ['windrose.yaml', '/etc/windrose/windrose.yaml']
 
-/** The token file without `--file`: the one that this machine's server reads. Warns if it returns another. */
-export function findTokenFile(): string {
+/** Runs `work` on the file of `--file`, or else on that of this machine's server, or of the fleet whose folder this is. */
+export function withTokenFile(given: string | undefined, work: (file: string, isOfFleet: boolean) => void): void {
+  if (given === undefined && findServed() === undefined && !existsSync(LOCAL_FILE) && isFleetFolder('.'))
+    withFolderTokens('.', (file) => work(file, true))
+  else work(given ?? findTokenFile(), false)
+}
+
+function findServed(): string | undefined {
   const configuration = CONFIGURATIONS.find((file) => existsSync(file))
-  const served = configuration === undefined ? undefined : tokenFileOf(configuration)
+  return configuration === undefined ? undefined : tokenFileOf(configuration)
+}
+
+/** The token file that this machine's server reads. Warns if it returns another. */
+export function findTokenFile(): string {
+  const served = findServed()
   // Scripts keep a file in their own folder, and deploy it.
   if (served !== undefined && (!existsSync(LOCAL_FILE) || served === resolve(LOCAL_FILE))) return served
   printNote(
     served === undefined
-      ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; run this as root on a server, or use --file`
+      ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; run this in the folder of the fleet or as root on a server, or use --file`
       : `warning: using ./${LOCAL_FILE}, but the server reads ${served}; choose with --file`,
   )
   return LOCAL_FILE

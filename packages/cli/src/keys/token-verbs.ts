@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync, fchmodSync, fstatSync } from 'node:fs'
+import { fchmodSync, fstatSync } from 'node:fs'
 import type { TokenLimits } from '@windrose/config'
-import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
-import { readText, replaceFileSync } from '@windrose/system'
+import { findLimitProblem, hasExpired, hashToken, type KeptToken } from '@windrose/config'
+import { printTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
+import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote, surroundings, table } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
-import { findTokenFile } from './find-token-file.ts'
+import { withTokenFile } from './find-token-file.ts'
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
 export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
@@ -34,19 +35,23 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   }
   const problem = findLimitProblem({ role, ...limits })
   if (problem !== undefined) throw new CommandFailure(problem, ExitCode.usage)
-  const file = input.file ?? findTokenFile()
-  const kept = readKept(file)
-  if (kept.some((one) => one.name === name)) {
-    throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
-  }
   const token = randomBytes(32).toString('base64url')
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
-  write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
-  protectOutput()
-  if (role === 'register' && team === undefined) printNote(warnOfChecks(limits))
-  printNote(`added to ${file}; copy that file to "control.tokens" of every other server. The token is not shown again:`)
-  print(token)
+  withTokenFile(input.file, (file, isOfFleet) => {
+    const { tokens, revoked } = readTokenList(file)
+    if (tokens.some((one) => one.name === name)) {
+      throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
+    }
+    write(file, { tokens: [...tokens, { ...grant, sha256: hashToken(token), ...expiry }], revoked })
+    protectOutput()
+    if (role === 'register' && team === undefined) printNote(warnOfChecks(limits))
+    const next = isOfFleet ? `run ${SYNC} to give it to the servers` : `all other servers need it too, as by ${SYNC}`
+    printNote(`added to ${file}; ${next}. The token is not shown again:`)
+    print(token)
+  })
 }
+
+const SYNC = '"windrose fleet sync"'
 
 /** The shell usually creates the file of `> FILE` readable by everybody. One that has content is a log, and keeps its mode. */
 function protectOutput(): void {
@@ -84,8 +89,12 @@ function termFor(duration: string): Pick<KeptToken, 'issued' | 'expires'> {
 }
 
 /** `windrose keys tokens` */
-export function listTokens({ file = findTokenFile() }: InputOf<typeof KEYS_TOKENS>): void {
-  const rows = readKept(file).map((token) => {
+export function listTokens({ file }: InputOf<typeof KEYS_TOKENS>): void {
+  withTokenFile(file, showTokens)
+}
+
+function showTokens(file: string): void {
+  const rows = readTokenList(file).tokens.map((token) => {
     const { name, role, check = '', expires = '' } = token
     return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, printLimits(token)]
   })
@@ -100,29 +109,25 @@ function printLimits({ team, sites: site, services: service, sources: source, ne
 }
 
 /** `windrose keys revoke` */
-export function revokeToken({ name, file = findTokenFile() }: InputOf<typeof KEYS_REVOKE>): void {
-  const kept = readKept(file)
-  const left = kept.filter((one) => one.name !== name)
-  if (left.length === kept.length) throw new CommandFailure(`${file} has no token "${name}"`)
-  write(file, left)
-  printNote(
-    `revoked: a server that reads this ${file} refuses it at once, and so do all servers that share a store with it`,
-  )
-}
-
-function readKept(file: string): readonly KeptToken[] {
-  if (!existsSync(file)) return []
-  const kept = readTokens(readText(file))
-  if ('problem' in kept) throw new CommandFailure(`${file}: ${kept.problem}`)
-  return kept
-}
-
-function write(file: string, tokens: readonly KeptToken[]): void {
-  try {
-    replaceFileSync(
-      file,
-      `# Tokens of the control API, by their hashes. Made by "windrose keys token"\n${printTokens(tokens)}`,
+export function revokeToken({ name, file: given }: InputOf<typeof KEYS_REVOKE>): void {
+  withTokenFile(given, (file, isOfFleet) => {
+    const list = readTokenList(file)
+    if (!list.tokens.some((one) => one.name === name)) {
+      const hint = isOfFleet ? `. If it was made on a server, run ${SYNC} first` : ''
+      throw new CommandFailure(`${file} has no token "${name}"${hint}`)
+    }
+    write(file, withoutToken(list, name))
+    printNote(
+      isOfFleet
+        ? `revoked in ${file}, but the servers accept it until you run ${SYNC}`
+        : `revoked: a server that reads this ${file} refuses it at once, and so do all servers that share a store with it`,
     )
+  })
+}
+
+function write(file: string, list: TokenList): void {
+  try {
+    replaceFileSync(file, printTokenList(list))
   } catch (error) {
     throw new CommandFailure(`cannot write ${file}: ${(error as Error).message}`)
   }

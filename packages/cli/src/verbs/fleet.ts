@@ -35,10 +35,15 @@ export const FLEET_SYNC = defineVerb({
   name: 'sync',
   description: 'set up, change and upgrade the machines over ssh, until they are what the folder records',
   options: {
-    '--package <file>': 'the Debian package for machines that have none, or an older one',
+    '--package <file>': 'the Debian package or the archive, for machines that have none, or an older one',
     '--allow-downgrade': 'install the package also over a newer version',
     '--clients-trust-ca': 'confirm that all clients of the APIs have the new operator/ca.crt, and finish the renewal',
-    '--dry-run': 'look at the machines, show the steps, and change nothing',
+    '--send <path...>': "replace a machine's own version of this file by that of the folder",
+    '--fetch <path...>': "copy a machine's version of this file into the folder",
+    '--remove <path...>': 'delete this file, which the folder no longer has, on its machine or on all servers',
+    '--allow-broken-chain': 'install DNSSEC keys even if the DS records of the parent zone then match none',
+    '--folder-only': "copy shared/ and gslb/ into the servers' folders, and contact no machine",
+    '--dry-run': 'look at the machines, show the steps, and change no machine',
     '--yes': 'do not ask; needed without a terminal',
     '--resolver <address:port>':
       'resolver that finds the parent zones when a server leaves (default: the system resolver)',

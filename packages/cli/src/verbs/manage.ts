@@ -140,7 +140,8 @@ export const KEYS_FLEET = defineVerb({
 })
 
 const TOKEN_FILE_OPTION = {
-  '--file <file>': 'token file (default: ./tokens.yaml if it exists, else "control.tokens" of this machine)',
+  '--file <file>':
+    'token file (default: ./tokens.yaml if it exists, else "control.tokens" of this machine, else shared/tokens.yaml of a fleet)',
 }
 
 /** A copy of the list in the configuration package, which takes a while to load. */

@@ -56,7 +56,10 @@ export const INIT = defineVerb({
       help: 'with --servers: the smallest set-up, without Redis or agents. The servers then share nothing',
       as: 'store',
     },
-    '--notify <format=url>': 'with --servers: where pages go: alertmanager=URL, slack=URL or json=URL',
+    '--notify <format=url>': 'with --servers: where pages go: email=ADDRESS, alertmanager=URL, slack=URL or json=URL',
+    '--smtp <url>':
+      'with --notify email: the mail server, as smtp://USER@HOST or smtps://USER@HOST; asks for the password',
+    '--zone-file <file>': 'the present records of the zone, as exported from its provider; the new zone keeps them',
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
     ...JSON_OPTION,
   },

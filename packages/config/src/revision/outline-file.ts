@@ -1,9 +1,11 @@
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { createFileReader } from '../files/file-reader.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
 import { stateDirOf } from '../process/state-dir.ts'
-import { readFileSettings } from '../read-file-settings.ts'
+import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
+import { findLocalThings } from './local-things.ts'
 import { machineDigests, machinePathsIn } from './owners.ts'
+import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** What a command must know of a configuration that it does not compile. Paths are absolute. */
 export interface FileOutline {
@@ -12,6 +14,8 @@ export interface FileOutline {
   readonly stateDir: string
   /** A hash of each machine setting that the file sets, by its key. */
   readonly machineSettings: Readonly<Record<string, string>>
+  /** The files, programs and addresses of the machine that its fleet settings name, as `listLocalThings` has them. */
+  readonly localThings: readonly string[]
   /** Lists the file with its included files, zone files, steer files and files of networks. */
   readonly listFiles: () => readonly string[]
 }
@@ -27,9 +31,25 @@ export function outlineFile(file: string): FileOutline | undefined {
     fleetFile: resolve(read.fleetFile ?? file),
     stateDir: stateDirOf(read),
     machineSettings: Object.fromEntries(keys.map((key) => [key, digests[key]!])),
+    localThings: nameThings(read),
     listFiles: () => {
       readNamedFiles(read, reader)
       return reader.files()
     },
   }
+}
+
+/** What a configuration in memory names of its machine. The same things have the same texts in any folder. */
+export function listLocalThings(revision: RevisionFiles): readonly string[] {
+  const file = resolve('/revision', MAIN_FILE)
+  const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
+  const read = readFileSettings(file, { reader, problems: [] })
+  return read === undefined ? [] : nameThings(read)
+}
+
+function nameThings(read: FileSettings): readonly string[] {
+  const folder = dirname(resolve(read.file))
+  return findLocalThings(read).map(
+    ({ kind, name }) => `${kind} ${name.startsWith(folder) ? name.slice(folder.length) : name}`,
+  )
 }

@@ -1,7 +1,14 @@
+import { posix } from 'node:path'
+
 /* Where the folder of `init --servers` has its files. */
 
 /** The fleet settings, which `apply` takes. */
 export const FLEET_FOLDER = 'gslb'
+/** Each file in it goes to /etc/windrose of every server, and to no agent. */
+export const SHARED_FOLDER = 'shared'
+/** These two of its files are merged by entry. */
+export const TOKENS_FILE = 'tokens.yaml'
+export const RECEIVERS_FILE = 'receivers.yaml'
 /** The token of the first administrator. */
 export const TOKEN_FILE = 'operator/admin.token'
 /** In the folder of `init`, and in that of a machine that was added or removed. */
@@ -13,5 +20,9 @@ export const KEY_FILE = 'windrose/fleet.yaml'
 export const CA_FILE = 'windrose/ca.crt'
 /** Where a machine has the folder `windrose` of its folder. */
 export const INSTALLED = '/etc/windrose'
-/** Beside windrose.yaml. */
-export const RECEIVER_FILE = 'notify.url'
+
+/** The path below /etc of a file that windrose.yaml names. Undefined if it is outside /etc/windrose. */
+export function pathOf(named: string | undefined): string | undefined {
+  const file = posix.resolve(INSTALLED, String(named ?? ''))
+  return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
+}

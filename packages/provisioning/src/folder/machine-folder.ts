@@ -6,7 +6,6 @@ import { AGENT_FILE, readAgentFile, valuesOf } from './agent-file.ts'
 import { parseSettings, type WrittenSettings } from './edits/edits.ts'
 import { OWN_FILE } from './layout.ts'
 import { AGENT_PREFIX } from './member.ts'
-import { SETUP_FOLDER } from './setup-record.ts'
 import { STORE_FILE } from './store-files.ts'
 
 export const Unit = { store: 'redis-server@windrose', server: 'windrose', agent: 'windrose-agent' } as const
@@ -40,14 +39,14 @@ export function readMachineFolder(dir: string): MachineFolder {
   if (name === undefined) throw notAMachine(dir)
   if (!existsSync(join(dir, OWN_FILE))) {
     const options = { source: join(dir, AGENT_FILE), path: AGENT_PATH, unit: Unit.agent, isExecutable: false }
-    return { dir, name, units: [Unit.agent], files: [...listFiles(dir, 'windrose', Unit.agent), options] }
+    return { dir, name, units: [Unit.agent], files: [...filesOf(dir, 'windrose', Unit.agent), options] }
   }
   const hasStore = existsSync(join(dir, STORE_FILE))
   return {
     dir,
     name,
     units: hasStore ? [Unit.store, Unit.server] : [Unit.server],
-    files: [...(hasStore ? listFiles(dir, 'redis', Unit.store) : []), ...listFiles(dir, 'windrose', Unit.server)],
+    files: [...(hasStore ? filesOf(dir, 'redis', Unit.store) : []), ...filesOf(dir, 'windrose', Unit.server)],
   }
 }
 
@@ -67,8 +66,21 @@ export function identityIn({ health }: WrittenSettings, agentText: string): stri
   return vantage === undefined ? undefined : AGENT_PREFIX + vantage
 }
 
-function listFiles(dir: string, top: string, unit: Unit): FolderFile[] {
-  const files: FolderFile[] = []
+function filesOf(dir: string, top: string, unit: Unit): FolderFile[] {
+  return listFiles(dir, top).map((file) => ({ ...file, unit }))
+}
+
+/** What editors, desktops, git, package managers and windrose itself leave beside files. */
+export function isLitter(name: string): boolean {
+  return LITTER.test(name)
+}
+
+const LITTER =
+  /^(\.(DS_Store|git|gitignore|gitkeep|directory|idea|vscode|setup|windrose-.*|[_#].*|.*\.sw[a-p]|~lock\..*)|Thumbs\.db|[Dd]esktop\.ini|__MACOSX|#.*#|.*~|.*:Zone\.Identifier|.*\.(bak|orig|rej|incoming|dpkg-\w+))$/
+
+/** The files below `top`, with their paths in `dir`. Throws a CommandFailure. */
+export function listFiles(dir: string, top: string): Omit<FolderFile, 'unit'>[] {
+  const files: Omit<FolderFile, 'unit'>[] = []
   let entries = 0
   // Links are followed, as scp does. The limit ends a circle.
   const visit = (path: string): void => {
@@ -77,9 +89,9 @@ function listFiles(dir: string, top: string, unit: Unit): FolderFile[] {
       throw new CommandFailure(`${join(dir, top)} has more than ${filesMax} files: copy the others by hand`)
     const info = statSync(source, { throwIfNoEntry: false })
     if (info?.isDirectory()) {
-      for (const name of readdirSync(source).sort()) if (name !== SETUP_FOLDER) visit(join(path, name))
+      for (const name of readdirSync(source).sort()) if (!isLitter(name)) visit(`${path}/${name}`)
     } else if (info?.isFile() && info.size <= megabytes * 2 ** 20) {
-      files.push({ source, path, unit, isExecutable: (info.mode & 0o100) !== 0 })
+      files.push({ source, path, isExecutable: (info.mode & 0o100) !== 0 })
     } else throw new CommandFailure(`cannot install ${source}: expected a regular file of at most ${megabytes} MiB`)
   }
   visit(top)

@@ -18,19 +18,34 @@ export interface Progress {
   readonly agreed: Readonly<Record<string, string>>
   /** The same for edited files that were sent since, and may have arrived. */
   readonly sent: Readonly<Record<string, string>>
+  /** The digest that each copy of a file of shared/ or gslb/ had when it was made, by the path of that file in the folder. */
+  readonly derived: Readonly<Record<string, string>>
+  /** The ids of the shared receivers, as windrose.yaml last got them. */
+  readonly receivers: readonly string[]
 }
 
 /** Throws a CommandFailure. */
 export function readProgress(folder: string): Progress {
   const file = join(folder, PROGRESS_FILE)
   try {
-    const { phase, forgottenAt, agreed = {}, sent = {} } = JSON.parse(existsSync(file) ? readText(file) : '{}')
+    const {
+      phase,
+      forgottenAt,
+      agreed = {},
+      sent = {},
+      derived = {},
+      receivers = [],
+    } = JSON.parse(existsSync(file) ? readText(file) : '{}')
     if (![undefined, ...PHASES].includes(phase)) throw new Error('unknown phase')
     return {
       phase,
       forgottenAt: Number.isNaN(new Date(forgottenAt ?? '').getTime()) ? undefined : new Date(forgottenAt).getTime(),
       sent: Object.fromEntries(Object.entries<string>(sent)),
       agreed: Object.fromEntries(Object.entries<string>(agreed)),
+      derived: Object.fromEntries(
+        Object.entries<string>(derived).filter(([name]) => /^(?!.*\.\.[/\\])\w+\/./.test(name)),
+      ),
+      receivers: [...receivers],
     }
   } catch (error) {
     throw new CommandFailure(`cannot read ${file} (${reasonOf(error)}): restore it, or delete it`)

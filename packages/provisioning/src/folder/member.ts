@@ -58,7 +58,7 @@ export const INIT_LIMITS = { sites: 100, servers: 13, agents: 100 } as const
 
 /** Throws a usage error if a server's folder or host name would be that of something else. */
 export function refuseReserved(name: string): void {
-  if (['operator', 'gslb', 'www'].includes(name) || name.startsWith(AGENT_PREFIX))
+  if (['operator', 'gslb', 'shared', 'www'].includes(name) || name.startsWith(AGENT_PREFIX))
     throw new CommandFailure(`the name ${name} is reserved: choose another for the server, such as ns1`, ExitCode.usage)
 }
 

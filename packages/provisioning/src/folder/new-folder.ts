@@ -158,6 +158,8 @@ export function adaptOwnFile(
   else ofModel.push(['server', 'nsid'])
   if ([settings.server?.proxy_protocol?.listen ?? []].flat().some(isOfOneMachine))
     ofModel.push(['server', 'proxy_protocol'])
+  // Behind NAT, a server may not reach its own public address.
+  if (server.addresses.some((one) => one.private !== undefined)) ofModel.push(['server', 'check_delegation'])
   // A server reaches its own store at its private address.
   const urls = new Map([
     [storeUrl(fromInside(model)), storeUrl(model)],

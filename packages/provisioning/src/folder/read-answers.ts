@@ -37,12 +37,6 @@ export interface GivenCheck {
   readonly path?: string
 }
 
-/** A receiver of pages as it was given: `slack=https://hooks.example.com/T0/B0`. */
-export interface GivenReceiver {
-  readonly format: string
-  readonly url: string
-}
-
 export function invalid(what: string, value: string, expected: string): CommandFailure {
   return new CommandFailure(`invalid ${what} ${JSON.stringify(value.slice(0, 100))}: ${expected}`, ExitCode.usage)
 }
@@ -65,7 +59,7 @@ export function readLabel(what: string, text: string): string {
   throw invalid(what, text, 'expected a letter, then letters, digits and "-", at most 40 characters')
 }
 
-function isLabel(text: string): boolean {
+export function isLabel(text: string): boolean {
   return /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(text)
 }
 
@@ -132,16 +126,6 @@ export function readCheck(text: string): GivenCheck | undefined {
     host: url.hostname,
     path: url.pathname + url.search,
   }
-}
-
-/** The error does not repeat the text, because the URL of a webhook is a secret. */
-export function readReceiver(text: string): GivenReceiver {
-  const [, format, url = ''] = /^(alertmanager|slack|json)=(https?:\/\/\S+)$/.exec(text) ?? []
-  if (format !== undefined && url.length <= 1000 && URL.canParse(url)) return { format, url }
-  throw new CommandFailure(
-    'invalid receiver of pages: expected alertmanager=URL, slack=URL or json=URL, with an HTTP or HTTPS URL of at most 1000 characters',
-    ExitCode.usage,
-  )
 }
 
 /** `192.0.2.1:53` or `[2001:db8::1]:53`. */

@@ -1,6 +1,8 @@
 import { CommandFailure } from '@windrose/terminal'
-import { readCheck, readReceiver, readZone } from '../folder/read-answers.ts'
+import { readCheck, readZone } from '../folder/read-answers.ts'
 import { DEFAULT_CHECK, design, type InitAnswers } from './design.ts'
+import { isEmail, readMailbox, readReceiver } from './read-receiver.ts'
+import { isWholeDomain } from './take-zone-file.ts'
 
 /** The terminal, as the questions use it. */
 export interface Dialogue {
@@ -45,9 +47,29 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: D
   const serversQuestion =
     'Name servers, such as fra=192.0.2.53,iad=198.51.100.53 (Enter to try windrose on this machine): '
   const servers = given.servers ?? [await until(serversQuestion, (text) => design({ zone, site, servers: [text] }))]
-  const answers = { ...given, zone, site, check: check || undefined, servers }
-  if (given.notify !== undefined || design(answers).servers.length === 0) return answers
-  const notifyQuestion = 'Where pages go: alertmanager=URL, slack=URL or json=URL (Enter to decide later): '
-  const notify = await until(notifyQuestion, (text) => text === '' || readReceiver(text))
-  return { ...answers, notify: notify || undefined }
+  let answers: InitAnswers = { ...given, zone, site, check: check || undefined, servers }
+  /** Enter leaves the answers as they are. */
+  const offer = async (question: string, read: (text: string) => Partial<InitAnswers>): Promise<void> => {
+    const answer = await until(question, (text) => text === '' || design({ ...answers, ...read(text) }))
+    if (answer !== '') answers = { ...answers, ...read(answer) }
+  }
+  if (given.notify === undefined && design(answers).servers.length > 0) {
+    const question = 'Where pages go: email=ADDRESS, alertmanager=URL, slack=URL or json=URL (Enter to decide later): '
+    const notify = await until(question, (text) => text === '' || (isEmail(text) ? readMailbox : readReceiver)(text))
+    const smtpQuestion = 'Mail server, such as smtp://me@example.net@mail.example.net: '
+    const smtp = isEmail(notify) ? await until(smtpQuestion, (text) => readReceiver(notify, text)) : undefined
+    answers = { ...answers, notify: notify || undefined, smtp }
+  }
+  const { servers: designed, stores } = design(answers)
+  if (given.agent === undefined && stores.length > 0 && new Set(designed.map(({ vantage }) => vantage)).size < 3) {
+    show(
+      'With three places, windrose can tell a dead site from a broken link. An agent is a small machine that only probes.',
+    )
+    await offer('Place of an agent, such as sin (Enter for none): ', (text) => ({ agent: text.split(/[\s,]+/) }))
+  }
+  if (given.zoneFile === undefined && isWholeDomain(zone))
+    await offer(`Zone file with the present records of ${zone} (Enter if it is not in use): `, (zoneFile) => ({
+      zoneFile,
+    }))
+  return answers
 }

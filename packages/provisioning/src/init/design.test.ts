@@ -4,7 +4,7 @@ import { readWritten } from '../../../config/src/testing/written-configuration.t
 import { parentRecords } from '../folder/parent-records.ts'
 import { askQuestions } from './ask-questions.ts'
 import { design } from './design.ts'
-import { printSingleFile } from './print-configuration.ts'
+import { printOwnFile, printSingleFile } from './print-configuration.ts'
 
 const BASE = { zone: 'gslb.example.com', site: ['fra=192.0.2.10', 'iad=198.51.100.10'] }
 const siteOf = (text: string) => design({ ...BASE, site: [text] }).sites[0]
@@ -90,6 +90,16 @@ test.each([
   [{ servers: ['192.0.2.53'], notify: 'https://example.com/secret' }, /^invalid receiver(?!.*secret)/],
   [{ servers: ['192.0.2.53'], notify: 'slack=http://[' }, 'invalid receiver'],
   [{ servers: ['192.0.2.53'], notify: `json=http://a/${'a'.repeat(1000)}` }, 'at most 1000'],
+  [{ servers: ['192.0.2.53'], notify: 'email=me' }, 'invalid email address'],
+  [{ servers: ['192.0.2.53'], notify: 'email=me@example.net' }, 'add --smtp'],
+  [{ servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp: 'mail.example.net' }, 'invalid mail server'],
+  [
+    { servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp: 'smtp://me:secret@mail' },
+    /has a password(?!.*secret)/,
+  ],
+  [{ servers: ['192.0.2.53'], notify: 'slack=https://example.com', smtp: 'smtp://mail' }, '--smtp needs'],
+  [{ smtp: 'smtp://mail' }, '--smtp needs'],
+  [{ zoneFile: '/no/such.zone' }, 'cannot use the zone file /no/such.zone'],
   [{ agent: ['sin'] }, '--agent needs --servers'],
   [{ servers: ['192.0.2.53'], agent: many(101, (i) => `a${i}`) }, 'more than 100 agents'],
 ])('init refuses wrong answer %#', (answers, message) => {
@@ -98,15 +108,20 @@ test.each([
 
 test('any text is refused with a message, or gives names that are safe in paths and files', () => {
   const piece = fc.oneof(
-    fc.constantFrom(...'fra json= = @ , . / : 192.0.2.1 ::1 tcp:1 http://a " \n'.split(' ')),
+    fc.constantFrom(...'fra json= email= smtp:// = @ , . / : 192.0.2.1 ::1 tcp:1 http://a " \n'.split(' ')),
     fc.string(),
   )
   const text = fc.array(piece, { maxLength: 6 }).map((pieces) => pieces.join(''))
   fc.assert(
-    fc.property(fc.constantFrom('zone', 'site', 'check', 'servers', 'agent', 'notify'), text, (key, value) => {
+    fc.property(fc.constantFrom('zone', 'site', 'check', 'servers', 'agent', 'notify', 'smtp'), text, (key, value) => {
       try {
-        const answer = ['zone', 'check', 'notify'].includes(key) ? value : [value]
-        const { zone, sites, servers, agents } = design({ ...BASE, servers: ['192.0.2.53'], [key]: answer })
+        const answer = ['zone', 'check', 'notify', 'smtp'].includes(key) ? value : [value]
+        const { zone, sites, servers, agents } = design({
+          ...BASE,
+          servers: ['192.0.2.53'],
+          ...(key === 'smtp' && { notify: 'email=a@b' }),
+          [key]: answer,
+        })
         const names = [
           zone,
           ...sites.map(({ name }) => name),
@@ -124,14 +139,16 @@ test('any text is refused with a message, or gives names that are safe in paths 
 
 test('a wrong answer to a question is explained, and the question is asked again', async () => {
   const typed = ['com', 'gslb.example.com', '', 'dc=192.0.2.1', 'fra=192.0.2.1', '', 'ping', '', 'x', 'fra=192.0.2.53']
-  typed.push('me', 'slack=https://example.com')
+  typed.push('me', 'email=me@example.net', 'mail', 'smtp://mail', 's/n', 'sin')
   const shown = []
   const answers = await askQuestions({}, { ask: async () => typed.shift(), show: (text) => shown.push(text) })
   expect(answers).toEqual({
     zone: 'gslb.example.com',
     site: ['fra=192.0.2.1'],
     servers: ['fra=192.0.2.53'],
-    notify: 'slack=https://example.com',
+    notify: 'email=me@example.net',
+    smtp: 'smtp://mail',
+    agent: ['sin'],
   })
   expect(shown.map((text) => text.split(' ', 2).join(' '))).toEqual([
     'invalid zone',
@@ -141,7 +158,58 @@ test('a wrong answer to a question is explained, and the question is asked again
     'invalid check',
     'invalid server',
     'invalid receiver',
+    'invalid mail',
+    'With three',
+    'invalid agent',
   ])
+})
+
+test('the dialogue asks for the zone file of a whole domain', async () => {
+  const asked = []
+  const ask = async (question) => asked.push(question) && ''
+  await askQuestions({ ...BASE, zone: 'example.co.uk' }, { ask, show: () => {} })
+  expect(asked.at(-1)).toMatch(/^Zone file with the present records of example.co.uk/)
+})
+
+test.each([
+  ['https://gslb.example.com/', "{ www: web, '@': web }"],
+  ['https://Shop.gslb.example.com./', '{ www: web, shop: web }'],
+  ['https://www.gslb.example.com/', '{ www: web }'],
+  ['https://othergslb.example.com/', '{ www: web }'],
+  ['https://ns1.gslb.example.com/', '{ www: web }'],
+  ['https://a*b.gslb.example.com/', '{ www: web }'],
+])('with the check %s, init steers %s', (check, steer) => {
+  expect(printSingleFile(design({ ...BASE, check }))).toContain(`steer: ${steer}\n`)
+})
+
+test('a whole domain without its zone file gets warnings of lost mail and of its DS record', () => {
+  expect(design({ ...BASE, zone: 'example.com' }).warnings.join()).toMatch(/its mail.*--zone-file.*DS record/)
+  expect(design(BASE).warnings).toEqual([])
+})
+
+test.each([
+  ['fra=192.0.2.53', true],
+  ['fra=192.0.2.53,iad=198.51.100.53/10.0.0.5', false],
+  ['fra=192.0.2.53:5300', false],
+])('for the servers %s, init writes check_delegation: %s', (text, isWritten) => {
+  const designed = design({ ...BASE, servers: [text] })
+  expect(printOwnFile(designed, designed.servers[0]).includes('check_delegation: 5m')).toBe(isWritten)
+})
+
+test.each([
+  [
+    'smtps://box@example.org@mail.example.org',
+    { url: 'smtps://mail.example.org', from: 'box@example.org', auth: { user: 'box@example.org' } },
+  ],
+  [
+    'smtp://apikey@mail.example.org:2525',
+    { url: 'smtp://mail.example.org:2525', from: 'me@example.net', auth: { user: 'apikey' } },
+  ],
+  ['smtp://localhost:25', { url: 'smtp://localhost:25', to: 'me@example.net' }],
+])('init reads the mail server %s', (smtp, entry) => {
+  expect(
+    design({ ...BASE, servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp }).receiver.entry,
+  ).toMatchObject(entry)
 })
 
 test.each([

@@ -2,18 +2,20 @@ import { isLoopback } from '@windrose/config'
 import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type DesignedServer, INIT_LIMITS, refuseReserved } from '../folder/member.ts'
+import { nameServers } from '../folder/parent-records.ts'
 import {
   type GivenCheck,
-  type GivenReceiver,
   type GivenServer,
+  isLabel,
   readCheck,
   readLabel,
-  readReceiver,
   readServers,
   readSite,
   readZone,
 } from '../folder/read-answers.ts'
 import { placeSite, type SitePlace } from './place-site.ts'
+import { type GivenReceiver, readReceiver } from './read-receiver.ts'
+import { isWholeDomain, readZoneFile, type TakenZone, takeZoneFile } from './take-zone-file.ts'
 
 /** The flags of `windrose init`, or the answers to its questions. */
 export interface InitAnswers {
@@ -22,6 +24,8 @@ export interface InitAnswers {
   readonly check?: string | undefined
   readonly servers?: readonly string[] | undefined
   readonly notify?: string | undefined
+  readonly smtp?: string | undefined
+  readonly zoneFile?: string | undefined
   readonly agent?: readonly string[] | undefined
   /** False for `--no-store`. */
   readonly store?: boolean | undefined
@@ -37,6 +41,10 @@ export interface Design {
   readonly zone: string
   readonly sites: readonly DesignedSite[]
   readonly check: GivenCheck | undefined
+  /** The host names that lead to the sites. */
+  readonly steered: readonly string[]
+  /** Undefined without `--zone-file`. */
+  readonly taken: TakenZone | undefined
   /** Empty without `--servers`. */
   readonly servers: readonly DesignedServer[]
   /** The servers that have a store beside them. Empty with `--no-store`. */
@@ -48,6 +56,7 @@ export interface Design {
   readonly isTrial: boolean
   /** All that was guessed, in sentences. */
   readonly assumptions: readonly string[]
+  readonly warnings: readonly string[]
 }
 
 /** Any one store is enough, and each more costs every server a connection and all its writes. */
@@ -76,17 +85,45 @@ export function design(answers: InitAnswers): Design {
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
   if (answers.notify === undefined && kinds.has(false))
     assumptions.push('nobody is paged when a site fails; --notify takes a receiver')
+  if (answers.smtp !== undefined && answers.notify === undefined) throw usage('--smtp needs --notify email=ADDRESS')
+  const check = readCheck(answers.check ?? DEFAULT_CHECK)
+  const hosts = nameServers({ zone, servers }).map(({ name }) => `${name}.${zone}`)
+  const steered = chooseSteered(zone, check?.host, hosts)
+  const { zoneFile: file } = answers
+  const taken =
+    file === undefined ? undefined : takeZoneFile(file, readZoneFile(file), { zone, steered, nameServers: hosts })
   return {
     zone,
     sites,
-    check: readCheck(answers.check ?? DEFAULT_CHECK),
+    check,
+    steered,
+    taken,
     servers,
     stores: answers.store === false ? [] : chooseStores(servers),
     agents,
-    receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify),
+    receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify, answers.smtp),
     isTrial: kinds.has(true),
     assumptions,
+    warnings: warnOfMove(zone, taken),
   }
+}
+
+/** The user's web site has the name that the check asks for. */
+function chooseSteered(zone: string, host: string | undefined, nameServers: readonly string[]): string[] {
+  const name = host?.replace(/\.$/, '') ?? ''
+  const isOwn = `.${name}`.endsWith(`.${zone}`) && name.split('.').every(isLabel) && !nameServers.includes(name)
+  return [...new Set([`www.${zone}`, ...(isOwn ? [name] : [])])]
+}
+
+/** A zone that is in use already loses more than a new one. */
+function warnOfMove(zone: string, taken: TakenZone | undefined): string[] {
+  if (taken === undefined && !isWholeDomain(zone)) return []
+  return [
+    ...(taken?.warnings ?? [
+      `${zone} looks like a whole domain. Once you delegate it, its mail and all its other names are lost, unless the new zone has them: export its records, and run init again with --zone-file`,
+    ]),
+    `if ${zone} has DNSSEC on, remove its DS record at the registrar, and wait two days before you change its name servers. Otherwise it does not resolve`,
+  ]
 }
 
 /** A site that is given twice gets the addresses of both. */

@@ -1,13 +1,27 @@
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { readConfiguration } from '@windrose/config'
-import { CommandFailure, ExitCode, print, printJson, printNote, reportProblems, surroundings } from '@windrose/terminal'
+import {
+  askSecret,
+  CommandFailure,
+  ExitCode,
+  print,
+  printJson,
+  printNote,
+  reportProblems,
+  surroundings,
+} from '@windrose/terminal'
+import { printCount } from '@windrose/text'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from '../folder/authority.ts'
+import { derive } from '../folder/derived/derive.ts'
+import { IGNORE_FILE, ignoreSecrets } from '../folder/ignore-secrets.ts'
 import { STEPS_FILE } from '../folder/layout.ts'
 import { parentRecords } from '../folder/parent-records.ts'
+import { readFolder } from '../folder/read-folder.ts'
 import { writeNewFiles } from '../folder/write-new-files.ts'
+import { printNextCommand } from '../steps/step.ts'
 import { askQuestions } from './ask-questions.ts'
-import { design, type InitAnswers } from './design.ts'
+import { type Design, design, type InitAnswers } from './design.ts'
 import { configurationFiles, machineFiles } from './machine-files.ts'
 import { nextSteps } from './next-steps.ts'
 import { printSingleFile } from './print-configuration.ts'
@@ -20,34 +34,69 @@ interface InitInput extends Partial<InitAnswers> {
 /** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
 export async function init({ dir, json = false, ...flags }: InitInput): Promise<void> {
   const designed = design(await answersOf(flags))
-  const { servers, isTrial } = designed
-  const steps = nextSteps(designed)
+  const { servers, isTrial, steered, taken } = designed
+  const [steps, hasMachines] = [nextSteps(designed), servers.length > 0 && !isTrial]
+  const done = await writeChecked(dir, designed, `${steps}\n`)
+  const assumptions = [...designed.assumptions, ...(hasMachines ? OF_MACHINES : [])]
+  const warnings = [...designed.warnings, ...done.warnings]
+  if (servers.length > 0 && designed.stores.length === 0) warnings.push(...WITHOUT_STORE)
+  const replaced = taken?.replaced ?? []
+  if (json) {
+    const files = done.written.map((path) => join(dir, path))
+    return printJson({ files, steered, replaced, assumptions, warnings, parentRecords: parentRecords(designed) })
+  }
+  const written = new Set(done.written.map((path) => path.replace(/\/.*/, '/')))
+  const show = (title: string, lines: readonly string[]): void => {
+    if (lines.length > 0) print(`\n${title}:\n${lines.map((text) => `  ${text}`).join('\n')}`)
+  }
+  print(`Wrote ${[...written].sort().join(', ')} in ${resolve(dir)}`)
+  show('Steered to the nearest healthy site', steered)
+  if (taken !== undefined) print(`\nKept ${printCount(taken.kept.length, 'record')} of the zone file.`)
+  show('Replaced', replaced)
+  show('Assumed', assumptions)
+  show('Warnings', warnings)
+  const where = resolve(dir) === process.cwd() ? '' : ', in that folder'
+  print(hasMachines ? `\n${printNextCommand(where, true, STEPS_FILE)}` : `\nNext steps${where}:\n\n${steps}`)
+}
+
+/** Writes all files or none. Returns their paths in `dir`, and the warnings of `windrose check`. */
+async function writeChecked(
+  dir: string,
+  designed: Design,
+  steps: string,
+): Promise<Record<'written' | 'warnings', readonly string[]>> {
+  const isAlone = designed.servers.length === 0
   const files = [
-    ...(servers.length === 0
+    ...(isAlone
       ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))
-      : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()))),
-    { path: STEPS_FILE, text: `${steps}\n` },
+      : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()), await secretOf(designed))),
+    { path: STEPS_FILE, text: steps },
   ]
   const undo = writeNewFiles(dir, files)
-  const first = files.find(({ path }) => path.endsWith('windrose.yaml'))!
-  const { configuration, problems } = await readConfiguration(join(dir, first.path))
-  if (configuration === undefined) {
+  try {
+    const derived = isAlone ? [] : derive(readFolder(dir)).written
+    const first = files.find(({ path }) => path.endsWith('windrose.yaml'))!
+    const { configuration, problems } = await readConfiguration(join(dir, first.path))
+    if (configuration === undefined) {
+      reportProblems(problems)
+      throw new CommandFailure('nothing written: these answers do not make a valid configuration')
+    }
+    if (!isAlone) ignoreSecrets(dir)
+    return {
+      written: [...new Set([...files.map(({ path }) => path), ...derived, ...(isAlone ? [] : [IGNORE_FILE])])],
+      warnings: problems.map(({ message, hint }) => (hint === undefined ? message : `${message}; ${hint}`)),
+    }
+  } catch (error) {
     undo()
-    reportProblems(problems)
-    throw new CommandFailure('nothing written: these answers do not make a valid configuration')
+    throw error
   }
-  const assumptions = [...designed.assumptions, ...(servers.length === 0 || isTrial ? [] : OF_MACHINES)]
-  const warnings = problems.map(({ message, hint }) => (hint === undefined ? message : `${message}; ${hint}`))
-  if (servers.length > 0 && designed.stores.length === 0) warnings.push(...WITHOUT_STORE)
-  if (json) {
-    const paths = files.map(({ path }) => join(dir, path))
-    return printJson({ files: paths, assumptions, warnings, parentRecords: parentRecords(designed) })
-  }
-  const written = new Set(files.map(({ path }) => path.replace(/\/.*/, '/')))
-  print(`Wrote ${[...written].sort().join(', ')} in ${resolve(dir)}`)
-  print(`\nAssumed:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
-  if (warnings.length > 0) print(`\nWarnings:\n${warnings.map((text) => `  ${text}`).join('\n')}`)
-  print(`\nNext steps${resolve(dir) === process.cwd() ? '' : ', in that folder'}:\n\n${steps}`)
+}
+
+async function secretOf({ receiver: { secret } = { entry: {} } }: Design): Promise<string> {
+  if (secret === undefined || 'text' in secret) return secret?.text ?? ''
+  const password = await askSecret(`Password of ${secret.user} at the mail server: `)
+  if (password !== '' && password.length <= 1000) return password
+  throw new CommandFailure('nothing written: the mail server needs a password of 1 to 1000 characters', ExitCode.usage)
 }
 
 const WITHOUT_STORE = [

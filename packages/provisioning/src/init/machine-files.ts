@@ -1,11 +1,13 @@
 import { dirname, join } from 'node:path'
-import { hashToken, printTokens } from '@windrose/config'
+import { hashToken } from '@windrose/config'
 import { writerKey } from '@windrose/system'
 import { storeUrl } from '../folder/addresses.ts'
 import { agentFile, agentOptions, printAgentFile } from '../folder/agent-file.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { certificateFiles } from '../folder/authority.ts'
-import { FLEET_FOLDER, INSTALLED, RECEIVER_FILE } from '../folder/layout.ts'
+import { printReceivers } from '../folder/derived/derive-receivers.ts'
+import { printTokenList } from '../folder/derived/token-list.ts'
+import { FLEET_FOLDER, INSTALLED, RECEIVERS_FILE, SHARED_FOLDER, TOKENS_FILE } from '../folder/layout.ts'
 import {
   agentAt,
   hashPassword,
@@ -33,39 +35,45 @@ export function configurationFiles(design: Design, path: string, text: string): 
 
 /**
  * A folder for each server and agent, one for the operator, and one for git. `dir` is absolute. No secret is in two folders: the others get
- * its hash or its public key. Only the URL for pages is the same on all servers.
+ * its hash or its public key. What all servers have alike is in shared/, and `derive` copies it. `secret` is that of the receiver.
  */
-export async function machineFiles(design: Design, dir: string, authority: PrivateAuthority): Promise<NewFile[]> {
-  const { zone, isTrial } = design
+export async function machineFiles(
+  design: Design,
+  dir: string,
+  authority: PrivateAuthority,
+  secret: string,
+): Promise<NewFile[]> {
+  const { zone, isTrial, receiver } = design
   const servers = design.servers.map(({ name, vantage }): Member => ({ kind: 'server', name, vantage }))
   const machines = [...servers, ...design.agents.map(agentAt)].map((member) => ({ member, ...makeSecrets() }))
   const token = randomSecret()
+  const admin = { name: 'admin', role: 'administer', sha256: hashToken(token) } as const
   const keys = printKeyFile(new Map(machines.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const recorded = design.servers.map((server) => ({ ...server, hasStore: design.stores.includes(server) }))
   const files: NewFile[] = [
-    ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(design, false)),
+    ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(design)),
     { path: 'operator/ca.crt', text: authority.cert },
     { path: 'operator/ca.key', text: authority.key, isSecret: true },
     { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },
     { path: MEMBERS_FILE, text: printMembers({ ...design, servers: recorded }) },
+    { path: `${SHARED_FOLDER}/${TOKENS_FILE}`, text: printTokenList({ tokens: [admin], revoked: [] }) },
+    {
+      path: `${SHARED_FOLDER}/${RECEIVERS_FILE}`,
+      text: printReceivers(receiver ? [receiver.entry] : []),
+      isSecret: true,
+    },
   ]
+  if (receiver?.secret !== undefined)
+    files.push({ path: `${SHARED_FOLDER}/${receiver.secret.file}`, text: `${secret}\n`, isSecret: true })
   for (const { member, ...secrets } of machines) {
     files.push({ path: `${machineOf(member)}/windrose/ca.crt`, text: authority.cert })
     if (design.stores.length > 0)
       files.push({ path: `${machineOf(member)}/windrose/fleet.yaml`, text: keys }, ...secretFiles(member, secrets))
   }
-  const tokens = printTokens([{ name: 'admin', role: 'administer', sha256: hashToken(token) }])
   const users = machines.map(({ member, password }) => printUser(member, hashPassword(password)))
   for (const server of design.servers) {
     const { name } = server
     files.push({ path: `${name}/windrose/windrose.yaml`, text: printOwnFile(design, server) })
-    files.push(...configurationFiles(design, `${name}/windrose/${FLEET_FILE}`, printFleetFile(design, true)))
-    files.push({
-      path: `${name}/windrose/tokens.yaml`,
-      text: `# Tokens of the control API, by their hashes\n${tokens}`,
-    })
-    if (design.receiver !== undefined)
-      files.push({ path: `${name}/windrose/${RECEIVER_FILE}`, text: `${design.receiver.url}\n`, isSecret: true })
     if (!isTrial) files.push(...(await certificateFiles(authority, zone, server, `windrose/${name}`)))
     if (!design.stores.includes(server)) continue
     files.push(

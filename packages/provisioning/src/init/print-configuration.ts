@@ -3,7 +3,7 @@ import { greatCircleKm } from '@windrose/geo'
 import { isPrivateAddress, readAddress } from '@windrose/ip'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { list, scalar } from '../folder/edits/edit-yaml.ts'
-import { FLEET_FOLDER, RECEIVER_FILE } from '../folder/layout.ts'
+import { FLEET_FOLDER } from '../folder/layout.ts'
 import type { DesignedServer } from '../folder/member.ts'
 import { ownValues, printStore } from '../folder/own-values.ts'
 import { addressRecords, nameServers } from '../folder/parent-records.ts'
@@ -17,14 +17,11 @@ export function printSingleFile(design: Design): string {
   return [header, ALONE, printSteering(design)].join('\n\n')
 }
 
-/** The fleet settings: the file for git, or the copy that a server starts with. */
-export function printFleetFile(design: Design, isCopy: boolean): string {
+/** The fleet settings. */
+export function printFleetFile(design: Design): string {
   const vantages = new Set([...design.servers.map(({ vantage }) => vantage), ...design.agents])
-  const header = isCopy
-    ? `# Made by "windrose init". A copy of ${FLEET_FOLDER}/${FLEET_FILE} for the first start: edit and apply that file, not this one.
-# "windrose config pull FOLDER" brings this copy up to date.`
-    : `# Made by "windrose init". The settings of all servers, without any secret: keep this folder in git.
-# After a change: windrose check ${FLEET_FILE}, then windrose apply ${FLEET_FILE}.`
+  const header = `# Made by "windrose init". The settings of all servers, without any secret. Edit them only in ${FLEET_FOLDER}/, and keep that in git.
+# After a change: windrose check ${FLEET_FOLDER}/${FLEET_FILE}, then windrose apply ${FLEET_FOLDER}/${FLEET_FILE}.`
   const health = `health:
   # Each place with a server or an agent has one vote on what is healthy.
   vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
@@ -32,7 +29,7 @@ export function printFleetFile(design: Design, isCopy: boolean): string {
   return [header, ...(design.stores.length > 0 ? [health] : []), printSteering(design)].join('\n\n')
 }
 
-function printSteering({ zone, sites, check }: Design): string {
+function printSteering({ zone, sites, check, steered }: Design): string {
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
   // A private address may be reachable only from its own site.
   const isPrivate = sites.some(({ addresses }) => addresses.some((one) => isPrivateAddress(readAddress(one)!)))
@@ -64,7 +61,7 @@ ${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`
     `zones:
   ${zone}:
     records: ${zone}.zone
-    steer: { www: web }\n`,
+    steer: { ${steered.map((host) => `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: web`).join(', ')} }\n`,
   ].join('\n\n')
 }
 
@@ -78,27 +75,29 @@ server:
   check_ds: 5m
 `
 
+const CHECK_DELEGATION = `  # Also compares the parent's records with the zone's, and queries each name server. Behind NAT, delete this key.
+  check_delegation: 5m
+`
+
 const CHECK_NAME_SERVERS = `  # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
   check_name_servers: on
 `
 
 /** A server's own file, with its machine settings. */
-export function printOwnFile({ servers, stores, receiver, isTrial }: Design, server: DesignedServer): string {
+export function printOwnFile({ servers, stores, isTrial }: Design, server: DesignedServer): string {
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
-  const notify =
-    receiver === undefined
-      ? ''
-      : `\nnotify:\n  - { url_file: ${RECEIVER_FILE}, format: ${receiver.format}, problems: ticket, page_after: 15s }\n`
   // NS records have no port, so the check would not find servers on another one.
   const isOnPort53 = servers.every(({ addresses }) => addresses.every(({ port }) => port === 53))
-  const checks = isOnPort53 ? CHECK_DS + CHECK_NAME_SERVERS : CHECK_DS
+  // A server behind NAT may not reach its own public address.
+  const isBehindNat = servers.some(({ addresses }) => addresses.some((one) => one.private !== undefined))
+  const checks = CHECK_DS + (isOnPort53 ? (isBehindNat ? '' : CHECK_DELEGATION) + CHECK_NAME_SERVERS : '')
   const own = ownValues(server, isTrial)
   const sharing = `  keys: fleet.yaml
   signing_key: fleet.key
   stores:
 ${stores.map((store) => `    - ${printStore(storeUrl(store === server ? fromInside(store) : store), server.name)}\n`).join('')}`
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
-# For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. This is a copy of it for the first start:
+# For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. "windrose fleet sync" keeps this copy of it for the first start:
 include: ${FLEET_FILE}
 
 listen: ${own.listen}
@@ -111,7 +110,7 @@ control:
   tokens: tokens.yaml
   # /metrics, /livez and /readyz, without a token.
   metrics: ${own['control.metrics']}
-${notify}
+
 health:
   name: ${own['health.name']}
   vantage: ${own['health.vantage']}
@@ -124,11 +123,11 @@ function printSite({ name, title, at, country }: DesignedSite): string {
 }
 
 export function printZoneFile(design: Design): string {
-  const servers = nameServers(design)
+  const [servers, kept] = [nameServers(design), design.taken?.kept ?? []]
   const note = design.servers.length > 0 ? '' : '; Examples: put in the addresses of your name servers.\n'
   return `; The static records of ${design.zone}. The steered names are in ${design.servers.length > 0 ? FLEET_FILE : 'windrose.yaml'}.
 $TTL 1h
 @ IN SOA ${servers[0]!.name} hostmaster ( 1 1h 15m 1w 30s )
 ${servers.map(({ name }) => `@ IN NS ${name}`).join('\n')}
-${note}${addressRecords(design, (name) => name).join('\n')}\n`
+${note}${addressRecords(design, (name) => name).join('\n')}\n${kept.length === 0 ? '' : `\n; From the former zone file.\n${kept.join('\n')}\n`}`
 }

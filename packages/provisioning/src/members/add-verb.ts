@@ -1,14 +1,15 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { isLoopback } from '@windrose/config'
-import { CommandFailure, ExitCode } from '@windrose/terminal'
+import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { AGENT_FILE } from '../folder/agent-file.ts'
+import { derive } from '../folder/derived/derive.ts'
 import { changeFolder } from '../folder/edits/change-folder.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
 import { OWN_FILE, STEPS_FILE } from '../folder/layout.ts'
-import { writeProgress } from '../folder/machine-progress.ts'
+import { readProgress, writeProgress } from '../folder/machine-progress.ts'
 import {
   agentAt,
   hashPassword,
@@ -51,6 +52,8 @@ export async function addMachine(input: AddInput): Promise<void> {
     joins: { publicKey: secrets.publicKey, passwordHash: hashPassword(secrets.password) },
     store: server?.store,
   }
+  // A new server gets the copies of the first one, so these must be up to date.
+  for (const error of derive(fleet).errors) printNote(`warning: ${error}`)
   const changed = changeFolder(fleet, change, member)
   const folder = server === undefined ? agentFiles(fleet, member, change) : await serverFiles(fleet, server, change)
   const grown = server
@@ -63,26 +66,30 @@ export async function addMachine(input: AddInput): Promise<void> {
     bare: [member],
     moves: [changed.move],
   }
-  const steps = [
+  const hints = [
     ...nameLeftOut(member, folder.leftOut),
     ...(server === undefined ? [] : nameOtherAddresses(fleet, server)),
-    ...listSteps(grown, work),
   ]
-  const files = [
-    ...folder.files,
-    ...secretFiles(member, secrets),
-    { path: `${name}/${STEPS_FILE}`, text: `${printSteps(steps)}\n` },
-  ]
+  const [steps, file] = [[...hints, ...listSteps(grown, work)], `${name}/${STEPS_FILE}`]
+  const files = [...folder.files, ...secretFiles(member, secrets), { path: file, text: `${printSteps(steps)}\n` }]
   const undo = writeNewFiles(fleet.dir, files)
   try {
-    writeProgress(join(fleet.dir, name), { phase: 'joining' })
+    const { derived, receivers } = readProgress(join(fleet.dir, fleet.servers[0]!.name))
+    writeProgress(join(fleet.dir, name), { phase: 'joining', ...(server && { derived, receivers }) })
     changed.write()
   } catch (error) {
     undo()
     throw error
   }
+  derive(grown)
   const written = files.map(({ path }) => join(fleet.dir, path))
-  report(fleet, input.json, { headline: `Wrote ${name}/`, written, changed: changed.files, steps })
+  report(fleet, input.json, {
+    headline: `Wrote ${name}/`,
+    written,
+    changed: changed.files,
+    steps,
+    filed: { file, hints },
+  })
 }
 
 /** `sin=203.0.113.53` or `ns7@sin=203.0.113.53`, and the same again for the other family. */

@@ -45,18 +45,17 @@ export function removeMachine({ machine, dir, lost = false, json }: RemoveInput)
   const change = { member, store: storesOfInit(others).includes(member.store ?? '') ? undefined : member.store }
   const changed = changeFolder(others, change, member)
   const leaving = { member, change, machines: membersOf(others), isLost: lost, isRunning: !lost, mustWait: true }
-  const steps = [
-    ...warnOfRest(others, name, lost),
-    ...listSteps(others, { ...NO_WORK, leaving: [leaving], moves: [changed.move] }),
-  ]
+  const hints = warnOfRest(others, name, lost)
+  const steps = [...hints, ...listSteps(others, { ...NO_WORK, leaving: [leaving], moves: [changed.move] })]
   let kept = basename(folder) === name ? `${folder}.removed` : folder
   for (let i = 2; kept !== folder && existsSync(kept); i++) kept = `${folder}.removed-${i}`
   changed.write()
   recordLeaver({ member, folder }, fleet.zone, lost)
   replaceFileSync(join(folder, STEPS_FILE), `${printSteps(steps)}\n`)
   renameSync(folder, kept)
+  const filed = { file: `${basename(kept)}/${STEPS_FILE}`, hints }
   const headline = kept === folder ? `Recorded ${name} as lost` : `Renamed ${name}/ to ${basename(kept)}/`
-  report(fleet, json, { headline, written: [join(kept, STEPS_FILE)], changed: changed.files, steps })
+  report(fleet, json, { headline, written: [join(kept, STEPS_FILE)], changed: changed.files, steps, filed })
 }
 
 /** A machine may turn out to be lost after it was removed. */
@@ -79,9 +78,7 @@ function warnOfRest(others: Fleet, name: string, isLost: boolean): Step[] {
   ] as const
   const lacking = counts.flatMap(([what, isLacking]) => (isLacking ? what : []))
   const lines = [
-    ...(isLost
-      ? []
-      : [`If ${name} is dead or stolen, run "windrose fleet remove ${name} --lost" instead of these steps.`]),
+    ...(isLost ? [] : [`If ${name} is dead or stolen, run "windrose fleet remove ${name} --lost" first.`]),
     ...(lacking.length === 0
       ? []
       : [`Production needs ${printList(lacking)}, and fewer will remain. Add a machine with "windrose fleet add".`]),

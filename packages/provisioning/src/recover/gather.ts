@@ -4,7 +4,7 @@ import { printList } from '@windrose/text'
 import { listZoneFiles } from '../folder/edits/change-settings.ts'
 import { findAddresses } from '../folder/edits/edit-zone.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
-import { KEY_FILE, OWN_FILE } from '../folder/layout.ts'
+import { KEY_FILE, OWN_FILE, SHARED_FOLDER } from '../folder/layout.ts'
 import { AGENT_PATH } from '../folder/machine-folder.ts'
 import { agentAt, INIT_LIMITS, type Member, machineOf, refuseReserved } from '../folder/member.ts'
 import { invalid, readLabel } from '../folder/read-answers.ts'
@@ -91,7 +91,8 @@ async function copy(logins: Logins, hosts: readonly string[]): Promise<Copy> {
 function checkName(name: string): string {
   const label = name.replace(/^agent-/, '')
   if (readLabel('machine', label) !== label) throw invalid('machine', name, 'expected lower-case letters')
-  if (label === name) refuseReserved(name)
+  // Earlier releases allowed that name.
+  if (label === name && name !== SHARED_FOLDER) refuseReserved(name)
   return name
 }
 

@@ -1,13 +1,16 @@
 import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
-import { hashToken, octetsOfText, printTokens, readTokens } from '@windrose/config'
+import { hashToken, octetsOfText } from '@windrose/config'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, progress } from '@windrose/terminal'
 import { storeUrl } from '../folder/addresses.ts'
 import { beginRenewal, isAmong } from '../folder/authorities.ts'
+import { derive } from '../folder/derived/derive.ts'
+import { printReceivers } from '../folder/derived/derive-receivers.ts'
 import { changeFolder } from '../folder/edits/change-folder.ts'
 import { storesOf } from '../folder/edits/edits.ts'
-import { FLEET_FOLDER, KEY_FILE, TOKEN_FILE } from '../folder/layout.ts'
+import { ignoreSecrets } from '../folder/ignore-secrets.ts'
+import { FLEET_FOLDER, KEY_FILE, RECEIVERS_FILE, SHARED_FOLDER, TOKEN_FILE } from '../folder/layout.ts'
 import { recordLeaver } from '../folder/leavers.ts'
 import { sourceOf } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
@@ -27,14 +30,14 @@ import {
 import { writeBase } from '../folder/revision/folder-base.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { withLogins } from '../remote/logins.ts'
-import { pathOf } from '../remote/look.ts'
 import { digestsOf, textIn } from '../remote/transfer.ts'
 import { nameServersFirst } from '../steps/publishing-steps.ts'
 import { report } from '../steps/report.ts'
 import { step } from '../steps/step.ts'
 import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
 import { trustedBy } from '../sync/renewal.ts'
-import { type Copy, findHost, type Gathered, gather } from './gather.ts'
+import { shareCommon } from './find-common.ts'
+import { findHost, type Gathered, gather } from './gather.ts'
 
 interface RecoverInput {
   readonly dir: string
@@ -53,6 +56,11 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
   const files: NewFile[] = [
     ...(await beginRenewal(trusted)),
     { path: TOKEN_FILE, text: `${token}\n`, isSecret: true },
+    // With a file here, a failure also deletes what is added to that folder later.
+    {
+      path: `${machines.some(({ name }) => name === SHARED_FOLDER) ? 'operator/' : ''}${SHARED_FOLDER}/${RECEIVERS_FILE}`,
+      text: printReceivers([]),
+    },
     ...[...revision.texts].map(([path, text]) => ({ path: `${FLEET_FOLDER}/${path}`, text: octetsOfText(text) })),
     ...machines.flatMap(({ name, files }) =>
       [...files].map(([path, { content }]) => ({ path: sourceOf(name, path), text: content, isSecret: true })),
@@ -65,7 +73,10 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
   const undo = writeNewFiles(dir, files)
   try {
     const fleet = record(dir, gathered)
-    for (const machine of machines) addToken(join(dir, machine.name), machine, tokenName, token)
+    shareCommon(fleet, machines)
+    const admin = { name: tokenName, role: 'administer', sha256: hashToken(token) } as const
+    derive(fleet, { found: { tokens: [admin], revoked: [] } })
+    ignoreSecrets(dir)
     const steps = [
       ...RENEWAL_STEPS,
       nameServersFirst(fleet),
@@ -144,14 +155,4 @@ function describeLost(member: Member, { revision, machines }: Gathered): FolderM
     addresses: [...new Set([...ofStore, ...addresses])],
     hasStore: ofStore.length > 0,
   })
-}
-
-/** This is an edit of the folder like any other, which `fleet sync` installs. */
-function addToken(folder: string, { name: machine, sight, files }: Copy, name: string, token: string): void {
-  const path = pathOf(sight.settings.control?.tokens)
-  if (path === undefined || !files.has(path)) return
-  const kept = readTokens(textIn(files, path))
-  if ('problem' in kept)
-    throw new CommandFailure(`nothing written: /etc/${path} on ${machine}: ${kept.problem}. Correct it first`)
-  replaceFileSync(join(folder, path), printTokens([...kept, { name, role: 'administer', sha256: hashToken(token) }]))
 }

@@ -1,39 +1,22 @@
-import { readFileSync, statSync } from 'node:fs'
-import { reasonOf } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { hashOctets } from '../folder/file-content.ts'
 import { WAIT_FOR_APT } from '../setup/system-programs.ts'
+import type { Offer, Package } from './offer.ts'
 import type { Shell } from './shell.ts'
-import { SSH_LIMITS } from './ssh-session.ts'
 
-/** Throws a CommandFailure. */
-export function readPackage(file: string): Uint8Array {
-  try {
-    const info = statSync(file)
-    if (!info.isFile() || info.size > SSH_LIMITS.megabytes * 2 ** 20)
-      throw new Error(`expected a file of at most ${SSH_LIMITS.megabytes} MiB`)
-    const content = readFileSync(file)
-    if (!String(content.subarray(0, 32)).startsWith('!<arch>\ndebian-binary'))
-      throw new Error('it is not a Debian package')
-    return content
-  } catch (error) {
-    throw new CommandFailure(`cannot use ${file}: ${reasonOf(error)}. Name windrose's .deb file with --package`)
+/** Undefined for any other file. */
+export function asDebianPackage(content: Buffer): Package | undefined {
+  if (!String(content.subarray(0, 32)).startsWith('!<arch>\ndebian-binary')) return undefined
+  return {
+    offerTo: (shell) => offerPackage(shell, content),
+    installOn: (shell, offer) => installPackage(shell, content, offer),
   }
-}
-
-/** What a package would be for one machine. */
-export interface Offer {
-  readonly version: string
-  /** Empty if the machine has no package of windrose. */
-  readonly installed: string
-  readonly effect: 'none' | 'upgrade' | 'downgrade'
-  /** Why the machine cannot take it. */
-  readonly problem: string | undefined
 }
 
 /** The machine reads the package's fields, which come first in it, because the operator's computer may have no dpkg. */
 export async function offerPackage(shell: Shell, content: Uint8Array): Promise<Offer> {
-  const script = `file=$(mktemp); trap 'rm -f "$file"' EXIT; cat > "$file"
+  const script = `command -v dpkg-deb > /dev/null || { echo "it has no dpkg, so name the archive with --package" >&2; exit 1; }
+file=$(mktemp); trap 'rm -f "$file"' EXIT; cat > "$file"
 set -- $(dpkg-deb --show --showformat='\${Package} \${Architecture} \${Version}' "$file") "$(dpkg --print-architecture)"
 [ $# = 4 ]
 set -- "$@" $(dpkg-query --show --showformat='\${db:Status-Status} \${Version}' windrose 2> /dev/null || true)
@@ -56,8 +39,8 @@ if dpkg --compare-versions "$3" lt "$6"; then echo downgrade "$@"; else echo upg
   return { version, installed, effect: direction === 'downgrade' ? direction : 'upgrade', problem }
 }
 
-/** The package's scripts replace the running processes. Returns the end of apt's output. */
-export function installPackage(shell: Shell, content: Uint8Array, { effect }: Offer): Promise<string> {
+/** The package's scripts replace the running processes. */
+function installPackage(shell: Shell, content: Uint8Array, { effect }: Offer): Promise<string> {
   const options = `--yes --no-remove ${WAIT_FOR_APT} -oDpkg::Options::=--force-confold${effect === 'downgrade' ? ' --allow-downgrades' : ''}`
   const script = `file=$(mktemp /var/tmp/windrose-XXXXXX.deb); trap 'rm -f "$file"' EXIT; chmod 644 "$file"; cat > "$file"
 echo "${hashOctets(content)} $file" | sha256sum --check --quiet

@@ -4,13 +4,14 @@ import type { FleetKeys } from '@windrose/system'
 import { withForeignTexts } from '@windrose/terminal'
 import { parseKeys } from '../folder/edits/change-machine.ts'
 import { parseSettings, type WrittenSettings } from '../folder/edits/edits.ts'
-import { CA_FILE, INSTALLED, KEY_FILE, OWN_FILE } from '../folder/layout.ts'
+import { CA_FILE, INSTALLED, KEY_FILE, OWN_FILE, pathOf } from '../folder/layout.ts'
 import { AGENT_PATH, identityIn, Unit } from '../folder/machine-folder.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
 import { REMOVED_FILE } from '../folder/removed-keys.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
 import type { Shell } from './shell.ts'
-import { type Files, fetchFiles, textIn } from './transfer.ts'
+import { quote } from './ssh-session.ts'
+import { type Files, fetchFiles, listHashes, textIn } from './transfer.ts'
 
 /** What a machine has now. Looking needs only sh, tar and the verbs of 0.5.0, so a bad day does not begin with an upgrade. */
 export interface Sight {
@@ -18,6 +19,10 @@ export interface Sight {
   /** Such as `ns1`. Undefined if the machine is not set up. */
   readonly identity: string | undefined
   readonly files: Files
+  /** The SHA-256 hash of each of its files, also of those that were not fetched. */
+  readonly hashes: ReadonlyMap<string, string>
+  /** What its server remembers of its tokens, by their hashes: those that it has seen last, and those that it has revoked. */
+  readonly tokenMemory: { readonly names?: object; readonly revocations?: object }
   /** Its windrose.yaml. */
   readonly settings: WrittenSettings
   readonly keys: FleetKeys
@@ -52,7 +57,7 @@ export function baselineOf(status: StatusBody | undefined): Baseline {
 
 /** `paths` are further files to fetch. Rejects with a CommandFailure. */
 export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {
-  const script = `echo $(hostname -I; ip -o address | tr / ' ')
+  const script = `echo $(hostname -I 2> /dev/null || true; ip -o address | tr / ' ')
 echo $(windrose --version 2> /dev/null)
 for test in is-active is-enabled; do
   echo $(for unit in ${Object.values(Unit).join(' ')}; do ! systemctl --quiet $test $unit || echo $unit; done)
@@ -65,13 +70,14 @@ echo $([ ! -e ${RESTART_MARK} ] || echo marked)
   const wanted = [...new Set([OWN_FILE, AGENT_PATH, KEY_FILE, CA_FILE, REMOVED_FILE, STORE_FILE, ...paths])]
   const files = await fetchFiles(shell, wanted)
   const settings = parseSettings(`/etc/${OWN_FILE}`, textIn(files, OWN_FILE))
-  const certificate = pathOf(settings.control?.cert_file)
-  const renamed =
-    certificate === undefined || wanted.includes(certificate) ? [] : await fetchFiles(shell, [certificate])
+  const named = [settings.control?.cert_file, settings.control?.tokens].flatMap((one) => pathOf(one) ?? [])
+  const renamed = named.every((path) => wanted.includes(path)) ? [] : await fetchFiles(shell, named)
   return {
     shell,
     identity: identityIn(settings, textIn(files, AGENT_PATH)),
     files: new Map([...files, ...renamed]),
+    hashes: await listHashes(shell),
+    tokenMemory: settings.control?.tokens === undefined ? {} : await readTokenMemory(shell, settings),
     settings,
     keys: parseKeys(`/etc/${KEY_FILE}`, textIn(files, KEY_FILE)),
     addresses: addresses.split(' '),
@@ -81,6 +87,22 @@ echo $([ ! -e ${RESTART_MARK} ] || echo marked)
     awaitsRestart: mark === 'marked',
     baseline: parseStatus(baseline),
     status: settings.health?.name === undefined ? undefined : await readStatus(shell),
+  }
+}
+
+async function readTokenMemory(
+  shell: Shell,
+  { state_dir: folder = '/var/lib/windrose', control }: WrittenSettings,
+): Promise<Sight['tokenMemory']> {
+  const file = quote(posix.resolve(INSTALLED, String(folder), 'access.json'))
+  const text = String(await shell.read(`[ ! -f ${file} ] || head -c ${2 ** 26} ${file}`))
+  try {
+    const { file: watched, names, revocations } = JSON.parse(text).tokens
+    // Another file is another list.
+    return { names: pathOf(watched) === pathOf(control?.tokens) ? { ...names } : {}, revocations: { ...revocations } }
+  } catch {
+    // The server has not run yet, or reports the file as damaged.
+    return {}
   }
 }
 
@@ -96,12 +118,6 @@ function parseStatus(text: string): StatusBody | undefined {
   } catch {
     return undefined
   }
-}
-
-/** The path below /etc of a file that windrose.yaml names. Undefined if it is outside /etc/windrose. */
-export function pathOf(named: string | undefined): string | undefined {
-  const file = posix.resolve(INSTALLED, String(named ?? ''))
-  return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
 }
 
 /** In the order in which they start. */

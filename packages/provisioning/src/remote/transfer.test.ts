@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { packTar } from 'modern-tar'
 import { parse } from 'yaml'
-import { repeatEdits } from '../sync/inherited-files.ts'
+import { repeatEdits } from '../sync/files/inherited-files.ts'
 import { quote } from './ssh-session.ts'
 import { unpackFiles } from './transfer.ts'
 

@@ -52,6 +52,22 @@ export function fetchInstalled(shell: Shell): Promise<Files> {
   return fetchArchive(shell, `--exclude=${SETUP_FOLDER}`, ['windrose/'])
 }
 
+/** Like `fetchFiles`, but without those that are links. */
+export function fetchPlain(shell: Shell, paths: readonly string[]): Promise<Files> {
+  return fetchArchive(shell, '', paths)
+}
+
+/** The SHA-256 hash of each plain file that a machine's folder could have. */
+export async function listHashes(shell: Shell): Promise<ReadonlyMap<string, string>> {
+  const find = `cd /etc; find windrose redis/*windrose* -name ${SETUP_FOLDER} -prune -o -type f -print0 2> /dev/null`
+  const lines = String(await shell.read(`${find} | xargs -0r sha256sum -z || true`))
+    .split('\0')
+    .slice(0, -1)
+  if (lines.length > FOLDER_LIMITS.files)
+    throw new CommandFailure(`${INSTALLED} has more than ${FOLDER_LIMITS.files} files: move some away`)
+  return new Map(lines.map((line) => [line.slice(66), line.slice(0, 64)]))
+}
+
 async function fetchArchive(shell: Shell, option: string, paths: readonly string[]): Promise<Files> {
   const tar = `tar -cf - -C /etc --ignore-failed-read --hard-dereference ${option} --null --files-from=-`
   return unpackFiles(await shell.read(tar, Buffer.from(paths.map((path) => `${path}\0`).join(''))), paths)

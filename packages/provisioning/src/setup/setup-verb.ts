@@ -8,7 +8,8 @@ import { readRecord, SETUP_FOLDER, type SetupRecord, writeRecord } from '../fold
 import { refuseInvalid, refuseMisplaced } from './check-server.ts'
 import { installFiles, type Owner } from './install-files.ts'
 import { type PlannedFile, planFiles } from './plan-files.ts'
-import { findUser, hasRedis, installRedis, isActive, startUnit, systemctl } from './system-programs.ts'
+import { findStoreNeed, OWN_UNIT, provideStore, type StoreNeed } from './store-program.ts'
+import { findUser, isActive, startUnit, systemctl } from './system-programs.ts'
 import { type AskStatus, listLost, lookAtAgent, lookAtServer, untilWorking } from './until-working.ts'
 
 const ETC = '/etc'
@@ -19,7 +20,7 @@ interface Plan {
   readonly folder: MachineFolder
   readonly record: SetupRecord | undefined
   readonly isAgent: boolean
-  readonly needsRedis: boolean
+  readonly storeNeed: StoreNeed | undefined
   readonly files: readonly PlannedFile[]
   /** Those of them that are written. */
   readonly written: readonly PlannedFile[]
@@ -39,7 +40,9 @@ export async function setup(
 ): Promise<void> {
   if (process.getuid?.() !== 0) throw new CommandFailure('setup installs files in /etc: run it as root')
   if ((await findUser('windrose')) === undefined)
-    throw new CommandFailure("this machine has no user windrose: install windrose's Debian package first")
+    throw new CommandFailure(
+      "this machine has no user windrose: install windrose's Debian package or its archive first",
+    )
   try {
     const plan = await makePlan(readMachineFolder(folder), replace)
     await (dryRun ? show(plan) : carryOut(plan, askStatus))
@@ -71,15 +74,15 @@ async function makePlan(folder: MachineFolder, mayReplace: boolean): Promise<Pla
     folder,
     record,
     isAgent: folder.units.includes(Unit.agent),
-    needsRedis: folder.units.includes(Unit.store) && !(await hasRedis()),
+    storeNeed: folder.units.includes(Unit.store) ? await findStoreNeed() : undefined,
     files,
     written,
     toRestart: folder.units.filter(isBehind),
   }
 }
 
-function show({ folder, isAgent, needsRedis, files, toRestart }: Plan): void {
-  if (needsRedis) print('would install the package redis-server')
+function show({ folder, isAgent, storeNeed, files, toRestart }: Plan): void {
+  if (storeNeed !== undefined) print(`would install ${nameOf(storeNeed)}`)
   printFiles(files, { install: 'would install', conflict: 'would replace', keep: 'would keep the edited' })
   if (isAgent) print(`would stop and disable ${Unit.server} and ${GEO_TIMER}`)
   for (const unit of folder.units) print(`would enable and ${toRestart.includes(unit) ? 'restart' : 'start'} ${unit}`)
@@ -87,10 +90,10 @@ function show({ folder, isAgent, needsRedis, files, toRestart }: Plan): void {
 
 async function carryOut(plan: Plan, askStatus: AskStatus): Promise<void> {
   const { folder, isAgent, files, toRestart, record } = plan
-  if (plan.needsRedis) {
-    progress('installing redis-server')
-    await installRedis()
-    print('installed the package redis-server')
+  if (plan.storeNeed !== undefined) {
+    progress(`installing ${nameOf(plan.storeNeed)}`)
+    await provideStore(plan.storeNeed)
+    print(`installed ${nameOf(plan.storeNeed)}`)
   }
   // If this process is killed, the next run finds the files in place, and must still check them and restart.
   writeRecord(ETC, { digests: record?.digests ?? {}, toRestart })
@@ -134,6 +137,10 @@ async function installAndStart({ folder, files, written, toRestart }: Plan): Pro
   }
   printFiles(files, { install: 'installed', conflict: 'replaced', keep: 'kept the edited' })
   if (written.some(({ action }) => action === 'conflict')) print(`the former files are in ${backup}`)
+}
+
+function nameOf(need: StoreNeed): string {
+  return need.kind === 'package' ? 'the package redis-server' : `${OWN_UNIT} for ${need.program}`
 }
 
 function printFiles(files: readonly PlannedFile[], words: Record<'install' | 'conflict' | 'keep', string>): void {

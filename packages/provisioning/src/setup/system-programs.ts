@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process'
-import { CommandFailure, ExitCode, pause } from '@windrose/terminal'
+import { CommandFailure, ExitCode } from '@windrose/terminal'
 import type { Unit } from '../folder/machine-folder.ts'
 import type { Owner } from './install-files.ts'
 
-/* What `windrose setup` asks of the programs of Debian. */
+/* What `windrose setup` asks of the programs of the system. */
 
 /** Undefined if the machine has no such user. */
 export async function findUser(name: string): Promise<Owner | undefined> {
@@ -12,38 +12,9 @@ export async function findUser(name: string): Promise<Owner | undefined> {
   return isDone ? { uid: uid!, gid: gid! } : undefined
 }
 
-/** Throws a CommandFailure if the machine has one that is too old. */
-export async function hasRedis(): Promise<boolean> {
-  const { isDone, output } = await run('redis-server', '--version')
-  const [, version, major] = / v=((\d+)\S*)/.exec(output) ?? []
-  if (Number(major) < REDIS_MIN) {
-    throw new CommandFailure(
-      `a store needs Redis ${REDIS_MIN} or later, and this machine has ${version}: upgrade the package redis-server, and run this again`,
-    )
-  }
-  return isDone && (await findUser('redis')) !== undefined
-}
-
-/** The rules of an agent's user have selectors. */
-const REDIS_MIN = 7
-
 /** A new machine installs its updates, and holds the locks of apt meanwhile. */
-const LOCK_SECONDS = 600
+export const LOCK_SECONDS = 600
 export const WAIT_FOR_APT: string = `-oDPkg::Lock::Timeout=${LOCK_SECONDS}`
-
-/** Throws a CommandFailure. */
-export async function installRedis(): Promise<void> {
-  // A new machine may have no lists of packages. One broken source must not stop the installation.
-  // apt does not wait for the lock of its lists.
-  const deadline = performance.now() + LOCK_SECONDS * 1000
-  while ((await run('apt-get', 'update')).output.includes('/lists/lock') && performance.now() < deadline)
-    await pause(2000)
-  const { isDone, output } = await run('apt-get', 'install', '--yes', WAIT_FOR_APT, 'redis-server')
-  if (!isDone) throw failure('cannot install redis-server. Install it yourself, and run this again', output)
-  // The package has started a Redis without a password, which nobody has asked for.
-  await systemctl('disable', '--now', 'redis-server')
-  if (!(await hasRedis())) throw failure('apt has not installed the program redis-server', output)
-}
 
 export async function isActive(unit: Unit): Promise<boolean> {
   return (await run('systemctl', 'is-active', unit)).isDone
@@ -68,12 +39,12 @@ export async function startUnit(unit: Unit, how: 'start' | 'restart'): Promise<v
   )
 }
 
-function failure(message: string, output: string): CommandFailure {
+export function failure(message: string, output: string): CommandFailure {
   const lines = [...new Set(output.split('\n'))].slice(-LINES_MAX).map((line) => `\n  ${line}`)
   return new CommandFailure(`${message}:${lines.join('')}`, ExitCode.unreachable)
 }
 
-function run(program: string, ...args: readonly string[]): Promise<{ isDone: boolean; output: string }> {
+export function run(program: string, ...args: readonly string[]): Promise<{ isDone: boolean; output: string }> {
   const options = { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }, maxBuffer: 2 ** 26 }
   return new Promise((resolve) => {
     execFile(program, args, options, (error, stdout, stderr) =>

@@ -33,7 +33,7 @@ export function setUp(fleet: Fleet, { bare, model }: Work): Step[] {
     ...(model === undefined || !bare.some(isServer)
       ? []
       : [`If you have edited windrose.yaml on ${model.name} itself, do the same in the new folder.`]),
-    `Put windrose's Debian package into this folder as ${PACKAGE}. Each machine gets only its own folder:`,
+    `Put windrose's Debian package into this folder as ${PACKAGE}. After an edit of gslb/ or shared/, run "windrose fleet sync --folder-only".\nEach machine gets only its own folder:`,
   ]
   const lines = machines.flatMap((member) => {
     const name = machineOf(member)

@@ -4,7 +4,7 @@ import { replaceSecrets, retireAgent, retireServer } from './leaving-steps.ts'
 import { changeParents, checkResult, nameServers, publish } from './publishing-steps.ts'
 import type { Step } from './step.ts'
 import { restart, tell, tellUnknown, toRestartFor } from './trust-steps.ts'
-import { addAuthority, confirmEarlier, install, renewCertificates, start, update } from './upkeep-steps.ts'
+import { addAuthority, confirmEarlier, install, mergeTokens, renewCertificates, start, update } from './upkeep-steps.ts'
 import type { Work } from './work.ts'
 
 /**
@@ -25,6 +25,7 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
   return [
     ...lost.flatMap((one) => tell(fleet, one)),
     ...tellUnknown(work),
+    ...mergeTokens(work),
     ...lost.map(replaceSecrets),
     ...changeParents(fleet, urgent),
     ...agents.flatMap((one) => retireAgent(fleet, one)),

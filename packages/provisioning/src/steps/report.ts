@@ -2,20 +2,22 @@ import { resolve } from 'node:path'
 import { print, printJson } from '@windrose/terminal'
 import { MEMBERS_FILE } from '../folder/members-file.ts'
 import type { Fleet } from '../folder/read-folder.ts'
-import { printSteps, type Step, stepBody } from './step.ts'
+import { printNextCommand, printSteps, type Step, stepBody } from './step.ts'
 
 interface Done {
   readonly headline: string
   readonly written: readonly string[]
   readonly changed: readonly string[]
   readonly steps: readonly Step[]
+  /** The file that has the steps, and those of them that `fleet sync` does not repeat. */
+  readonly filed?: { readonly file: string; readonly hints: readonly Step[] }
 }
 
 /** Prints what a verb has done to the folder, and the steps that follow. */
 export function report(
-  { dir, assumptions }: Fleet,
+  { dir, assumptions, isTrial }: Fleet,
   isJson: boolean | undefined,
-  { headline, written, changed, steps }: Done,
+  { headline, written, changed, steps, filed }: Done,
 ): void {
   if (isJson) {
     printJson({
@@ -29,5 +31,17 @@ export function report(
   print(changed.length === 0 ? headline : `${headline}, and changed:\n${changed.map((file) => `  ${file}`).join('\n')}`)
   if (assumptions.length > 0)
     print(`\nAssumed, and now recorded in ${MEMBERS_FILE}:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
-  print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`)
+  const where = resolve(dir) === process.cwd() ? '' : `, in ${dir}`
+  if (filed === undefined || isTrial) {
+    print(`\nNext steps${where}:\n\n${printSteps(steps)}`)
+    return
+  }
+  for (const { text } of filed.hints) print(`\n${text}`)
+  print(
+    `\n${printNextCommand(
+      where,
+      steps.some(({ task }) => task?.kind === 'set up'),
+      filed.file,
+    )}`,
+  )
 }

@@ -2,7 +2,7 @@ import { printList } from '@windrose/text'
 import type { Move } from '../folder/edits/change-settings.ts'
 import { type Member, machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
-import type { Telling } from './work.ts'
+import type { Telling, TokenUpdate, Update } from './work.ts'
 
 /** One step of a change to the fleet. A person follows its text and its lines, and `fleet sync` does its task. */
 export interface Step {
@@ -22,7 +22,8 @@ export type Task = { readonly machines: readonly FolderMember[] } & (
   | { readonly kind: 'reach' | 'await' | 'confirm' }
   | { readonly kind: 'add authority' | 'renew store' | 'renew api' | 'drop authority' }
   | { readonly kind: 'tell'; readonly telling: Telling }
-  | { readonly kind: 'update'; readonly paths: readonly string[] }
+  | { readonly kind: 'update'; readonly update: Update }
+  | { readonly kind: 'tokens'; readonly update: TokenUpdate }
   | { readonly kind: 'publish'; readonly moves: readonly Move[]; readonly reason: string }
 )
 
@@ -62,6 +63,14 @@ export function printSteps(steps: readonly Step[]): string {
     ...printed,
     `This command does ${which} for you, and reminds you of the rest:\n  windrose fleet sync${option}`,
   ].join('\n\n')
+}
+
+/** What to print in place of steps that `fleet sync` does or repeats. `file` has them all. */
+export function printNextCommand(where: string, needsPackage: boolean, file: string): string {
+  return `Next${where}:
+  windrose fleet sync${needsPackage ? ` --package ${PACKAGE}` : ''}
+
+It shows its steps before it begins, and what is left for you at its end. To work without it, follow ${file}.`
 }
 
 /** What a step does, without the advice for doing it by hand. */

@@ -26,12 +26,28 @@ export function confirmEarlier({ unconfirmed: machines }: Work): Step[] {
 }
 
 export function update({ edited }: Work): Step[] {
-  return edited.flatMap(({ member, paths }) =>
-    stepFor(
-      { kind: 'update', machines: [member], paths },
-      `Give ${machineOf(member)} the edited ${printList(paths)} of its folder.`,
-    ),
-  )
+  return edited.flatMap((update) => {
+    const { member, paths, removed } = update
+    const parts = [
+      ...(paths.length === 0 ? [] : [`Give ${machineOf(member)} the edited ${printList(paths)} of its folder`]),
+      ...(removed.length === 0 ? [] : [`Delete ${printList(removed)} on ${machineOf(member)}`]),
+    ]
+    return stepFor({ kind: 'update', machines: [member], update }, `${parts.join('. ')}.`)
+  })
+}
+
+export function mergeTokens({ tokens }: Work): Step[] {
+  return tokens.flatMap((update) => {
+    const { member, added, removed } = update
+    const parts = [
+      ...(added.length === 0 ? [] : [`add or change ${printList(added)}`]),
+      ...(removed.length === 0 ? [] : [`remove ${printList(removed)}`]),
+    ]
+    return stepFor(
+      { kind: 'tokens', machines: [member], update },
+      `In the tokens of ${member.name}, ${parts.join(', and ')}.`,
+    )
+  })
 }
 
 export function addAuthority({ renewal: { untrusting: machines } }: Work): Step[] {
@@ -78,6 +94,6 @@ export function endRenewal(needingOld: readonly string[]): Step {
 
 /** For a server that has no other to learn from. */
 export const CATCH_UP: Step = step(
-  'A new server starts with the configuration and the tokens of its folder. Before resolvers learn of it, give it your DNSSEC keys,\n' +
-    'apply gslb/ to it, and repeat your drains and your changes to tokens.',
+  'A new server starts with gslb/ and shared/. Before resolvers learn of it, make sure that these have your DNSSEC keys and your\n' +
+    'latest changes. Then repeat your drains.',
 )

@@ -28,9 +28,25 @@ export interface Work {
   readonly outdated: readonly FolderMember[]
   /** The machines that an earlier run has changed, and not seen come back. */
   readonly unconfirmed: readonly FolderMember[]
-  /** The files that were edited in the folder alone, by their paths below /etc. */
-  readonly edited: readonly { readonly member: FolderMember; readonly paths: readonly string[] }[]
+  readonly edited: readonly Update[]
+  readonly tokens: readonly TokenUpdate[]
   readonly renewal: Renewal
+}
+
+/** The files that a machine gets from its folder, and those that it loses, by their paths below /etc. */
+export interface Update {
+  readonly member: FolderMember
+  readonly paths: readonly string[]
+  readonly removed: readonly string[]
+}
+
+/** The new token file of a server, and the names of the tokens that change. */
+export interface TokenUpdate {
+  readonly member: FolderMember
+  readonly path: string
+  readonly text: string
+  readonly added: readonly string[]
+  readonly removed: readonly string[]
 }
 
 /** A member that joins or leaves, and the machines that do not know it yet. */
@@ -66,5 +82,6 @@ export const NO_WORK: Work = {
   outdated: [],
   unconfirmed: [],
   edited: [],
+  tokens: [],
   renewal: { untrusting: [], stores: [], apis: [], trustingOld: [] },
 }

@@ -10,6 +10,15 @@ export class Findings {
   /** The members that are set up, but do not work. */
   readonly unwell: Member[] = []
 
+  /** How many files differ between the folder and the machines, and stay so. */
+  differences = 0
+
+  /** `note` names these files, and how to settle them. */
+  differ(count: number, note: string): void {
+    this.differences += count
+    this.notes.push(note)
+  }
+
   block(message: string, code: ExitCode = ExitCode.refused): void {
     this.obstacles.push(new CommandFailure(message, code))
   }

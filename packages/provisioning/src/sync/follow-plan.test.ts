@@ -40,3 +40,26 @@ test('steps that keep coming back end the run', async () => {
     expect.stringContaining('keep coming back'),
   ])
 })
+
+test('the machines of a new fleet are set up side by side, and those of a running one in turn', async () => {
+  const follow = async (model) => {
+    const events = []
+    const carryOut = async (_, { name }) => {
+      events.push(`begin ${name}`)
+      await Promise.resolve()
+      events.push(`end ${name}`)
+    }
+    const plan = {
+      steps: [{ text: 'x', task: { kind: 'set up', machines: [A, B] } }],
+      serving: [],
+      model,
+      findings: { unwell: [] },
+    }
+    await withSurroundings({ stderr: new PassThrough().resume() }, () => followPlan(plan, { carryOut }, []))
+    return events.join()
+  }
+  expect([await follow(undefined), await follow({})]).toEqual([
+    'begin a,begin b,end a,end b',
+    'begin a,end a,begin b,end b',
+  ])
+})

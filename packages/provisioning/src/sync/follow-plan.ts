@@ -2,13 +2,14 @@ import { asFailure, CommandFailure, printNote, progress } from '@windrose/termin
 import { printAge } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
+import { sideBySide } from '../remote/look.ts'
 import { type Step, type Task, titleOf } from '../steps/step.ts'
 import type { Plan } from './plan.ts'
 import type { TaskRunner } from './task-runner.ts'
 
 /**
  * Does the tasks in order, adds each step that it gets past to `passed`, and returns the failures. The first failure ends the run, with
- * two exceptions: a stolen key must not stay valid on the other machines, and a member that was broken before must not keep a dead one
+ * two exceptions: a stolen key or token must not stay valid on the other machines, and a member that was broken before must not keep a dead one
  * from being replaced.
  */
 export async function followPlan(
@@ -22,16 +23,19 @@ export async function followPlan(
   const needed = plan.serving.filter((one) => one === plan.model || one.phase === 'joining').map(({ member }) => member)
   const isSpare = (member: FolderMember): boolean => plan.findings.unwell.includes(member) && !needed.includes(member)
   const mustStop = (task: Task): boolean =>
-    !(task.kind === 'tell' && task.telling.change.joins === undefined) &&
+    !(task.kind === 'tokens' || (task.kind === 'tell' && task.telling.change.joins === undefined)) &&
     [...failures.keys()].some((one) => !isSpare(one) || !FOR_JOINING.includes(task.kind))
   for (const step of plan.steps) {
     const { task } = step
     if (task !== undefined) {
       if (mustStop(task)) break
       printNote(`[${tasks.indexOf(step) + 1}/${tasks.length}] ${titleOf(step)}`)
-      for (const member of task.machines.filter((one) => !failures.has(one))) {
-        const failure = await attempt(runner, task, member)
-        if (failure !== undefined) failures.set(member, failure)
+      const machines = task.machines.filter((one) => !failures.has(one))
+      // A new fleet answers nobody yet, and its first server would send tickets while it waits for the others.
+      const isFounding = task.kind === 'set up' && plan.model === undefined
+      for (const group of isFounding ? [machines] : machines.map((one) => [one])) {
+        const outcomes = await sideBySide(group, (member) => attempt(runner, task, member))
+        for (const [i, failure] of outcomes.entries()) if (failure !== undefined) failures.set(group[i]!, failure)
         if (mustStop(task)) return [...failures.values()]
       }
     }

@@ -1,3 +1,4 @@
+import { isSetting } from '../folder/derived/sources.ts'
 import { CA_FILE, INSTALLED } from '../folder/layout.ts'
 import { AGENT_PATH, readMachineFolder, sourceOf, Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
@@ -10,7 +11,8 @@ import { quote } from '../remote/ssh-session.ts'
 import { changeWith, digestsOf, type Files, fileOf, loadFiles } from '../remote/transfer.ts'
 import { trustCommand } from '../steps/trust-steps.ts'
 import type { Telling } from '../steps/work.ts'
-import { fetchShared } from './inherited-files.ts'
+import { sourceOfCopy } from './files/compare-files.ts'
+import { fetchShared } from './files/inherited-files.ts'
 import type { Plan } from './plan.ts'
 import type { SeenMachine } from './survey.ts'
 
@@ -32,16 +34,16 @@ export function restartCommand(member: FolderMember): string {
 
 export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<void> {
   const own = loadFiles(readMachineFolder(machine.folder).files)
-  const files = new Map(
-    [...own, ...(await fetchShared(machine, own, plan))].map(([path, file]) => [sourceOf('', path), file]),
-  )
+  const installed = new Map([...own, ...(await fetchShared(machine, own, plan))])
+  const files = new Map([...installed].map(([path, file]) => [sourceOf('', path), file]))
   const digests = digestsOf(own)
-  writeProgress(machine.folder, { agreed: digests, phase: machine.phase ?? 'founding' })
+  const settings = new Map([...installed].filter(([path]) => isSetting(sourceOfCopy(machine, path) ?? '')))
+  writeProgress(machine.folder, { agreed: { ...digests, ...digestsOf(settings) }, phase: machine.phase ?? 'founding' })
   // With this record, a later `setup` of the folder takes the shared files for edits of the machine, and keeps them.
   files.set('record', fileOf(JSON.stringify({ digests, toRestart: [] } satisfies SetupRecord)))
   const script = `code=0; windrose setup "$dir" || code=$?
 record=${recordFileIn('/etc')}
-if cmp -s "$dir/${CA_FILE}" /etc/${CA_FILE} && ! grep -qF ${quote(UNFINISHED)} $record; then mv "$dir/record" $record; fi
+if [ "$(sha256sum < "$dir/${CA_FILE}")" = "$(sha256sum 2>&1 < /etc/${CA_FILE})" ] && ! grep -qF ${quote(UNFINISHED)} $record; then mv "$dir/record" $record; fi
 exit $code`
   await changeWith(machine.sight.shell, files, script)
 }
@@ -59,14 +61,24 @@ ${trustCommand(change)} || code=$?
 ${RESTART_STORE}; sleep 10`)
 }
 
+interface Replacement {
+  /** A script that runs first, and may refuse. */
+  readonly guard?: string
+  /** The paths to delete. */
+  readonly removed?: readonly string[]
+  /** They put the files into effect. */
+  readonly commands?: readonly string[]
+}
+
 /** Installs files with the owners that `setup` gives, and keeps copies of the former ones. If a command fails, these come back. */
 export async function replaceFiles(
   { sight }: SeenMachine,
   files: Files,
-  commands: readonly string[] = [],
+  { guard = '', removed = [], commands = [] }: Replacement = {},
 ): Promise<void> {
   const activate = ['true', ...commands].join(' && ')
-  const script = `cd /etc; set -- ${[...files.keys()].map(quote).join(' ')}
+  const script = `${guard}
+cd /etc; set -- ${[...files.keys()].map(quote).join(' ')}
 old=$(mktemp -d ${INSTALLED}/${SETUP_FOLDER}/replaced-$(date -u +%FT%H%M%S).XXX)
 for path; do
   user=\${path%%/*} mode=$(stat -c %a "$dir/$path")
@@ -75,6 +87,7 @@ for path; do
   install -DT -o $user -g $user -m $mode "$dir/$path" "$path.incoming"
 done
 for path; do mv -T "$path.incoming" "$path"; done
+for path in ${removed.map(quote).join(' ')}; do cp -a --parents "$path" "$old"; rm "$path"; set -- "$@" "$path"; done
 if ${activate}; then exit; fi
 for path; do if [ -e "$old/$path" ]; then mv -T "$old/$path" "$path"; else rm "$path"; fi; done
 { ${activate}; } > /dev/null 2>&1 || true

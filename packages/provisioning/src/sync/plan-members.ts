@@ -7,6 +7,7 @@ import { type Member, machineOf } from '../folder/member.ts'
 import { isServer } from '../folder/read-folder.ts'
 import { unitsOf } from '../remote/look.ts'
 import type { Leaving, Telling } from '../steps/work.ts'
+import type { Choices } from './files/choices.ts'
 import type { Findings } from './findings.ts'
 import { Membership } from './membership.ts'
 import { trustedBy } from './renewal.ts'
@@ -14,7 +15,7 @@ import type { AskZones } from './resolvers.ts'
 import { judgeMemory, type Memory, type ZoneServers } from './resolvers.ts'
 import { isSetUp, type Machine, type SeenMachine, type Survey } from './survey.ts'
 
-export interface Permits {
+export interface Permits extends Choices {
   readonly allowDowngrade?: boolean
   readonly clientsTrustCa?: boolean
 }
@@ -157,7 +158,9 @@ function findPackageObstacle(
   { allowDowngrade }: Permits,
 ): string | undefined {
   if (offer === undefined)
-    return sight.program === '' ? 'it has no windrose. Name the Debian package with --package' : undefined
+    return sight.program === ''
+      ? 'it has no windrose. Name the Debian package or the archive with --package'
+      : undefined
   const isOlder = [offer, ...running.map((one) => one.offer)].some((one) => one?.effect === 'downgrade')
   return (
     offer.problem ??

@@ -1,17 +1,14 @@
 import { printBuild } from '@windrose/api'
 import { withoutPassword } from '@windrose/system'
 import { printFirst, printList } from '@windrose/text'
-import { OWN_FILE } from '../folder/layout.ts'
-import { AGENT_PATH } from '../folder/machine-folder.ts'
 import { machineOf } from '../folder/member.ts'
 import { type Fleet, isServer } from '../folder/read-folder.ts'
-import { STORE_FILE } from '../folder/store-files.ts'
 import { unitsOf } from '../remote/look.ts'
 import { NO_WORK, type Renewal, type Work } from '../steps/work.ts'
-import { compareFiles } from './edited-files.ts'
+import { planFiles } from './files/plan-files.ts'
 import type { Findings } from './findings.ts'
 import type { MemberPlan, Permits } from './plan-members.ts'
-import { type AuthorityChange, keepsCertificateElsewhere, renewedPaths } from './renewal.ts'
+import { type AuthorityChange, keepsCertificateElsewhere } from './renewal.ts'
 import type { Machine, SeenMachine } from './survey.ts'
 
 interface Context extends Permits {
@@ -41,10 +38,12 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   const wanted = running.map((machine) => ({
     machine,
     offer: chooseOffer(machine, context),
-    paths: chooseEdits(machine, plan, context),
+    ...planFiles(machine, plan, context),
   }))
   const due = wanted.filter(({ machine }) => unwell.length === 0 || unwell.includes(machine))
-  const held = wanted.filter((one) => !due.includes(one) && (one.offer !== undefined || one.paths.length > 0))
+  const held = wanted.filter(
+    (one) => !due.includes(one) && (one.offer !== undefined || one.paths.length + one.removed.length > 0),
+  )
   if (held.length > 0) {
     const names = printList(held.map(({ machine }) => machine.name))
     findings.block(
@@ -54,7 +53,9 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   const installs = due.flatMap(({ machine: { member }, offer }) =>
     offer ? { member, from: offer.installed, to: offer.version } : [],
   )
-  const edited = due.flatMap(({ machine: { member }, paths }) => (paths.length > 0 ? { member, paths } : []))
+  const edited = due.flatMap(({ machine: { member }, paths, removed }) =>
+    paths.length + removed.length > 0 ? { member, paths, removed } : [],
+  )
   // These steps start the services themselves, and may be what they need to start.
   const untouched = plan.serving.filter(({ member }) => ![...installs, ...edited].some((one) => one.member === member))
   return {
@@ -103,7 +104,7 @@ function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }:
   if (offer.problem !== undefined) findings.block(`${name} keeps its version: ${offer.problem}`)
   else if (offer.installed === '')
     findings.block(
-      `${name} keeps its version: its windrose is not from a Debian package. Upgrade it as you installed it`,
+      `${name} keeps its version: its windrose is not from this kind of package. Upgrade it as you installed it`,
     )
   else if (offer.effect === 'downgrade' && !allowDowngrade)
     findings.block(
@@ -112,27 +113,6 @@ function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }:
   else return offer
   return undefined
 }
-
-function chooseEdits(machine: SeenMachine, plan: MemberPlan, { findings, authority }: Context): readonly string[] {
-  const { edited, unclear } = compareFiles(machine)
-  const renewed = authority === undefined ? [] : renewedPaths(machine)
-  // In the folder, these files already have every change of the members.
-  const isHeld =
-    plan.skipped.some(({ phase }) => phase === 'joining') ||
-    plan.departures.some(({ leaving }) => leaving === undefined)
-  const isChanging =
-    isHeld || plan.trusted.length > 0 || plan.departures.some(({ leaving }) => leaving?.machines.length !== 0)
-  const without = (paths: readonly string[], skipsLists: boolean): string[] =>
-    paths.filter((path) => !renewed.includes(path) && !(skipsLists && WITH_MEMBERS.includes(path)))
-  const kept = without(unclear, isChanging)
-  if (kept.length > 0)
-    findings.notes.push(
-      `${machine.name} keeps its own ${printList(kept.map((path) => `/etc/${path}`))}. If the folder has an edit that you need, repeat it on the machine`,
-    )
-  return without(edited, isHeld)
-}
-
-const WITH_MEMBERS = [OWN_FILE, STORE_FILE, AGENT_PATH]
 
 /** A machine that does not trust the new authority would lose each store that gets a certificate from it. */
 function planRenewal(

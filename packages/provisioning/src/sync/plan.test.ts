@@ -1,98 +1,32 @@
-import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PassThrough } from 'node:stream'
-import { packBareRevision } from '@windrose/config'
-import { CommandFailure, withSurroundings } from '@windrose/terminal'
 import { changeMachine } from '../folder/edits/change-machine.ts'
-import { Edits, parseSettings } from '../folder/edits/edits.ts'
-import { readMachineFolder, Unit } from '../folder/machine-folder.ts'
-import { hashPassword, machineOf, makeSecrets } from '../folder/member.ts'
-import { readFolder } from '../folder/read-folder.ts'
-import { changeRemoved, keysIn } from '../folder/removed-keys.ts'
+import { Edits } from '../folder/edits/edits.ts'
+import { readMachineFolder } from '../folder/machine-folder.ts'
+import { hashPassword, makeSecrets } from '../folder/member.ts'
+import { changeRemoved } from '../folder/removed-keys.ts'
 import { init } from '../init/init-verb.ts'
-import { addMachine } from '../members/add-verb.ts'
 import { removeMachine } from '../members/remove-verb.ts'
 import { renew } from '../members/renew-verb.ts'
 import { loadFiles } from '../remote/transfer.ts'
 import { titleOf } from '../steps/step.ts'
-import { noteSending } from './edited-files.ts'
-import { makePlan } from './plan.ts'
-import { surveyFleet } from './survey.ts'
-
-/* The folder `etc` stands for the machines: it has a copy of the folder of each one that is set up. The lab tests the scripts. */
-
-const ANSWERS = {
-  zone: 'gslb.example',
-  site: ['fra=192.0.2.10', 'iad=198.51.100.10'],
-  servers: ['fra=192.0.2.53,iad=198.51.100.53'],
-  agent: ['sin'],
-}
-const ALL = ['ns1', 'ns2', 'agent-sin']
-const OFFER = { version: '2', installed: '1', effect: 'upgrade' }
-const STATUS = {
-  ready: true,
-  version: '1',
-  commit: 'a',
-  zones: [{ apex: 'gslb.example.' }],
-  agents: ['sin', 'syd'].map((vantage) => ({ vantage })),
-}
-const base = mkdtempSync(join(tmpdir(), 'windrose-sync-'))
-const [made, dir, etc, other] = ['made', 'dir', 'etc', 'other'].map((name) => join(base, name))
-const copy = (from, to) => cpSync(from, to, { recursive: true })
-const erase = (path) => rmSync(path, { recursive: true, force: true })
-const quietly = (verb, input = {}) =>
-  withSurroundings({ stdout: new PassThrough().resume() }, async () => verb({ dir, ...input }))
-const addServer = (input = {}) => quietly(addMachine, { server: ['sin=203.0.113.53'], ...input })
-
-beforeAll(() => quietly(init, { ...ANSWERS, dir: made }))
-beforeEach(() => {
-  for (const folder of [dir, etc, other]) {
-    erase(folder)
-    copy(made, folder)
-  }
-})
-afterAll(() => erase(base))
-
-function sightOf(name) {
-  const folder = join(etc, name)
-  if (!existsSync(folder))
-    return { files: new Map(), program: '1 (a)', addresses: ['192.0.2.53', '198.51.100.53', '203.0.113.53'] }
-  const isServer = name.startsWith('ns')
-  return {
-    shell: { read: async () => JSON.stringify(packBareRevision(join(etc, 'gslb/gslb.yaml'))) },
-    identity: name,
-    files: loadFiles(readMachineFolder(folder).files),
-    settings: isServer ? parseSettings(join(folder, 'windrose/windrose.yaml')) : {},
-    keys: keysIn(folder),
-    program: '1 (a)',
-    activeUnits: Object.values(Unit),
-    enabledUnits: Object.values(Unit),
-    status: isServer ? STATUS : undefined,
-  }
-}
-
-/** `sights` has changes to what is seen of a machine, or null if it cannot be reached. */
-async function plan({ sights = {}, offer = undefined, zone = {}, ...permits } = {}) {
-  const contacted = []
-  const survey = await surveyFleet(readFolder(dir), async ([name]) => {
-    contacted.push(name)
-    if (sights[name] === null) throw new CommandFailure('no route', 3)
-    return { sight: { ...sightOf(name), ...sights[name] }, offer }
-  })
-  const made = await makePlan(survey, permits, async () => [
-    { apex: 'gslb.example', inParent: [], anywhere: [], ttl: 60, ...zone },
-  ])
-  const tasks = made.steps.flatMap(({ task }) => (task ? `${task.kind} ${task.machines.map(machineOf)}` : []))
-  const { obstacles, notes } = made.findings
-  return {
-    ...made,
-    contacted,
-    tasks,
-    errors: obstacles.map(({ message }) => message).join('\n'),
-    notes: notes.join('\n'),
-  }
-}
+import {
+  ALL,
+  ANSWERS,
+  addServer,
+  copy,
+  dir,
+  erase,
+  etc,
+  made,
+  OFFER,
+  other,
+  plan,
+  quietly,
+  STATUS,
+  sightOf,
+} from '../testing/planned-fleet.ts'
+import { noteSending } from './files/compare-files.ts'
 
 function tell(names, change) {
   const edits = new Edits()
@@ -238,7 +172,7 @@ test.each([
     addServer,
     { offer: { ...OFFER, problem: 'for arm64' } },
   ],
-  ['not from a Debian package', none, { offer: { ...OFFER, installed: '' } }],
+  ['not from this kind of package', none, { offer: { ...OFFER, installed: '' } }],
   ['ns1 and agent-sin yet: first repair or remove ns2', none, { offer: OFFER, sights: { ns2: null } }],
   [
     'ns2 is not ready: it waits for x',
@@ -270,26 +204,6 @@ test.each([
   prepare()
   const { tasks, errors } = await plan({ sights: { '198.51.100.53': null } })
   expect([tasks.includes('set up ns2'), errors]).toEqual([false, expect.stringContaining(text)])
-})
-
-test('only an edit of this folder is installed, and only over the file that it was made to', async () => {
-  const edit = (where, name) => appendFileSync(join(where, name, 'windrose/tokens.yaml'), `# ${where}\n`)
-  edit(etc, 'ns2')
-  const first = await plan()
-  expect(first).toMatchObject({
-    tasks: [],
-    notes: expect.stringContaining('ns2 keeps its own /etc/windrose/tokens.yaml'),
-  })
-  first.remember()
-  expect(await plan()).toMatchObject({ tasks: [], notes: '' })
-  for (const name of ['ns1', 'ns2']) edit(dir, name)
-  await addServer({ store: true })
-  const { steps, notes } = await plan()
-  expect(steps.flatMap(({ task }) => (task?.paths ? [task.machines[0].name, ...task.paths] : []))).toEqual([
-    'ns1',
-    'windrose/tokens.yaml',
-  ])
-  expect(notes).toContain('ns2 keeps its own')
 })
 
 test('the stores get new certificates only when all members can trust them, and the APIs only after the confirmation', async () => {
@@ -327,7 +241,7 @@ test('a server starts from its folder alone only if all others are lost, and the
   expect((await plan({ sights: { ns1: null, ns2: null } })).errors).toContain('ns1 and ns2 may have newer tokens')
   for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine, lost: true })
   const { tasks, steps } = await plan()
-  expect([tasks.includes('set up ns3'), steps[0].text]).toEqual([true, expect.stringContaining('apply gslb/')])
+  expect([tasks.includes('set up ns3'), steps[0].text]).toEqual([true, expect.stringContaining('starts with gslb/')])
 })
 
 test('a setup that a loss of power has cut short is repeated', async () => {

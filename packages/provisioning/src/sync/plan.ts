@@ -1,19 +1,25 @@
 import { asFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
+import { derive } from '../folder/derived/derive.ts'
+import type { TokenList } from '../folder/derived/token-list.ts'
 import type { Move, PublishedMove } from '../folder/edits/change-settings.ts'
+import { takesRevisions } from '../folder/edits/edits.ts'
+import { FLEET_FOLDER } from '../folder/layout.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import type { Member } from '../folder/member.ts'
 import { type FolderServer, isServer, membersOf } from '../folder/read-folder.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { listSteps } from '../steps/list-steps.ts'
 import type { Step } from '../steps/step.ts'
 import { CATCH_UP, endRenewal, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
-import { compareFiles } from './edited-files.ts'
+import { compareFiles } from './files/compare-files.ts'
+import { planTokens, type TokenPlan } from './files/plan-tokens.ts'
 import { Findings } from './findings.ts'
 import { type MemberPlan, type Permits, planMembers } from './plan-members.ts'
 import { planUpkeep } from './plan-upkeep.ts'
 import { AuthorityChange } from './renewal.ts'
 import type { AskZones } from './resolvers.ts'
-import { editRevision, fetchRevision } from './revision.ts'
+import { editRevision, fetchRevision, isInForce } from './revision.ts'
 import type { Survey } from './survey.ts'
 
 /** What one look at the fleet has found to do. */
@@ -21,6 +27,8 @@ export interface Plan extends Survey, MemberPlan {
   readonly steps: readonly Step[]
   readonly findings: Findings
   readonly authority: AuthorityChange | undefined
+  /** What the running servers add to the tokens of the folder. */
+  readonly foundTokens: TokenList
   /** All members after the steps, also those without a folder. */
   readonly staying: readonly Member[]
   /** Writes into the folder what is finished. It is for a plan without tasks. */
@@ -40,6 +48,8 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     findings.block(`the zones stay as they are: on ${model!.name}, ${asFailure(error).message}`)
     return []
   })
+  const tokens = planTokens(fleet.dir, plan.serving, context)
+  if (!moves.some(({ needsApply }) => needsApply)) await noteUnapplied(fleet.dir, plan, findings)
   const founders = [
     ...bare.filter(({ phase }) => phase !== 'joining'),
     ...plan.running.filter(({ phase }) => phase === 'founding'),
@@ -53,7 +63,8 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     trusted: plan.trusted,
     leaving: departures.flatMap(({ leaving }) => leaving ?? []),
     moves,
-    lacksRevisions: !['on', true].includes(model?.sight.settings.revisions as string),
+    tokens: tokens.updates,
+    lacksRevisions: !takesRevisions(model?.sight.settings ?? {}),
   })
   if (renewalState === 'awaits clients') steps.push(TELL_CLIENTS)
   if (renewalState === 'done') steps.push(endRenewal(needingOld))
@@ -61,10 +72,11 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
   if (startsFromFolder && bare.some(({ member }) => isServer(member))) steps.unshift(CATCH_UP)
   const remember = (): void => {
     // While something is wrong, the next run must look at the zones again.
-    rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [])
+    rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [], tokens)
+    derive(fleet, { found: tokens.found })
     if (renewalState === 'done') authority?.finish(needingOld.length > 0)
   }
-  return { ...survey, ...plan, steps, findings, authority, staying, remember }
+  return { ...survey, ...plan, steps, findings, authority, foundTokens: tokens.found, staying, remember }
 }
 
 async function findMoves(
@@ -96,17 +108,29 @@ async function findMoves(
   })
 }
 
+/** A running server does not get gslb/ from this command. */
+async function noteUnapplied(dir: string, { model }: MemberPlan, findings: Findings): Promise<void> {
+  if (model === undefined || !takesRevisions(model.sight.settings)) return
+  const revision = await fetchRevision(model.sight.shell).catch(asFailure)
+  if (!('texts' in revision) || isInForce(dir, revision)) return
+  findings.differ(
+    1,
+    `${FLEET_FOLDER}/ differs from the configuration in force. Run "windrose apply ${FLEET_FOLDER}/${FLEET_FILE}", or "windrose config pull ${FLEET_FOLDER}"`,
+  )
+}
+
 /** A machine has joined or left when the zones and all members know it. */
 function rememberProgress(
   { members }: Survey,
   { running, departures }: MemberPlan,
   moves: readonly PublishedMove[],
+  tokens: TokenPlan,
 ): void {
   const isKnown = (member: Member): boolean => moves.some((move) => move.member === member)
   for (const machine of running) {
     const { member, folder, phase } = machine
     writeProgress(folder, {
-      agreed: compareFiles(machine).agreed,
+      agreed: { ...compareFiles(machine).agreed, ...tokens.agreed.get(machine) },
       sent: {},
       phase: phase === 'joining' && !isKnown(member) ? phase : undefined,
     })

@@ -11,9 +11,8 @@ import {
   readCertificates,
   withoutCertificates,
 } from '../folder/authorities.ts'
-import { CA_FILE } from '../folder/layout.ts'
+import { CA_FILE, pathOf } from '../folder/layout.ts'
 import { certifiedNames } from '../folder/read-folder.ts'
-import { pathOf } from '../remote/look.ts'
 import { type Files, fetchFiles, fileOf, textIn } from '../remote/transfer.ts'
 import type { Renewal } from '../steps/work.ts'
 import type { SeenMachine } from './survey.ts'

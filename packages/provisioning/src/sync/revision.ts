@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
-import { octetsOfText } from '@windrose/config'
+import { layOutRevision, octetsOfText, packBareRevision } from '@windrose/config'
 import { CommandFailure, userName } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import type { PublishedMove } from '../folder/edits/change-settings.ts'
@@ -37,6 +37,20 @@ export async function fetchRevision(shell: Shell): Promise<Revision> {
   }
 }
 
+/** Whether gslb/ has the lines of a revision, in any order. A pull writes its own comments at the top. */
+export function isInForce(dir: string, { texts }: Revision): boolean {
+  const packed = packBareRevision(join(dir, FLEET_FOLDER, FLEET_FILE))
+  if ('problems' in packed) return false
+  const { main, others } = layOutRevision(packed)
+  const own = new Map([...others, [FLEET_FILE, main]])
+  const bodyOf = (text = ''): string => linesOf(text.replace(/^(#.*\r?\n)+/, ''))
+  return own.size === texts.size && [...own].every(([name, text]) => bodyOf(text) === bodyOf(texts.get(name)))
+}
+
+function linesOf(text: string): string {
+  return text.split(/\r?\n/).filter(Boolean).sort().join('\n')
+}
+
 interface Edited {
   readonly moves: readonly PublishedMove[]
   /** The new texts. */
@@ -69,7 +83,6 @@ export function editRevision(
       return { ...move, ...changeSettings({ files: { change }, dir: '.', zone }, move, others), needsApply }
     })
   // The records of a namesake are removed and added again, which may only move them.
-  const linesOf = (text: string): string => text.split('\n').filter(Boolean).sort().join('\n')
   const changed = new Map(
     [...edited].filter(([file, text]) => text !== texts.get(file) && linesOf(text) !== linesOf(texts.get(file)!)),
   )

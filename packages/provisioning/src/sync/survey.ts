@@ -15,9 +15,9 @@ import { machineOf } from '../folder/member.ts'
 import { type Fleet, isServer, membersOf } from '../folder/read-folder.ts'
 import { identitiesOf, keysIn } from '../folder/removed-keys.ts'
 import { recordFileIn, UNFINISHED } from '../folder/setup-record.ts'
-import { type Offer, offerPackage } from '../remote/debian-package.ts'
 import type { Logins } from '../remote/logins.ts'
 import { look, type Sight, sideBySide } from '../remote/look.ts'
+import type { Offer, Package } from '../remote/offer.ts'
 import { textIn } from '../remote/transfer.ts'
 import { BEHIND_NAT } from '../setup/check-server.ts'
 
@@ -53,10 +53,10 @@ type Visitor = (
   paths: readonly string[],
 ) => Promise<Pick<SeenMachine, 'sight' | 'offer'>>
 
-export function visitBySsh(logins: Logins, offered: Uint8Array | undefined): Visitor {
+export function visitBySsh(logins: Logins, offered: Package | undefined): Visitor {
   return async (hosts, forbidden, paths) => {
     const shell = await logins.open(hosts, forbidden)
-    return { sight: await look(shell, paths), offer: offered && (await offerPackage(shell, offered)) }
+    return { sight: await look(shell, paths), offer: await offered?.offerTo(shell) }
   }
 }
 
@@ -117,7 +117,7 @@ function hostsOf({ name, member }: Machine): string[] {
   return [name, ...(member.addresses ?? []).map(({ address }) => address)]
 }
 
-/** Every look fetches these files, so a geo database is left out. */
+/** Every look fetches these files, so a geo database is compared only by its hash. */
 export function comparedFiles({ folder }: Filed): readonly FolderFile[] {
   return readMachineFolder(folder).files.filter(({ source }) => statSync(source).size <= COMPARED_MEGABYTES * 2 ** 20)
 }

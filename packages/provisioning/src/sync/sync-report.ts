@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
-import { print, printJson, printNote, table } from '@windrose/terminal'
+import { ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
 import { printCount } from '@windrose/text'
+import type { Derivation } from '../folder/derived/server-folder.ts'
 import { printSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
 import type { Findings } from './findings.ts'
 import type { Plan } from './plan.ts'
@@ -12,7 +13,7 @@ interface Output {
 }
 
 /** Shows what was seen, and what will be done. */
-export function printPlan({ members, departures, steps, findings }: Plan, { json, dryRun }: Output): void {
+export function printPlan({ members, departures, steps, findings, model }: Plan, { json, dryRun }: Output): void {
   if (json && dryRun) {
     printBody(steps, findings)
     return
@@ -29,7 +30,9 @@ export function printPlan({ members, departures, steps, findings }: Plan, { json
   if (before.length > 0)
     show(`\nBefore you go on:\n${before.map(({ text }) => text.replaceAll(/^/gm, '  ')).join('\n')}`)
   const tasks = steps.filter(({ task }) => task !== undefined)
-  show(`\nSteps, on one machine at a time:\n${tasks.map((one, i) => `  ${i + 1}. ${titleOf(one)}`).join('\n')}\n`)
+  show(
+    `\nSteps${model === undefined ? '' : ', on one machine at a time'}:\n${tasks.map((one, i) => `  ${i + 1}. ${titleOf(one)}`).join('\n')}\n`,
+  )
   if (dryRun) printUsersSteps(steps)
   printFindings(findings, dryRun ? 'error' : 'warning')
 }
@@ -41,11 +44,26 @@ export function printOutcome(steps: readonly Step[], findings: Findings, { json 
     return
   }
   const done = steps.filter(({ task }) => task !== undefined).length
+  const { differences } = findings
+  const differing =
+    differences === 0 ? '' : `, but ${printCount(differences, 'file')} ${differences === 1 ? 'differs' : 'differ'}`
   if (done > 0) print('')
   printUsersSteps(steps)
   printFindings(findings, 'error')
   if (findings.obstacles.length > 0) print(`not finished: ${printCount(done, 'step')} done`)
-  else print(done > 0 ? `${printCount(done, 'step')} done` : 'nothing to do on the machines')
+  else print((done > 0 ? `${printCount(done, 'step')} done` : 'nothing to do on the machines') + differing)
+}
+
+/** Shows what `--folder-only` has done, and returns the exit code. */
+export function printDerivation(derivation: Derivation, { json }: Output): ExitCode {
+  const [{ written, errors }, notes] = [derivation, [...derivation.differences, ...derivation.notes]]
+  if (json) printJson({ steps: [], notes, errors, files: written })
+  else {
+    for (const note of notes) printNote(`note: ${note}`)
+    for (const error of errors) printNote(`error: ${error}`)
+    print(written.length === 0 ? 'nothing to do in the folder' : written.map((name) => `wrote ${name}`).join('\n'))
+  }
+  return errors.length === 0 ? ExitCode.done : ExitCode.refused
 }
 
 function stateOf({ phase, sight, failure }: Machine): string {

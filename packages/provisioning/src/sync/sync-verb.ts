@@ -1,20 +1,26 @@
 import { CommandFailure, confirm, type ExitCode, pause, progress } from '@windrose/terminal'
+import { derive } from '../folder/derived/derive.ts'
+import type { Derivation } from '../folder/derived/server-folder.ts'
 import { readFolder } from '../folder/read-folder.ts'
-import { readPackage } from '../remote/debian-package.ts'
 import { type Logins, withLogins } from '../remote/logins.ts'
+import { readPackage } from '../remote/package.ts'
 import type { Step } from '../steps/step.ts'
+import { isAmongChosen, readChoices } from './files/choices.ts'
+import { fetchChosen, refuseUnknown } from './files/fetch-chosen.ts'
 import { followPlan } from './follow-plan.ts'
 import { makePlan, type Plan } from './plan.ts'
 import type { Permits } from './plan-members.ts'
 import type { AskZones } from './resolvers.ts'
-import { surveyFleet, visitBySsh } from './survey.ts'
-import { printOutcome, printPlan } from './sync-report.ts'
+import { type Survey, surveyFleet, visitBySsh } from './survey.ts'
+import { printDerivation, printOutcome, printPlan } from './sync-report.ts'
 import { TaskRunner } from './task-runner.ts'
 import { STEADY_MS } from './until-back.ts'
 
 interface SyncInput extends Permits {
   readonly dir: string
   readonly package?: string
+  readonly allowBrokenChain?: boolean
+  readonly folderOnly?: boolean
   readonly dryRun?: boolean
   readonly yes?: boolean
   readonly json?: boolean
@@ -30,13 +36,26 @@ export function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
 
 async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones): Promise<ExitCode> {
   const fleet = readFolder(input.dir)
+  const choices = readChoices(input.dir, input)
+  const deriveCopies = (): Derivation => derive(fleet, { isRemoved: (name) => isAmongChosen(choices.remove, name) })
+  if (input.folderOnly) return printDerivation(deriveCopies(), input)
   if (fleet.isTrial)
     throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
   const offered = input.package === undefined ? undefined : readPackage(input.package)
   const passed: Step[] = []
+  const survey = (): Promise<Survey> => surveyFleet(fleet, visitBySsh(logins, offered))
+  if (Object.values(choices).flat().length > 0) {
+    const seen = await survey()
+    refuseUnknown(seen, choices)
+    if (!input.dryRun) await fetchChosen(seen, choices.fetch)
+  }
+  const derivation = deriveCopies()
   const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
     progress('looking at the machines')
-    const plan = await makePlan(await surveyFleet(fleet, visitBySsh(logins, offered)), input, askZones)
+    const plan = await makePlan(await survey(), { ...input, ...choices }, askZones)
+    for (const note of derivation.differences) plan.findings.differ(1, note)
+    plan.findings.notes.push(...derivation.notes)
+    for (const error of derivation.errors) plan.findings.block(error)
     // An interrupted run may have restarted a machine a moment ago.
     const mayHeal = retries > 0 && plan.findings.unwell.length > 0 && !hasTasks(plan)
     return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
@@ -56,7 +75,7 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
     const refusal = round === 0 ? undefined : await refuseRound(round, input)
     const failures = refusal
       ? [new CommandFailure(refusal)]
-      : await followPlan(plan, new TaskRunner(plan, offered), passed)
+      : await followPlan(plan, new TaskRunner(plan, offered, input.allowBrokenChain), passed)
     if (failures.length === 0) continue
     findings.obstacles.push(...failures)
     printOutcome(passed, findings, input)

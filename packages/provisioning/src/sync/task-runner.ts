@@ -1,15 +1,14 @@
 import { printBuild } from '@windrose/api'
 import { asFailure, CommandFailure } from '@windrose/terminal'
-import { readMachineFolder, Unit } from '../folder/machine-folder.ts'
+import { Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import { withPort } from '../folder/read-answers.ts'
 import { type FolderMember, isServer } from '../folder/read-folder.ts'
-import { installPackage } from '../remote/debian-package.ts'
-import { BASELINE_FILE, type Baseline, baselineOf, pathOf, readStatus } from '../remote/look.ts'
+import { BASELINE_FILE, type Baseline, baselineOf, readStatus } from '../remote/look.ts'
+import type { Package } from '../remote/offer.ts'
 import { quote } from '../remote/ssh-session.ts'
-import { loadFiles } from '../remote/transfer.ts'
 import type { Task } from '../steps/step.ts'
-import { noteSending } from './edited-files.ts'
+import { updateFiles, updateTokens } from './files/update-files.ts'
 import {
   RESTART_STORE,
   replaceFiles,
@@ -28,11 +27,14 @@ const REACH_MS = 30_000
 /** Does the tasks of one plan. */
 export class TaskRunner {
   readonly #plan: Plan
-  readonly #package: Uint8Array | undefined
+  readonly #package: Package | undefined
+  readonly #allowsBrokenChain: boolean
   /** The members that are set up by now. */
   readonly #running: SeenMachine[]
+  readonly #storeSetups: Promise<void>[] = []
 
-  constructor(plan: Plan, offered: Uint8Array | undefined) {
+  constructor(plan: Plan, offered: Package | undefined, allowsBrokenChain = false) {
+    this.#allowsBrokenChain = allowsBrokenChain
     this.#plan = plan
     this.#package = offered
     this.#running = [...plan.running]
@@ -70,29 +72,38 @@ export class TaskRunner {
       case 'install':
         return this.#disturb(machine, () => this.#install(machine))
       case 'update':
-        return this.#disturb(machine, () => update(machine, task.paths))
+        return this.#disturb(machine, () => updateFiles(machine, task.update, this.#allowsBrokenChain))
+      case 'tokens':
+        return updateTokens(machine, task.update)
       case 'add authority':
       case 'drop authority':
         return replaceFiles(machine, await authority!.bundleFor(machine, task.kind === 'add authority'))
       case 'renew store':
         return this.#disturb(machine, async () =>
-          replaceFiles(machine, await authority!.certify(machine, 'store'), [RESTART_STORE]),
+          replaceFiles(machine, await authority!.certify(machine, 'store'), { commands: [RESTART_STORE] }),
         )
       case 'renew api':
         return this.#disturb(machine, async () => replaceFiles(machine, await authority!.certify(machine, 'api')))
     }
   }
 
-  async #setUp(machine: SeenMachine): Promise<void> {
-    const { sight, offer } = machine
-    if (offer !== undefined && offer.effect !== 'none') await installPackage(sight.shell, this.#package!, offer)
-    await setUpMachine(machine, this.#plan)
-    this.#running.push(machine)
+  #setUp(machine: SeenMachine): Promise<void> {
+    const { sight, offer, member } = machine
+    const work = async (): Promise<void> => {
+      if (offer !== undefined && offer.effect !== 'none') await this.#package!.installOn(sight.shell, offer)
+      // Every other machine needs a store to start.
+      if (member.store === undefined) await Promise.allSettled(this.#storeSetups)
+      await setUpMachine(machine, this.#plan)
+      this.#running.push(machine)
+    }
+    const done = work()
+    if (member.store !== undefined) this.#storeSetups.push(done)
+    return done
   }
 
   /** The package is installed even if its server does not take over. */
   async #install({ member, offer, sight: { shell } }: SeenMachine): Promise<void> {
-    const said = await installPackage(shell, this.#package!, offer!)
+    const said = await this.#package!.installOn(shell, offer!)
     await shell.change(startCommand(member))
     const status = isServer(member) ? await readStatus(shell) : undefined
     if (status !== undefined && printBuild(status) !== String(await shell.read('windrose --version')).trim())
@@ -161,18 +172,4 @@ export class TaskRunner {
     const own = await readStatus(machine.sight.shell)
     return { own, other: own?.problems.length ? await askOthers() : undefined }
   }
-}
-
-/** A server notices new tokens by itself. */
-function update(machine: SeenMachine, paths: readonly string[]): Promise<void> {
-  const { member, folder, sight } = machine
-  const files = readMachineFolder(folder).files.filter(({ path }) => paths.includes(path))
-  const units = files.flatMap(({ path, unit }) => (path === pathOf(sight.settings.control?.tokens) ? [] : unit))
-  const commands = [
-    ...(units.includes(Unit.store) ? [RESTART_STORE] : []),
-    units.includes(Unit[member.kind]) ? restartCommand(member) : startCommand(member),
-  ]
-  const loaded = loadFiles(files)
-  noteSending(machine, loaded)
-  return replaceFiles(machine, loaded, commands)
 }

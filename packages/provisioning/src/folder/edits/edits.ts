@@ -51,6 +51,7 @@ export interface WrittenSettings {
   readonly geo?: { readonly networks?: unknown }
   readonly server?: { readonly nsid?: unknown; readonly proxy_protocol?: { readonly listen?: unknown } }
   readonly listen?: readonly string[]
+  readonly notify?: unknown
   readonly revisions?: unknown
   readonly state_dir?: unknown
   readonly control?: { readonly tokens?: string; readonly cert_file?: string; readonly key_file?: string }
@@ -79,4 +80,9 @@ export function parseSettings(file: string, text: string = readTextFile(file)): 
 
 export function storesOf({ health }: WrittenSettings): readonly string[] {
   return (Array.isArray(health?.stores) ? health.stores : []).map((store) => store?.url ?? store)
+}
+
+/** Otherwise a server's own fleet settings are those in force, and other tools deploy them. */
+export function takesRevisions({ revisions }: WrittenSettings): boolean {
+  return revisions === 'on' || revisions === true
 }

@@ -1,18 +1,19 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { readDocument } from '@windrose/config'
-import { fromInside, storeUrl } from '../folder/addresses.ts'
-import { changeOptions } from '../folder/edits/change-machine.ts'
-import { parseSettings, storesOf } from '../folder/edits/edits.ts'
-import { digestOf } from '../folder/file-content.ts'
-import { CA_FILE, KEY_FILE, OWN_FILE } from '../folder/layout.ts'
-import { AGENT_PATH } from '../folder/machine-folder.ts'
-import { adaptOwnFile, modelIn, ownFilesOf } from '../folder/new-folder.ts'
-import { type FolderServer, isServer } from '../folder/read-folder.ts'
-import { REMOVED_FILE } from '../folder/removed-keys.ts'
-import { STORE_FILE } from '../folder/store-files.ts'
-import { pathOf } from '../remote/look.ts'
+import { octetsOfText, readDocument } from '@windrose/config'
+import { fromInside, storeUrl } from '../../folder/addresses.ts'
+import { printTokenList } from '../../folder/derived/token-list.ts'
+import { changeOptions } from '../../folder/edits/change-machine.ts'
+import { parseSettings, storesOf, takesRevisions } from '../../folder/edits/edits.ts'
+import { digestOf } from '../../folder/file-content.ts'
+import { CA_FILE, KEY_FILE, OWN_FILE, pathOf } from '../../folder/layout.ts'
+import { AGENT_PATH, isLitter, readMachineFolder } from '../../folder/machine-folder.ts'
+import { adaptOwnFile, modelIn, ownFilesOf } from '../../folder/new-folder.ts'
+import { type FolderServer, isServer } from '../../folder/read-folder.ts'
+import { REMOVED_FILE } from '../../folder/removed-keys.ts'
+import { FLEET_FILE, withPulledHeader } from '../../folder/revision/pulled-header.ts'
+import { STORE_FILE } from '../../folder/store-files.ts'
 import {
   type CarriedFile,
   type Files,
@@ -21,10 +22,12 @@ import {
   fileOf,
   loadFiles,
   textIn,
-} from '../remote/transfer.ts'
-import { compareFiles } from './edited-files.ts'
-import type { Plan } from './plan.ts'
-import { comparedFiles, type SeenMachine } from './survey.ts'
+} from '../../remote/transfer.ts'
+import type { Plan } from '../plan.ts'
+import { fetchRevision } from '../revision.ts'
+import type { SeenMachine } from '../survey.ts'
+import { compareFiles } from './compare-files.ts'
+import { tokensFor } from './plan-tokens.ts'
 
 /** These say whom the fleet trusts, so no folder has a say in them. */
 const OF_FLEET = [KEY_FILE, CA_FILE, REMOVED_FILE]
@@ -34,24 +37,26 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
   const [{ member }, { model }] = [machine, plan]
   if (model === undefined) return new Map()
   const [{ shell }, server] = [model.sight, model.member as FolderServer]
-  // An edit that the model is about to get, such as a revoked token, must reach the new machine too.
+  // An edit that the model is about to get must reach the new machine too.
   const due = compareFiles(model).edited.filter((path) =>
     isServer(member) ? path.startsWith('windrose/') : path === CA_FILE,
   )
   const installed = new Map([
     ...(isServer(member) ? await fetchInstalled(shell) : []),
     ...(await fetchFiles(shell, [OWN_FILE, ...OF_FLEET])),
-    ...loadFiles(comparedFiles(model).filter(({ path }) => due.includes(path))),
+    ...loadFiles(readMachineFolder(model.folder).files.filter(({ path }) => due.includes(path))),
+    ...(isServer(member) ? await fetchInForce(model) : []),
   ])
   const living = { server, file: `/etc/${OWN_FILE} on ${model.name}`, text: textIn(installed, OWN_FILE) }
   const settings = parseSettings(living.file, living.text)
   const own = [living, ...(isServer(member) ? [modelIn(machine.folder, member)] : [])]
     .flatMap(ownFilesOf)
     .map((path) => `windrose/${path}`)
-  const always = [...OF_FLEET, pathOf(settings.control?.tokens)]
   const shared = new Map(
     [...installed].filter(
-      ([path]) => always.includes(path) || !(own.includes(path) || isOnlyHere(machine, path, files.get(path), plan)),
+      ([path]) =>
+        OF_FLEET.includes(path) ||
+        !(own.includes(path) || path.split('/').some(isLitter) || isOnlyHere(machine, path, files.get(path), plan)),
     ),
   )
 
@@ -65,6 +70,8 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
       fileOf(newer.reduce((text, url) => changeOptions(text, url, true), textIn(files, AGENT_PATH))),
     )
   }
+  const tokens = pathOf(settings.control?.tokens)
+  if (tokens !== undefined) shared.set(tokens, fileOf(printTokenList(tokensFor(machine, plan.foundTokens))))
   const [filed, present] = [modelIn(model.folder, server), living].map((one) => adaptOwnFile(one, member, false).text)
   shared.set(OWN_FILE, fileOf(repeatEdits(textIn(files, OWN_FILE), filed!, present!)))
   const withStore = [model, ...plan.serving].find((one) => one.member.store !== undefined)
@@ -73,6 +80,19 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
   return shared.set(
     STORE_FILE,
     fileOf(`${[textIn(files, STORE_FILE).replaceAll(USERS, '').trimEnd(), ...users].join('\n')}\n`),
+  )
+}
+
+/** The model's own copy of the fleet settings may be that of its first day. Empty if that copy is in force. */
+async function fetchInForce({ sight: { shell, settings } }: SeenMachine): Promise<Files> {
+  if (settings.include !== FLEET_FILE || !takesRevisions(settings)) return new Map()
+  const { body, texts } = await fetchRevision(shell)
+  const contentOf = (name: string, text: string): Uint8Array =>
+    octetsOfText(name === FLEET_FILE ? withPulledHeader(text, body) : text)
+  return new Map(
+    body.content === null
+      ? []
+      : [...texts].map(([name, text]) => [`windrose/${name}`, { content: contentOf(name, text) }]),
   )
 }
 

@@ -1,0 +1,72 @@
+import { existsSync } from 'node:fs'
+import { CommandFailure } from '@windrose/terminal'
+import { stringify } from 'yaml'
+import { addItem, removeItem, removeKey } from '../edits/edit-yaml.ts'
+import { parseSettings } from '../edits/edits.ts'
+import { hashOctets } from '../file-content.ts'
+
+/** An entry of `notify`. `windrose check` judges its keys. */
+export type Receiver = Readonly<Record<string, unknown>>
+
+/** The receivers of all servers. Undefined if the file is missing. Throws a CommandFailure. */
+export function readReceivers(file: string): readonly Receiver[] | undefined {
+  if (!existsSync(file)) return undefined
+  const { notify, ...others } = parseSettings(file)
+  const receivers = notify ?? []
+  const isEntry = (one: unknown): boolean => typeof one === 'object' && one !== null && !Array.isArray(one)
+  if (Object.keys(others).length > 0 || !Array.isArray(receivers) || !receivers.every(isEntry))
+    throw new CommandFailure(
+      `${file}: expected only "notify", with a list of receivers. Correct it first; nothing has changed`,
+    )
+  if (receivers.some(({ format }) => format === 'heartbeat'))
+    throw new CommandFailure(
+      `${file} has a heartbeat, which must tell of one server: move it to "notify" in that server's windrose.yaml; nothing has changed`,
+    )
+  return receivers
+}
+
+/** The same for the same keys and values, in any order. A URL may be a secret, so this is a hash. */
+export function idOfReceiver(receiver: unknown): string {
+  return hashOctets(Buffer.from(stringify(receiver ?? null, { sortMapEntries: true }))).slice(0, 16)
+}
+
+/**
+ * Repeats in a server's windrose.yaml what has changed in the shared receivers, which had the ids `before`. The server's own entries
+ * stay, and so does an entry that was edited or deleted there.
+ */
+export function followReceivers(
+  file: string,
+  text: string,
+  before: readonly string[],
+  shared: readonly Receiver[],
+): string {
+  const [own, now] = [listReceiverIds(file, text), shared.map(idOfReceiver)]
+  const gone = own.flatMap((id, i) => (before.includes(id) && !now.includes(id) ? i : []))
+  const added = shared.filter((_, i) => ![...own, ...before, ...now.slice(0, i)].includes(now[i]!)).map(printReceiver)
+  if (gone.length + added.length === 0) return text
+  if (own.length > gone.length) {
+    const rest = gone.reduceRight((edited, i) => removeItem(edited, ['notify'], i), text)
+    return added.reduce((edited, one) => addItem(edited, ['notify'], one), rest)
+  }
+  const rest = removeKey(text, ['notify']).trimEnd()
+  return `${rest}\n${added.length === 0 ? '' : `\nnotify:\n${added.map((one) => `  - ${one}\n`).join('')}`}`
+}
+
+export function listReceiverIds(file: string, text: string): string[] {
+  const { notify } = parseSettings(file, text)
+  return Array.isArray(notify) ? notify.map(idOfReceiver) : []
+}
+
+/** The text of the shared file. */
+export function printReceivers(receivers: readonly Receiver[]): string {
+  return `# The receivers of all servers. A file that one names, such as its url_file, belongs in this folder.
+# After a change: windrose fleet sync
+notify:${receivers.map((one) => `\n  - ${printReceiver(one)}`).join('')}\n`
+}
+
+/** As YAML on one line. */
+function printReceiver(receiver: Receiver): string {
+  const options = { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false, version: '1.1' } as const
+  const text = stringify(receiver, options).trimEnd()
+  return text.includes('\n') ? JSON.stringify(receiver) : text
+}

@@ -1,0 +1,168 @@
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { reasonOf, replaceFileSync } from '@windrose/system'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { printFirst, printList } from '@windrose/text'
+import { parseSettings, takesRevisions } from '../edits/edits.ts'
+import { digestOf } from '../file-content.ts'
+import { OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
+import { readProgress, writeProgress } from '../machine-progress.ts'
+import { followReceivers, idOfReceiver, listReceiverIds, type Receiver } from './derive-receivers.ts'
+import { copyPathOf, isSetting, type Source, sharedFolderIn } from './sources.ts'
+import {
+  describeLoss,
+  followTokens,
+  isUpToDate,
+  listMissing,
+  listUnequal,
+  NO_TOKENS,
+  printTokenList,
+  readTokenList,
+  type TokenList,
+} from './token-list.ts'
+
+/** What `derive` has done and found. Files are relative to the folder. */
+export interface Derivation {
+  readonly written: string[]
+  /** Of the copies that were edited, and keep their own content. */
+  readonly differences: string[]
+  readonly notes: string[]
+  readonly errors: string[]
+}
+
+/** The copies in the folder of one server. */
+export class ServerFolder {
+  readonly name: string
+  /** Undefined if it has its tokens outside its folder, or none. */
+  readonly tokenPath: string | undefined
+  readonly tokens: TokenList
+  readonly takesRevisions: boolean
+  readonly #dir: string
+  readonly #done: Derivation
+  readonly #derived: Record<string, string>
+  readonly #agreed: Readonly<Record<string, string>>
+  #receivers: readonly string[]
+
+  constructor(dir: string, name: string, done: Derivation) {
+    const settings = parseSettings(join(dir, name, OWN_FILE))
+    const { agreed, derived, receivers } = readProgress(join(dir, name))
+    this.name = name
+    this.tokenPath = pathOf(settings.control?.tokens)
+    this.tokens = this.tokenPath === undefined ? NO_TOKENS : readTokenList(join(dir, name, this.tokenPath))
+    this.takesRevisions = takesRevisions(settings)
+    this.#dir = dir
+    this.#done = done
+    this.#derived = { ...derived }
+    this.#agreed = agreed
+    this.#receivers = receivers
+  }
+
+  get sourceNames(): readonly string[] {
+    return Object.keys(this.#derived)
+  }
+
+  /** True also before the first derivation. */
+  hasEditedTokens(sourceName: string): boolean {
+    return (
+      this.tokenPath === undefined ||
+      this.#digestOf(`${this.name}/${this.tokenPath}`) !== (this.#derived[sourceName] ?? '')
+    )
+  }
+
+  /** `sourceDigest` is that of the shared file before this run. */
+  followTokens(sourceName: string, source: TokenList, sourceDigest: string): void {
+    if (this.tokenPath === undefined) return
+    const copy = `${this.name}/${this.tokenPath}`
+    const wanted = followTokens(this.tokens, source, this.hasEditedTokens(sourceName))
+    const gained = listMissing(this.tokens, wanted)
+    // If the copy has changed and its source has not, somebody has deleted them there.
+    const isDeleted =
+      this.#digestOf(copy) !== undefined &&
+      this.hasEditedTokens(sourceName) &&
+      sourceDigest === this.#derived[sourceName]
+    if (gained.length > 0 && isDeleted) this.#done.errors.push(describeLoss(copy, gained))
+    else if (gained.length > 0 && this.#digestOf(copy) !== undefined)
+      this.#done.notes.push(`${copy} gets the token ${printFirst(gained, 10)} from ${sourceName}`)
+    if (!isUpToDate(this.tokens, wanted)) write(this.#dir, copy, printTokenList(wanted), 0o644, this.#done)
+    const own = listUnequal(wanted, source)
+    if (own.length === 0) this.#derived[sourceName] = this.#digestOf(copy) ?? ''
+    else
+      this.#done.differences.push(
+        `${copy} has another token ${printList(own)} than ${sourceName}. Delete the wrong entry`,
+      )
+  }
+
+  followReceivers(shared: readonly Receiver[]): void {
+    const [copy, file] = [`${this.name}/${OWN_FILE}`, join(this.#dir, this.name, OWN_FILE)]
+    const before = readTextFile(file)
+    const text = followReceivers(file, before, this.#receivers, shared)
+    const has = listReceiverIds(file, text)
+    if (text !== before) write(this.#dir, copy, text, statSync(file).mode & 0o777, this.#done)
+    this.#receivers = shared.map(idOfReceiver)
+    const lacking = this.#receivers.flatMap((id, i) => (has.includes(id) ? [] : `${i + 1}`))
+    if (lacking.length > 0)
+      this.#done.differences.push(
+        `${copy} lacks receiver ${printList(lacking)} of ${sharedFolderIn(this.#dir)}/${RECEIVERS_FILE}, or has changed it. Make "notify" agree in both`,
+      )
+  }
+
+  followFiles(sources: readonly Source[]): void {
+    const edited = sources.filter((source) => !this.#follow(source))
+    if (edited.length === 0) return
+    const [copies, names] = [edited.map(({ path }) => `${this.name}/${path}`), edited.map(({ name }) => name)]
+    this.#done.differences.push(
+      `${printList(copies)} ${copies.length === 1 ? 'differs' : 'differ'} from ${printList(names)}, so ${this.name} keeps its own. ` +
+        'To end that, delete the copy, or copy it over the original',
+    )
+  }
+
+  /** False if the copy was edited. */
+  #follow({ name, path, isExecutable }: Source): boolean {
+    const [copy, content] = [`${this.name}/${path}`, readFileSync(join(this.#dir, name))]
+    const [present, digest] = [this.#digestOf(copy), digestOf(content)]
+    const isOwn = ![undefined, digest, this.#derived[name]].includes(present)
+    if (isOwn && !(isSetting(name) && this.#isOfEarlierRelease(path, name))) {
+      this.#derived[name] ??= ''
+      return false
+    }
+    const gainsMode = (): boolean => isExecutable && (statSync(join(this.#dir, copy)).mode & 0o100) === 0
+    if (present !== digest || gainsMode())
+      write(this.#dir, copy, content, isSetting(name) ? 0o644 : isExecutable ? 0o700 : 0o600, this.#done)
+    this.#derived[name] = digest
+    return true
+  }
+
+  /** Earlier releases left the copies of gslb/ as on the first day, with other comments at the top. The machine has such a copy too. */
+  #isOfEarlierRelease(path: string, name: string): boolean {
+    if (this.#derived[name] !== undefined) return false
+    const copy = `${this.name}/${path}`
+    const bodyOf = (file: string): string => readTextFile(join(this.#dir, file)).replace(/^(#.*\n)+/, '')
+    return this.#digestOf(copy) === this.#agreed[path] || (name.endsWith('.yaml') && bodyOf(copy) === bodyOf(name))
+  }
+
+  /** Forgets a source, and deletes its copy unless that was edited. */
+  drop(name: string): void {
+    const copy = `${this.name}/${copyPathOf(this.#dir, name)}`
+    if (this.#digestOf(copy) === this.#derived[name]) rmSync(join(this.#dir, copy))
+    delete this.#derived[name]
+  }
+
+  save(): void {
+    writeProgress(join(this.#dir, this.name), { derived: this.#derived, receivers: this.#receivers })
+  }
+
+  #digestOf(name: string): string | undefined {
+    const file = join(this.#dir, name)
+    return existsSync(file) ? digestOf(readFileSync(file)) : undefined
+  }
+}
+
+export function write(dir: string, name: string, content: string | Uint8Array, mode: number, done: Derivation): void {
+  try {
+    mkdirSync(dirname(join(dir, name)), { recursive: true })
+    replaceFileSync(join(dir, name), content, { mode })
+    done.written.push(name)
+  } catch (error) {
+    throw new CommandFailure(`cannot write ${join(dir, name)}: ${reasonOf(error)}`)
+  }
+}

@@ -1,0 +1,58 @@
+import { existsSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { outlineFile } from '@windrose/config'
+import { CommandFailure } from '@windrose/terminal'
+import { FLEET_FOLDER, RECEIVERS_FILE, SHARED_FOLDER, TOKENS_FILE } from '../layout.ts'
+import { listFiles } from '../machine-folder.ts'
+import { FLEET_FILE } from '../revision/pulled-header.ts'
+
+/** A file that stands once in the folder. Each server's folder has a copy. */
+export interface Source {
+  /** In the folder, such as `shared/notify.url`. */
+  readonly name: string
+  /** Of the copy, below /etc. */
+  readonly path: string
+  readonly isExecutable: boolean
+}
+
+/** In the folder `dir`. An earlier release may have given that name to a server. */
+export function sharedFolderIn(dir: string): string {
+  return existsSync(join(dir, SHARED_FOLDER, 'windrose')) ? `operator/${SHARED_FOLDER}` : SHARED_FOLDER
+}
+
+/** The path below /etc of the copy of a source. */
+export function copyPathOf(dir: string, name: string): string {
+  return `windrose/${name.slice((isSetting(name) ? FLEET_FOLDER : sharedFolderIn(dir)).length + 1)}`
+}
+
+/** Whether a source is one of the fleet settings. Servers only start with those, and get later changes by `apply`. */
+export function isSetting(name: string): boolean {
+  return name.startsWith(`${FLEET_FOLDER}/`)
+}
+
+/** All but the tokens and the receivers, which are merged. Throws a CommandFailure. */
+export function listShared(dir: string): Source[] {
+  const top = sharedFolderIn(dir)
+  const merged = [TOKENS_FILE, RECEIVERS_FILE].map((name) => `${top}/${name}`)
+  return (existsSync(join(dir, top)) ? listFiles(dir, top) : []).flatMap(({ path: name, isExecutable }) =>
+    merged.includes(name) ? [] : { name, path: copyPathOf(dir, name), isExecutable },
+  )
+}
+
+/** The files that `apply` would take. Undefined if they are missing, or half edited. */
+export function listSettings(dir: string): Source[] | undefined {
+  const files = outlineFile(join(dir, FLEET_FOLDER, FLEET_FILE))?.listFiles()
+  return files?.flatMap((file) => {
+    const name = relative(dir, file).replaceAll('\\', '/')
+    return isSetting(name) && existsSync(file) ? { name, path: copyPathOf(dir, name), isExecutable: false } : []
+  })
+}
+
+/** Throws a CommandFailure if a shared file would take the place of another one. `taken` are paths below /etc. */
+export function refuseClash(shared: readonly Source[], taken: readonly string[]): void {
+  const clash = shared.find(({ path }) => taken.includes(path))
+  if (clash !== undefined)
+    throw new CommandFailure(
+      `${clash.name} would replace a server's own /etc/${clash.path}: rename it; nothing has changed`,
+    )
+}

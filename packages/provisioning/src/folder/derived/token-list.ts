@@ -1,0 +1,99 @@
+import { existsSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
+import { type KeptToken, printTokens, readTokens } from '@windrose/config'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { printFirst } from '@windrose/text'
+
+/** A file of tokens. */
+export interface TokenList {
+  readonly tokens: readonly KeptToken[]
+  /** The `idOf` each token that was revoked by name. They keep an older copy of the file from bringing it back. */
+  readonly revoked: readonly string[]
+}
+
+export const NO_TOKENS: TokenList = { tokens: [], revoked: [] }
+
+/** It is shorter than the hash, so that nothing takes it for a token that is still in the file. */
+export function idOf(sha256: string): string {
+  return sha256.slice(0, 16)
+}
+
+/** Earlier releases refuse unknown keys, so the file has these in comments. */
+const REVOKED = /^# revoked ([\da-f]{16})\b/gm
+
+/** Throws a CommandFailure. */
+export function parseTokenList(file: string, text: string): TokenList {
+  const tokens = readTokens(text)
+  if ('problem' in tokens) throw new CommandFailure(`${file}: ${tokens.problem}`)
+  // Somebody has put such a token back on purpose.
+  const present = new Set(tokens.map(({ sha256 }) => idOf(sha256)))
+  return { tokens, revoked: [...text.matchAll(REVOKED)].flatMap(([, id]) => (present.has(id!) ? [] : id!)) }
+}
+
+/** A missing file has no tokens. Throws a CommandFailure. */
+export function readTokenList(file: string): TokenList {
+  return existsSync(file) ? parseTokenList(file, readTextFile(file)) : NO_TOKENS
+}
+
+export function printTokenList({ tokens, revoked }: TokenList): string {
+  const header = '# Tokens of the control API, by their hashes. Made by "windrose keys token"\n'
+  return header + printTokens(tokens) + revoked.map((id) => `# revoked ${id}\n`).join('')
+}
+
+/** Revokes the token with this name. */
+export function withoutToken(list: TokenList, name: string): TokenList {
+  const ids = list.tokens.flatMap((token) => (token.name === name ? idOf(token.sha256) : []))
+  return mergeTokens([{ ...list, revoked: [...list.revoked, ...ids] }])
+}
+
+/** The tokens of all lists that none has revoked. Of two with the same hash or name, that of the earlier list stays. */
+export function mergeTokens(lists: readonly TokenList[]): TokenList {
+  const revoked = new Set(lists.flatMap((list) => list.revoked))
+  const [tokens, names, hashes] = [[] as KeptToken[], new Set<string>(), new Set<string>()]
+  for (const token of lists.flatMap((list) => list.tokens)) {
+    if (revoked.has(idOf(token.sha256)) || names.has(token.name) || hashes.has(token.sha256)) continue
+    tokens.push(token)
+    names.add(token.name)
+    hashes.add(token.sha256)
+  }
+  return { tokens, revoked: [...revoked].sort() }
+}
+
+/**
+ * What a copy becomes when it follows its source. It never loses a token that is not revoked. Where both have the same token with
+ * other rights, those of the copy stay if it `isEdited`.
+ */
+export function followTokens(copy: TokenList, source: TokenList, isEdited: boolean): TokenList {
+  const byHash = new Map(source.tokens.map((token) => [token.sha256, token]))
+  const names = new Set(copy.tokens.map(({ name }) => name))
+  const follow = (token: KeptToken): KeptToken => {
+    const newer = byHash.get(token.sha256)
+    return newer !== undefined && (newer.name === token.name || !names.has(newer.name)) ? newer : token
+  }
+  return mergeTokens([isEdited ? copy : { ...copy, tokens: copy.tokens.map(follow) }, source])
+}
+
+/** The names of the tokens that `list` has, and `other` lacks or has with other rights. */
+export function listUnequal(list: TokenList, other: TokenList): string[] {
+  const bare = ({ issued: _, ...token }: KeptToken): object => token
+  const byName = new Map(other.tokens.map((token) => [token.name, bare(token)]))
+  return list.tokens.flatMap((token) => (isDeepStrictEqual(bare(token), byName.get(token.name)) ? [] : token.name))
+}
+
+export function hasSameTokens(a: TokenList, b: TokenList): boolean {
+  return a.tokens.length === b.tokens.length && listUnequal(a, b).length === 0
+}
+
+/** The names of the tokens that `other` has, and `list` lacks. */
+export function listMissing(list: TokenList, other: TokenList): string[] {
+  const names = new Set(list.tokens.map(({ name }) => name))
+  return other.tokens.flatMap(({ name }) => (names.has(name) ? [] : name))
+}
+
+export function describeLoss(file: string, names: readonly string[]): string {
+  return `${file} had lost the token ${printFirst(names, 10)}, which still works, and has it again. To end a token, run "windrose keys revoke NAME"`
+}
+
+export function isUpToDate(list: TokenList, wanted: TokenList): boolean {
+  return hasSameTokens(list, wanted) && list.revoked.length === wanted.revoked.length
+}

@@ -1,0 +1,33 @@
+import { appendFileSync, existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { reasonOf } from '@windrose/system'
+import { printNote, readTextFile } from '@windrose/terminal'
+
+export const IGNORE_FILE = '.gitignore'
+
+/** These are patterns, so they also cover a machine that is added or removed later. */
+const IGNORED = `# The secrets and the machines of windrose. Only gslb/ belongs in git: back the rest up elsewhere.
+/operator/
+/shared/
+/*/windrose/
+/*/redis/
+/*/windrose-agent
+/*/sync.json
+*.token
+*.key
+*.private
+*.pem
+/windrose*.deb
+/windrose*.tar.gz
+`
+
+/** Keeps the secrets of a new folder out of git. A repository's own rules stay. */
+export function ignoreSecrets(dir: string): void {
+  const file = join(dir, IGNORE_FILE)
+  try {
+    const before = existsSync(file) ? readTextFile(file) : ''
+    if (!before.includes(IGNORED)) appendFileSync(file, before === '' ? IGNORED : `\n${IGNORED}`)
+  } catch (error) {
+    printNote(`warning: cannot write ${file} (${reasonOf(error)}). Add only gslb/ to git: the rest has secrets`)
+  }
+}

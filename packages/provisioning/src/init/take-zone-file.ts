@@ -1,0 +1,97 @@
+import { statSync } from 'node:fs'
+import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { reasonOf } from '@windrose/system'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { printCount, printList } from '@windrose/text'
+
+/** What a new zone keeps of the zone file of its former provider. Each record is one line with absolute names. */
+export interface TakenZone {
+  readonly kept: readonly string[]
+  readonly replaced: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/** Host names have no final dot. */
+interface NewZone {
+  readonly zone: string
+  readonly steered: readonly string[]
+  readonly nameServers: readonly string[]
+}
+
+const MEGABYTES_MAX = 4
+
+/** Throws a CommandFailure. */
+export function readZoneFile(file: string): string {
+  try {
+    if (statSync(file).size > MEGABYTES_MAX * 2 ** 20)
+      throw new Error(`it has more than ${MEGABYTES_MAX} MiB, so add its records to the new zone file yourself`)
+  } catch (error) {
+    throw new CommandFailure(`cannot use the zone file ${file}: ${reasonOf(error)}`)
+  }
+  return readTextFile(file)
+}
+
+/** Throws a CommandFailure if the file has errors, or is that of another zone. */
+export function takeZoneFile(file: string, text: string, { zone, steered, nameServers }: NewZone): TakenZone {
+  const { records, problems } = readMasterFile({ file, text, origin: readName(`${zone}.`) as Name })
+  const refuse = (line: number, what: string): CommandFailure =>
+    new CommandFailure(`${file}:${line}: ${what}. Correct the zone file, and run this again; nothing written`)
+  const error = problems.find(({ severity }) => severity === 'error')
+  if (error !== undefined) throw refuse(error.position.line, error.message)
+  if (records.length === 0) throw refuse(1, 'it has no records')
+  const stray = records.find((record) => !`.${ownerOf(record)}`.endsWith(`.${zone}`))
+  if (stray !== undefined) throw refuse(stray.position.line, `${ownerOf(stray)} is not in the zone ${zone}`)
+
+  const isReplaced = (record: FileRr): boolean => {
+    const [owner, { rtype }] = [ownerOf(record), record]
+    if (ADDRESS_TYPES.includes(rtype)) return steered.includes(owner) || nameServers.includes(owner)
+    return rtype === Rtype.SOA || (rtype === Rtype.NS && owner === zone)
+  }
+  const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
+  const kept = unsigned.filter((record) => !isReplaced(record))
+  const mailHosts = kept.flatMap((record) =>
+    record.rtype === Rtype.MX ? steered.filter((host) => namesHost(record, host)) : [],
+  )
+  const dropped = records.length - unsigned.length
+  return {
+    kept: kept.map(printRr),
+    replaced: unsigned.filter(isReplaced).map(printRr),
+    warnings: [
+      ...problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
+      ...(dropped === 0
+        ? []
+        : [`left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`]),
+      ...(mailHosts.length === 0
+        ? []
+        : [
+            `an MX record names ${printList([...new Set(mailHosts)])}, which is steered now, so mail would reach any site: give the mail server a name of its own`,
+          ]),
+    ],
+  }
+}
+
+const ADDRESS_TYPES: readonly number[] = [Rtype.A, Rtype.AAAA, Rtype.CNAME]
+/** The former provider has made these with its own keys, or for the former content. */
+const SIGNER_TYPES: readonly number[] = [
+  Rtype.RRSIG,
+  Rtype.NSEC,
+  Rtype.NSEC3,
+  Rtype.NSEC3PARAM,
+  Rtype.DNSKEY,
+  Rtype.CDS,
+  Rtype.CDNSKEY,
+  Rtype.ZONEMD,
+]
+
+function ownerOf({ owner }: FileRr): string {
+  return printName(owner).toLowerCase().slice(0, -1)
+}
+
+function namesHost(record: FileRr, host: string): boolean {
+  return printRr(record).toLowerCase().endsWith(` ${host}.`)
+}
+
+/** A guess without the list of public suffixes: `example.com` or `example.co.uk`. */
+export function isWholeDomain(zone: string): boolean {
+  return /^[^.]+\.([^.]+|(com?|net|org|ac|edu|gov|ne|or|me|ltd)\.[a-z]{2})$/.test(zone)
+}

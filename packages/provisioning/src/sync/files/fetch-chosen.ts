@@ -1,0 +1,98 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { reasonOf, replaceFileSync } from '@windrose/system'
+import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
+import { isSetting, sharedFolderIn } from '../../folder/derived/sources.ts'
+import { mergeTokens, parseTokenList, printTokenList, readTokenList } from '../../folder/derived/token-list.ts'
+import { digestOf } from '../../folder/file-content.ts'
+import { pathOf, TOKENS_FILE } from '../../folder/layout.ts'
+import { readProgress, writeProgress } from '../../folder/machine-progress.ts'
+import { isServer } from '../../folder/read-folder.ts'
+import { fetchPlain, textIn } from '../../remote/transfer.ts'
+import { isSetUp, type SeenMachine, type Survey } from '../survey.ts'
+import { type Choices, isAmongChosen, isChosen, namesOfFile } from './choices.ts'
+import { compareFiles, sourceOfCopy } from './compare-files.ts'
+
+/** Throws a CommandFailure if a choice names no file, as after a slip of the pen. */
+export function refuseUnknown({ fleet, members }: Survey, { send, fetch, remove }: Required<Choices>): void {
+  const installed = members
+    .filter(isSetUp)
+    .flatMap((machine) => [...machine.sight.hashes.keys()].flatMap((path) => namesOfFile(machine, path)))
+  const isFiled = (name: string): boolean => existsSync(join(fleet.dir, name))
+  const isInstalled = (name: string): boolean => installed.some((one) => isAmongChosen([name], one))
+  const refuse = (option: string, name: string | undefined, why: string): void => {
+    if (name !== undefined)
+      throw new CommandFailure(`${option} ${name}: ${why}; no machine has changed`, ExitCode.usage)
+  }
+  refuse(
+    '--send',
+    send.find((name) => !isFiled(name)),
+    'the folder has no such file',
+  )
+  refuse(
+    '--fetch',
+    fetch.find((name) => !isInstalled(name)),
+    'no machine that was reached has such a file',
+  )
+  refuse(
+    '--remove',
+    remove.find((name) => !isInstalled(name)),
+    'no machine that was reached has such a file',
+  )
+  refuse('--remove', remove.find(isFiled), 'the folder still has it, so delete it there first')
+}
+
+/**
+ * Copies the chosen files of the machines into the folder. One goes to shared/ if it is from there, if the choice says so, or if all
+ * servers have it. Rejects with a CommandFailure.
+ */
+export async function fetchChosen({ fleet: { dir }, members }: Survey, chosen: readonly string[]): Promise<void> {
+  const seen = members.filter(isSetUp)
+  const servers = members.filter(({ member }) => isServer(member))
+  const written = new Set<string>()
+  const write = (name: string, content: Uint8Array | string, isExecutable = false): void => {
+    if (written.has(name)) return
+    try {
+      mkdirSync(dirname(join(dir, name)), { recursive: true })
+      replaceFileSync(join(dir, name), content, { mode: isExecutable ? 0o700 : 0o600 })
+    } catch (error) {
+      throw new CommandFailure(`cannot write ${join(dir, name)}: ${reasonOf(error)}`)
+    }
+    written.add(name)
+    printNote(`wrote ${name}`)
+  }
+  for (const machine of seen) {
+    const { folder, sight } = machine
+    const { unclear, extra } = compareFiles(machine)
+    const paths = [...unclear, ...extra].filter((path) => isChosen(chosen, machine, path))
+    const agreed = { ...readProgress(folder).agreed }
+    for (const [path, { content, isExecutable }] of paths.length === 0 ? [] : await fetchPlain(sight.shell, paths)) {
+      const [own, shared] = namesOfFile(machine, path)
+      const source = sourceOfCopy(machine, path)
+      const isOnAll =
+        servers.length > 1 && servers.every((one) => one.sight?.hashes.get(path) === sight.hashes.get(path))
+      const isShared =
+        source === undefined
+          ? extra.includes(path) && (isOnAll || isAmongChosen(chosen, shared ?? ''))
+          : !isSetting(source)
+      if (isShared && shared !== undefined) write(shared, content, isExecutable)
+      write(own!, content, isExecutable)
+      agreed[path] = digestOf(content)
+    }
+    writeProgress(folder, { agreed })
+    fetchTokens(dir, machine, chosen, write)
+  }
+}
+
+function fetchTokens(
+  dir: string,
+  machine: SeenMachine,
+  chosen: readonly string[],
+  write: (name: string, text: string) => void,
+): void {
+  const path = pathOf(machine.sight.settings.control?.tokens)
+  if (path === undefined || !isChosen(chosen, machine, path)) return
+  const installed = parseTokenList(`/etc/${path} on ${machine.name}`, textIn(machine.sight.files, path))
+  for (const name of [`${sharedFolderIn(dir)}/${TOKENS_FILE}`, `${machine.name}/${path}`])
+    write(name, printTokenList(mergeTokens([installed, readTokenList(join(dir, name))])))
+}

@@ -1,0 +1,127 @@
+import { join, posix } from 'node:path'
+import { listLocalThings, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
+import { printFirst } from '@windrose/text'
+import { KEY_FILE, OWN_FILE } from '../../folder/layout.ts'
+import { AGENT_PATH } from '../../folder/machine-folder.ts'
+import { STORE_FILE } from '../../folder/store-files.ts'
+import type { Update } from '../../steps/work.ts'
+import type { Findings } from '../findings.ts'
+import type { MemberPlan } from '../plan-members.ts'
+import { type AuthorityChange, renewedPaths } from '../renewal.ts'
+import type { SeenMachine } from '../survey.ts'
+import { type Choices, isChosen, namesOfFile } from './choices.ts'
+import { compareFiles } from './compare-files.ts'
+
+interface Context extends Choices {
+  readonly findings: Findings
+  readonly authority: AuthorityChange | undefined
+}
+
+/** Finds the files that a machine gets and loses, and names all other differences. */
+export function planFiles(machine: SeenMachine, plan: MemberPlan, context: Context): Omit<Update, 'member'> {
+  const { findings, authority, send, remove } = context
+  const { edited, settings, unclear, extra } = compareFiles(machine)
+  const renewed = authority === undefined ? [] : renewedPaths(machine)
+  // In the folder, these files already have every change of the members.
+  const isHeld =
+    plan.skipped.some(({ phase }) => phase === 'joining') ||
+    plan.departures.some(({ leaving }) => leaving === undefined)
+  const isChanging =
+    isHeld || plan.trusted.length > 0 || plan.departures.some(({ leaving }) => leaving?.machines.length !== 0)
+  const without = (paths: readonly string[], skipsLists: boolean): string[] =>
+    paths.filter((path) => !renewed.includes(path) && !(skipsLists && WITH_MEMBERS.includes(path)))
+  const isSent = (path: string): boolean => path !== KEY_FILE && isChosen(send, machine, path)
+  const removed = extra.filter((path) => isChosen(remove, machine, path))
+  const unknown = without(extra, false).filter((path) => !removed.includes(path))
+  const due = [
+    ...without(edited, isHeld),
+    ...without(unclear, isChanging).filter(isSent),
+    ...settings.filter((path) => isSent(path) || needsSettings(machine, removed.length > 0)),
+  ]
+  nameDifferences(
+    machine,
+    without(unclear, isChanging).filter((path) => !isSent(path)),
+    unknown,
+    findings,
+  )
+
+  // A folder that has lost its keys must not give a zone a second one, which resolvers and the parent do not expect.
+  const lacking = [...unknown.filter(isZoneKey), ...unclear.filter((path) => isZoneKey(path) && !isSent(path))]
+  const isBlocked = (path: string): boolean =>
+    isZoneKey(path) && lacking.some((other) => zoneOfKey(other) === zoneOfKey(path))
+  if (due.some(isBlocked))
+    findings.block(
+      `${machine.name} gets no DNSSEC key, because it has other keys of that zone than the folder: first settle that`,
+    )
+  return { paths: due.filter((path) => !isBlocked(path)), removed }
+}
+
+const WITH_MEMBERS = [OWN_FILE, STORE_FILE, AGENT_PATH, KEY_FILE]
+
+export function isZoneKey(path: string): boolean {
+  return /\/K[^/]*\+\d+\+\d+\.(key|private)$/.test(path)
+}
+
+function zoneOfKey(path: string): string {
+  return path.replace(/\+\d+\+\d+\.\w+$/, '')
+}
+
+/**
+ * `apply` takes a key, a database or a command only if the server's own copy of the fleet settings names it. And a server
+ * does not start if that copy names a file that is deleted.
+ */
+function needsSettings({ folder, sight }: SeenMachine, isDeleting: boolean): boolean {
+  const installed = [...sight.files].flatMap(([path, { content }]) =>
+    /^windrose\/.*\.ya?ml$/.test(path) ? [[posix.relative('windrose', path), textOfOctets(content)] as const] : [],
+  )
+  const files = Object.fromEntries(installed)
+  const named = files[MAIN_FILE] === undefined ? [] : listLocalThings({ files })
+  const wanted = outlineFile(join(folder, OWN_FILE))?.localThings ?? named
+  return wanted.some((one) => !named.includes(one)) || (isDeleting && named.some((one) => !wanted.includes(one)))
+}
+
+function nameDifferences(
+  machine: SeenMachine,
+  unclear: readonly string[],
+  extra: readonly string[],
+  findings: Findings,
+): void {
+  const { name, sight } = machine
+  const tell = (paths: readonly string[], what: string, advice: (file: string) => string): void => {
+    const files = paths.map((path) => namesOfFile(machine, path)[0]!)
+    const list = printFirst(
+      paths.map((path) => `/etc/${path}`),
+      LISTED_MAX,
+    )
+    if (files.length > 0)
+      findings.differ(
+        files.length,
+        `${name} ${what.replace('%', () => list)}. ${advice(files.length === 1 ? files[0]! : `${name}/PATH`)}`,
+      )
+  }
+  const isThere = (path: string): boolean => sight.hashes.has(path) || sight.files.has(path)
+  const ordinary = unclear.filter((path) => path !== KEY_FILE)
+  tell(
+    ordinary.filter(isThere),
+    'keeps its own %',
+    (file) => `To copy that into the folder, add --fetch ${file}; to replace it, add --send ${file}`,
+  )
+  tell(
+    ordinary.filter((path) => !isThere(path)),
+    'lacks %',
+    (file) => `To install that, add --send ${file}; or delete it in the folder`,
+  )
+  tell(
+    extra,
+    'has %, which the folder lacks',
+    (file) => `To copy that into the folder, add --fetch ${file}; to delete it, add --remove ${file}`,
+  )
+  tell(
+    unclear.filter((path) => path === KEY_FILE),
+    'lists other members or keys in % than its folder',
+    (file) =>
+      `To copy that into the folder, add --fetch ${file}; to change it, run "windrose fleet trust" or "distrust" there`,
+  )
+}
+
+const LISTED_MAX = 100

@@ -1,0 +1,109 @@
+import { join } from 'node:path'
+import { asFailure } from '@windrose/terminal'
+import { printFirst } from '@windrose/text'
+import { sharedFolderIn } from '../../folder/derived/sources.ts'
+import {
+  followTokens,
+  hasSameTokens,
+  idOf,
+  listUnequal,
+  mergeTokens,
+  NO_TOKENS,
+  parseTokenList,
+  printTokenList,
+  readTokenList,
+  type TokenList,
+} from '../../folder/derived/token-list.ts'
+import { parseSettings } from '../../folder/edits/edits.ts'
+import { digestOf } from '../../folder/file-content.ts'
+import { OWN_FILE, pathOf, TOKENS_FILE } from '../../folder/layout.ts'
+import { textIn } from '../../remote/transfer.ts'
+import type { TokenUpdate } from '../../steps/work.ts'
+import type { Findings } from '../findings.ts'
+import type { Machine, SeenMachine } from '../survey.ts'
+import { type Choices, isChosen } from './choices.ts'
+
+export interface TokenPlan {
+  /** What the running servers add to the folder: their own tokens, and their revocations. */
+  readonly found: TokenList
+  readonly updates: readonly TokenUpdate[]
+  /** For each server that has the tokens of its folder: the entry of its file for `Progress.agreed`. */
+  readonly agreed: ReadonlyMap<Machine, Readonly<Record<string, string>>>
+}
+
+interface Context extends Choices {
+  readonly findings: Findings
+}
+
+/** Merges the tokens of the folder and of the servers by entry. A token leaves only if somebody has revoked it. */
+export function planTokens(dir: string, servers: readonly SeenMachine[], { findings, send }: Context): TokenPlan {
+  const sharedName = `${sharedFolderIn(dir)}/${TOKENS_FILE}`
+  const seen = servers.flatMap((machine) => {
+    const path = pathOf(machine.sight.settings.control?.tokens)
+    const list = path === undefined ? undefined : readInstalled(machine, path, isChosen(send, machine, path), findings)
+    return list === undefined ? [] : { machine, path: path!, list }
+  })
+  const filed = readTokenList(join(dir, sharedName))
+  const found = mergeTokens([{ ...NO_TOKENS, revoked: filed.revoked }, ...seen.map(({ list }) => list)])
+  const [updates, agreed] = [[] as TokenUpdate[], new Map<Machine, Record<string, string>>()]
+  const adopted = new Set<string>()
+  for (const { machine, path, list } of seen) {
+    const { name, member, sight } = machine
+    const installed = sight.files.get(path)?.content
+    const isEdited = installed !== undefined && digestOf(installed) !== machine.agreed[path]
+    const source = tokensFor(machine, found)
+    const wanted = isChosen(send, machine, path) ? mergeTokens([source, list]) : followTokens(list, source, isEdited)
+    const [added, own] = [listUnequal(wanted, list), listUnequal(wanted, source)]
+    const hashes = new Set(wanted.tokens.map(({ sha256 }) => sha256))
+    const removed = list.tokens.flatMap((token) => (hashes.has(token.sha256) ? [] : token.name))
+    if (!hasSameTokens(wanted, list)) updates.push({ member, path, text: printTokenList(wanted), added, removed })
+    else if (own.length === 0 && installed !== undefined) agreed.set(machine, { [path]: digestOf(installed) })
+    if (own.length > 0)
+      findings.differ(
+        1,
+        `${name} keeps its own token ${printFirst(own, 10)} in /etc/${path}. To give all servers that one, add --fetch ${name}/${path}; to replace it, add --send ${name}/${path}`,
+      )
+    const known = new Set(filed.tokens.map((token) => token.name))
+    const unfiled = wanted.tokens.flatMap((token) =>
+      known.has(token.name) || adopted.has(token.name) || !list.tokens.some(({ sha256 }) => sha256 === token.sha256)
+        ? []
+        : token.name,
+    )
+    for (const one of unfiled) adopted.add(one)
+    if (unfiled.length > 0)
+      findings.notes.push(
+        `${name} has the token ${printFirst(unfiled, 10)}, which ${sharedName} lacked. That file and all servers get it. To end it, run "windrose keys revoke NAME" here, and sync again`,
+      )
+  }
+  return { found, updates, agreed }
+}
+
+/** What a server's folder has, with what the running servers add. */
+export function tokensFor({ folder }: Machine, found: TokenList): TokenList {
+  const path = pathOf(parseSettings(join(folder, OWN_FILE)).control?.tokens)
+  return mergeTokens([path === undefined ? NO_TOKENS : readTokenList(join(folder, path)), found])
+}
+
+/** Undefined if the file has an error, unless it `isReplaced`. */
+function readInstalled(
+  { name, sight }: SeenMachine,
+  path: string,
+  isReplaced: boolean,
+  findings: Findings,
+): TokenList | undefined {
+  const text = textIn(sight.files, path)
+  const { names = {}, revocations = {} } = sight.tokenMemory
+  const remembered = (hashes: readonly string[], list: TokenList): TokenList => {
+    const present = new Set(list.tokens.map(({ sha256 }) => sha256))
+    return { ...list, revoked: [...list.revoked, ...hashes.filter((one) => !present.has(one)).map(idOf)] }
+  }
+  try {
+    // A server takes a file that is missing or empty for a mishap, and revokes nothing.
+    if (text === '') return remembered(Object.keys(revocations), NO_TOKENS)
+    return remembered(Object.keys({ ...names, ...revocations }), parseTokenList(`/etc/${path} on ${name}`, text))
+  } catch (error) {
+    if (isReplaced) return remembered(Object.keys(revocations), NO_TOKENS)
+    findings.block(`${asFailure(error).message}. Correct it there, or replace it with --send ${name}/${path}`)
+    return undefined
+  }
+}
