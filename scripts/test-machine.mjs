@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Tries the Debian package on a machine with its own kernel and systemd, under qemu. Needs root. The arguments name scenarios;
+ * Tries the Debian package and the archive on a machine with its own kernel and systemd, under qemu. Needs root. The arguments name scenarios;
  * without any, all run side by side.
  */
 import { spawn } from 'node:child_process'
@@ -11,7 +11,7 @@ import { installPeers } from './peers.mjs'
 import { ROOT } from './run.mjs'
 import { useTemporaryFolder } from './temporary-folder.mjs'
 
-const SCENARIOS = ['new-machine', 'upgrade']
+const SCENARIOS = ['new-machine', 'upgrade', 'archive']
 const MINUTES_MAX = 60
 const PROGRAMS = {
   ip: 'iproute2',
@@ -19,6 +19,7 @@ const PROGRAMS = {
   mmdebstrap: 'mmdebstrap',
   'qemu-system-x86_64': 'qemu-system-x86',
   'redis-server': 'redis-server',
+  script: 'bsdutils',
   ssh: 'openssh-client',
 }
 
@@ -36,12 +37,13 @@ installPeers(PROGRAMS)
 useTemporaryFolder()
 
 // With what has just been installed.
-const { buildEarlier, buildImage, buildPackage } = await import('./release/guest/build.mjs')
+const { buildArchives, buildEarlier, buildImage, buildPackage } = await import('./release/guest/build.mjs')
 /** @type {import('./release/guest/build.mjs').Built} */
 const built = {
   image: await buildImage(),
   deb: await buildPackage(ROOT, join(tmpdir(), 'package')),
   ...(chosen.includes('upgrade') && { earlier: await buildEarlier() }),
+  ...(chosen.includes('archive') && { archives: await buildArchives(join(tmpdir(), 'archives')) }),
 }
 await Promise.all(chosen.map(play))
 

@@ -36,7 +36,7 @@ export async function writeSbom(out, { version, date, packages, node, libraries 
         type: 'platform',
         name: 'node',
         version: node,
-        description: 'in the Debian packages and images',
+        description: 'in the Debian packages, archives and images',
         cpe: `cpe:2.3:a:nodejs:node.js:${node}:*:*:*:*:*:*:*`,
       },
       ...Object.entries(libraries).map(([name, itsVersion]) => ({

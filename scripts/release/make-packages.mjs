@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../run.mjs'
 import { writeSbom, writeSums } from './accompany.mjs'
+import { writeArchive } from './archive.mjs'
 import { writeChart } from './chart.mjs'
 import { ARCHITECTURES, NODE, writeDebianPackage } from './debian-package.mjs'
 import { fetchPackage } from './fetch-package.mjs'
@@ -23,6 +24,7 @@ for (const [processor, architecture] of makesDebian ? Object.entries(ARCHITECTUR
   const node = await fetchPackage(`node-linux-${processor}`, NODE.version, NODE[processor], work)
   const tree = join(work, `debian-${architecture}`)
   files.push(await writeDebianPackage(tree, out, { version, date, processor, program, node }))
+  files.push(await writeArchive(join(work, `archive-${architecture}`), out, { version, date, processor, tree }))
   if (!makesImages) continue
   const image = await writeImage(join(work, `image-${architecture}`), out, { version, date, architecture, tree })
   files.push(image.name)

@@ -14,6 +14,6 @@ export const notRun = Object.entries(RUNNERS).flatMap(([program, name]) =>
 )
 
 export const notMade = [
-  ...(makesDebian ? [] : ['the Debian packages need dpkg-deb: build on Debian, or install dpkg']),
+  ...(makesDebian ? [] : ['the Debian packages and the archives need dpkg-deb: build on Debian, or install dpkg']),
   ...(makesImages ? [] : ['the container images need dpkg-deb and mmdebstrap: apt install mmdebstrap']),
 ]

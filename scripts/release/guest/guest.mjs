@@ -81,18 +81,23 @@ export class Guest {
    * Runs this tree's `windrose fleet sync` for ns1 alone, because the other members have no machine here.
    * @param {string} dir The folder of `init`.
    * @param {string} deb
+   * @param {{ user: string, password: string }} [login] Without it, the command logs in as root, and has no terminal.
    * @returns {Promise<string>} Its output.
    */
-  async sync(dir, deb) {
+  async sync(dir, deb, login) {
     const own = join(dir, 'only-ns1')
     if (!existsSync(own)) {
-      for (const name of ['gslb', 'ns1', 'operator']) cpSync(join(dir, name), join(own, name), { recursive: true })
+      for (const name of ['gslb', 'ns1', 'operator', 'shared'].filter((one) => existsSync(join(dir, one))))
+        cpSync(join(dir, name), join(own, name), { recursive: true })
       rmSync(join(own, 'operator/members.yaml'), { force: true })
-      const options = [...this.#sshOptions(), '-o', `HostName=${ADDRESS.guest}`].map((word) => `'${word}'`)
+      const options = [...this.#sshOptions(), '-o', `HostName=${ADDRESS.guest}`, '-l', login?.user ?? 'root'].map(
+        (word) => `'${word}'`,
+      )
       writeFileSync(join(own, 'ssh'), `#!/bin/sh\nexec /usr/bin/ssh ${options.join(' ')} "$@"\n`, { mode: 0o755 })
     }
     const args = [join(ROOT, 'packages/cli/bin/windrose.js'), 'fleet', 'sync', '--package', deb, '--yes']
     const env = { ...process.env, PATH: `${own}:${process.env['PATH']}` }
+    if (login !== undefined) return onTerminal([process.execPath, ...args], { cwd: own, env }, login.password)
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd: own, env })
     return stdout + stderr
   }
@@ -140,6 +145,25 @@ export class Guest {
       StrictHostKeyChecking=no UserKnownHostsFile=/dev/null`.split(/\s+/)
     return ['-F', 'none', '-i', join(this.#image, 'key'), ...options.flatMap((option) => ['-o', option])]
   }
+}
+
+/**
+ * Runs a command on a terminal, and types the password whenever it asks for one. Rejects if it fails.
+ * @param {string[]} words
+ * @param {{ cwd: string, env: NodeJS.ProcessEnv }} options
+ * @param {string} password
+ * @returns {Promise<string>} All that the terminal has shown.
+ */
+async function onTerminal(words, options, password) {
+  const terminal = spawn('script', ['-qec', words.map((word) => `'${word}'`).join(' '), '/dev/null'], options)
+  let shown = ''
+  terminal.stdout.on('data', (chunk) => {
+    shown += chunk
+    if (/Password for sudo.*: $/.test(shown)) terminal.stdin.write(`${password}\r`)
+  })
+  const [code] = await once(terminal, 'close')
+  if (code !== 0) throw new Error(`sync ended with ${code}:\n${shown}`)
+  return shown
 }
 
 /**

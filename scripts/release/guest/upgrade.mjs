@@ -1,11 +1,10 @@
 // @ts-check
 /** A server with a store, which was set up with the package and the steps of an earlier release, gets this package. */
-import { createSocket } from 'node:dgram'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { claim, claimEqual } from '../verify/outcome.mjs'
 import { initFleet, startSecondStore, untilServerWorks } from './fleet.mjs'
-import { ADDRESS, Guest, until } from './guest.mjs'
+import { ADDRESS, Guest } from './guest.mjs'
+import { underQueries } from './under-queries.mjs'
 
 const STORE = 'redis-server@windrose'
 
@@ -63,35 +62,4 @@ async function upgrade() {
   const store = await guest.show(STORE, 'MainPID')
   await guest.run('dpkg-reconfigure --frontend noninteractive windrose')
   claimEqual('the next upgrade does not restart the running store', await guest.show(STORE, 'MainPID'), store)
-}
-
-/**
- * Sends ten queries a second, each once. An answer may come late, because the guest is slow.
- * @param {() => Promise<void>} action
- */
-async function underQueries(action) {
-  // This is all of a query for the A records of www.gslb.example, except its id.
-  const query = Buffer.from('\0\0\0\x01\0\0\0\0\0\0\x03www\x04gslb\x07example\0\0\x01\0\x01', 'latin1')
-  const socket = createSocket('udp4')
-  /** @type {Set<number>} */
-  const waiting = new Set()
-  let sent = 0
-  socket.on('message', (response) => {
-    const [rcode, answers] = [response.readUInt16BE(2) & 15, response.readUInt16BE(6)]
-    if (rcode === 0 && answers > 0) waiting.delete(response.readUInt16BE(0))
-  })
-  const send = () => {
-    waiting.add(++sent)
-    socket.send([Buffer.of(sent >> 8, sent & 255), query], 53, ADDRESS.guest)
-  }
-  await until('the earlier server answers', async () => {
-    waiting.clear()
-    send()
-    await sleep(1000)
-    return waiting.size === 0
-  })
-  const timer = setInterval(send, 100)
-  await action().finally(() => clearInterval(timer))
-  for (let seconds = 0; seconds < 30 && waiting.size > 0; seconds++) await sleep(1000)
-  claim(`the upgrades lose none of ${sent} queries`, waiting.size === 0, `${waiting.size} are lost`)
 }
