@@ -2,13 +2,14 @@ import { closeSync, openSync } from 'node:fs'
 import { getPriority, setPriority } from 'node:os'
 import type { IncidentBody } from '@windrose/api'
 import { loadLibc } from '@windrose/system'
+import { startUnbound } from '../manual/lab/internet.ts'
 import type { Lab } from '../manual/lab/lab.ts'
 import { namespaceOf } from '../support/namespace.ts'
 import { eventually } from '../support/processes.ts'
 import { Application, type Condition } from './application.ts'
 import { FleetApi } from './fleet-api.ts'
 import { type Inventory, NEVER_INSTALLED, readInventory, SITES, type Site } from './inventory.ts'
-import { applyTeams, bootMachines, PAGER, startUnbound, writeFleetFiles } from './machines.ts'
+import { applyTeams, bootMachines, PAGER, UNBOUND, writeFleetFiles } from './machines.ts'
 
 /** A notification, with the server that sent it. */
 export interface Page {
@@ -69,10 +70,8 @@ export class Company {
     const installed = this.#applications.filter(({ endpoint }) => endpoint.address !== NEVER_INSTALLED)
     await Promise.all(installed.map((one) => one.set('healthy')))
     await lab.followNextSteps(SITES.map(({ server }) => server))
-    await startUnbound(
-      lab,
-      SITES.filter(({ server }) => server in releases).map(({ ipv4 }) => ipv4),
-    )
+    const avoided = SITES.filter(({ server }) => server in releases).map(({ ipv4 }) => ipv4)
+    await startUnbound(lab, { address: UNBOUND, zone: ZONE, avoided })
     await eventually(
       async () => (await this.fleet.statuses()).flatMap(({ servers }) => servers.map(({ state }) => state)),
       (states) => states.filter((state) => state === 'voting').length === SITES.length ** 2,

@@ -64,24 +64,3 @@ export async function applyTeams(lab: Lab): Promise<void> {
     ),
   )
 }
-
-/** Starts Unbound, which follows the delegation from the lab's root. It never asks the servers at the addresses `avoided`. */
-export async function startUnbound(lab: Lab, avoided: readonly string[]): Promise<void> {
-  const resolver = lab.on('resolver')
-  resolver.write('/etc/unbound/hints', lab.on('internet').read('/etc/bind/hints'))
-  resolver.write(
-    '/etc/unbound/unbound.conf',
-    `server:
-  interface: ${UNBOUND}
-  access-control: 0.0.0.0/0 allow
-  do-ip6: no
-  use-syslog: no
-  root-hints: /etc/unbound/hints
-  module-config: "subnetcache iterator"
-  client-subnet-zone: ${ZONE}
-${avoided.map((address) => `  do-not-query-address: ${address}\n`).join('')}`,
-  )
-  resolver.write('/etc/systemd/system/unbound.service', 'ExecStart=unbound -d -p\n')
-  await resolver.run('systemctl start unbound')
-  await lab.untilShown('operator', `dig @${UNBOUND} +short ${ZONE} SOA`, /hostmaster/)
-}

@@ -9,7 +9,7 @@ testHowTo('apply-a-change', async (lab, page) => {
   await page.through('rollback')
   await lab.untilAnswered(LONDON, '192.0.2.10')
 
-  await page.upTo('scp')
+  await page.upTo('fleet sync')
   await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('local configuration')
   expect(await page.through('config show')).toContain('/usr/bin/test')
 

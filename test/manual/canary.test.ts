@@ -1,5 +1,5 @@
-import { startUnbound, UNBOUND } from '../company/machines.ts'
-import { RESOLVER } from './lab/internet.ts'
+import { UNBOUND } from '../company/machines.ts'
+import { RESOLVER, startUnbound } from './lab/internet.ts'
 import { testHowTo } from './lab/page.ts'
 
 const QUERIES = 1500
@@ -7,7 +7,7 @@ const QUERIES = 1500
 testHowTo('canary', async (lab, page) => {
   const operator = lab.on('operator')
   await lab.add('resolver', UNBOUND)
-  await startUnbound(lab, [])
+  await startUnbound(lab, { address: UNBOUND, zone: 'gslb.example.com' })
 
   /** The share of users whose first address is the canary. */
   async function shareBehind(resolver: string, step: number): Promise<number> {

@@ -6,7 +6,7 @@ const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
 
 testHowTo('learn-from-users', async (lab, page) => {
   const operator = lab.on('operator')
-  writeFileSync(operator.pathOf('asn.mmdb'), makeMmdb({ '81.0.0.0/8': { autonomous_system_number: 64500 } }))
+  writeFileSync(operator.pathOf('shared/asn.mmdb'), makeMmdb({ '81.0.0.0/8': { autonomous_system_number: 64500 } }))
   await page.through('windrose apply')
   expect(operator.read('windrose.js')).toContain('windrose-rtt')
   await lab.untilAnswered(LONDON, '192.0.2.10')

@@ -10,7 +10,6 @@ testHowTo('production', async (lab, page) => {
   expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
   expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')
 
-  await operator.run('scp root@ns1:bob.token .')
   await lab.untilShown(
     'operator',
     'windrose config show --api https://198.51.100.53:8053 --token-file bob.token',
@@ -20,12 +19,9 @@ testHowTo('production', async (lab, page) => {
   // The backup does not have this token, key and record.
   await lab.on('ns2').run('windrose keys token later --role read > later.token')
   await operator.run('scp root@ns2:later.token .')
-  await operator.run('windrose keys dnssec generate gslb.example.com --dir dnssec-keys')
+  await operator.run('windrose keys dnssec generate gslb.example.com --dir shared/dnssec-keys')
   operator.merge('gslb/gslb.yaml', { zones: { 'gslb.example.com': { dnssec: { keys: 'dnssec-keys' } } } })
-  for (const server of ['ns1', 'ns2']) {
-    await operator.run(`scp -r dnssec-keys gslb/* root@${server}:/etc/windrose/`)
-    await lab.on(server).run('chown -R windrose: /etc/windrose')
-  }
+  await operator.run('windrose fleet sync --yes')
   await operator.run(`echo 'later IN TXT "kept"' >> gslb/gslb.example.com.zone`)
   await operator.run('windrose apply gslb/gslb.yaml --yes --reason "after the backup"')
   const rebuilt = await lab.add('ns1')

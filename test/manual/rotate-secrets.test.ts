@@ -33,10 +33,11 @@ testHowTo('rotate-secrets', async (lab, page) => {
   }
 
   const [, oldKey] = /fra\/ns1: \["(.*)"/.exec(ns1.read('/etc/windrose/fleet.yaml'))!
-  await page.through('systemctl restart')
+  await page.upTo('openssl req')
+  await page.through('fleet sync')
   for (const name of ['ns1', 'ns2', 'agent-sin'])
     expect(lab.on(name).read('/etc/windrose/fleet.yaml')).not.toContain(oldKey)
-  for (const [port, file] of Object.entries({ 8053: 'ns1.crt', 6380: 'windrose.crt' })) {
+  for (const [port, file] of Object.entries({ 8053: 'ns1/windrose/ns1.crt', 6380: 'ns1/redis/windrose.crt' })) {
     const serial = await operator.run(`openssl x509 -noout -serial -in ${file}`)
     await lab.untilShown(
       'operator',

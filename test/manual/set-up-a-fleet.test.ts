@@ -64,7 +64,7 @@ async function addStores(lab: Lab, page: Reader) {
   await lab.on('ns2').run('windrose endpoint add web/fra/192.0.2.12 --for 1h')
   await lab.on('ns1').run('windrose keys token web1 --role acme > web1.token')
   await lab.add('agent-sin')
-  await page.upTo('setup ns1')
+  await page.upTo('scp -r')
   lab.nameControlServer('fleet')
   for (const name of SERVERS) {
     await page.through(`setup ${name}`)

@@ -26,13 +26,13 @@ testHowTo('sign-a-zone', async (lab, page) => {
   await untilValid(first)
 
   // A day passes: the dates of the keys move back.
-  for (const file of (await operator.run('ls dnssec-keys/*')).split('\n'))
+  for (const file of (await operator.run('ls shared/dnssec-keys/*')).split('\n'))
     operator.write(file, operator.read(file).replace(/(?<=: )(\d{4})(\d\d)(\d\d)(?=\d{6}\b)/g, dayBefore))
   await page.through('--finish')
-  await page.through('scp')
-  await expect(lab.on('ns1').run('chown -R windrose: /etc/windrose/dnssec-keys && windrose reload')).rejects.toThrow(
-    '--allow-broken-chain',
-  )
+  const keys = () => lab.on('ns1').run('md5sum /etc/windrose/dnssec-keys/*')
+  const before = await keys()
+  await expect(operator.run('windrose fleet sync --yes')).rejects.toThrow(/--allow-broken-chain.*former files/s)
+  expect(await keys()).toBe(before)
   await replaceDs(operator.read('ds'))
   await page.upTo('@ CDS')
   expect(operator.read('ds')).not.toBe(first)

@@ -20,7 +20,7 @@ testHowTo('steer-by-area', async (lab, page) => {
   await lab.untilAnswered(AMSTERDAM, '192.0.2.99')
   await lab.untilAnswered(LONDON, '192.0.2.10')
 
-  writeFileSync(operator.pathOf('city.mmdb'), makeMmdb({ '53.0.0.0/24': BERLIN }))
+  writeFileSync(operator.pathOf('shared/city.mmdb'), makeMmdb({ '53.0.0.0/24': BERLIN }))
   const [code] = /\w{4}-\w{4}-\w{4}/.exec(await page.through('dig'))
   await lab.untilShown('operator', `windrose explain ${code}`, /www\.gslb\.example\.com/)
 })

@@ -21,20 +21,20 @@ async function addAndRemove(lab: Lab) {
   const [stores, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
 
   expect(
-    1 + (await followSteps(lab, await operator.run('windrose fleet add --server sin=203.0.113.53'))).length,
+    1 + (await followSteps(lab, await readSteps(operator, 'windrose fleet add --server sin=203.0.113.53'))).length,
   ).toBeLessThanOrEqual(10)
   await lab.untilShown('operator', 'dig @203.0.113.53 applied.gslb.example.com TXT', /"once"/)
   await operator.run('windrose status --api https://203.0.113.53:8053 --token-file late.token')
-  await followSteps(lab, await operator.run('windrose fleet add --agent syd'))
+  await followSteps(lab, await readSteps(operator, 'windrose fleet add --agent syd'))
   await lab.untilShown('operator', 'windrose status --all --api https://203.0.113.53:8053', /^syd\/agent +voting/m)
   expect(pidsOfStores(lab)).toEqual(stores)
 
   // A second store, so that ns2 can go with its own.
   await lab.add('ns4', '198.51.100.54')
-  await followSteps(lab, await operator.run('windrose fleet add --server iad=198.51.100.54 --store'))
+  await followSteps(lab, await readSteps(operator, 'windrose fleet add --server iad=198.51.100.54 --store'))
   await operator.run('windrose drain iad --reason "set by ns2" --api https://198.51.100.53:8053')
-  await followSteps(lab, await operator.run('windrose fleet remove ns2'), ['check --production'])
-  await followSteps(lab, await operator.run('windrose fleet remove agent-sin'), ['check --production'])
+  await followSteps(lab, await readSteps(operator, 'windrose fleet remove ns2'), ['check --production'])
+  await followSteps(lab, await readSteps(operator, 'windrose fleet remove agent-sin'), ['check --production'])
   expect(await stopAsking()).toEqual([])
   const status = await lab.untilShown(
     'operator',
@@ -86,14 +86,20 @@ describeAsRoot('the printed steps of "windrose fleet"', () => {
     await lab.startFleet()
     await lab.installCheckout('operator')
     const [before, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
-    const commands = await followSteps(lab, await operator.run('windrose fleet add --server sin=203.0.113.53'), [
+    const commands = await followSteps(lab, await readSteps(operator, 'windrose fleet add --server sin=203.0.113.53'), [
       'check --production',
     ])
     expect(commands.length).toBeLessThanOrEqual(10)
     const restarted = pidsOfStores(lab)
     expect(restarted.filter((pid, i) => pid === before[i])).toEqual([])
-    await followSteps(lab, await operator.run('windrose fleet add --agent syd'))
+    await followSteps(lab, await readSteps(operator, 'windrose fleet add --agent syd'))
     await lab.untilShown('operator', 'windrose status --all', /^(?=.*sin\/ns3 +voting)(?=.*syd\/agent +voting)/s)
     expect([pidsOfStores(lab), await stopAsking()]).toEqual([restarted, []])
   }, 900_000)
 })
+
+/** Runs `fleet add` or `fleet remove`, and returns the steps that it has saved. */
+async function readSteps(operator, command: string): Promise<string> {
+  const [file] = /\S+\/NEXT-STEPS\.txt/.exec(await operator.run(command))
+  return operator.run(`cat ${file}`)
+}

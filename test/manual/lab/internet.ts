@@ -14,7 +14,9 @@ export const PARENT_ZONE = '/etc/bind/example.com.zone'
  * HTTPS there. Names in example.com lead to it too.
  */
 export async function bootInternet(folder: string): Promise<Machine> {
-  const names = ['', '*.', '*.gslb.', '*.apps.gslb.'].map((start) => `DNS:${start}example.com`)
+  const names = ['', '*.', '*.gslb.', '*.apps.gslb.']
+    .map((start) => `DNS:${start}example.com`)
+    .concat('DNS:example.org')
   const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -keyout web.key -out web.crt -subj /CN=lab`
   execFileSync('openssl', [...request.split(' '), '-addext', `subjectAltName=${names}`], { cwd: folder, stdio: 'pipe' })
   const internet = await bootMachine('internet', folder)
@@ -34,7 +36,7 @@ view parent { recursion no; zone "." { type primary; file "root.zone"; }; zone e
   await internet.run(`echo 1 > /proc/sys/net/ipv4/ip_forward
     for address in ${RESOLVER} ${PARENT}; do ip address add $address dev lo; done
     for network in 192.0.2 198.51.100 203.0.113; do ip route add local $network.0/24 dev lo table main; done
-    cp /run/lab/shared/web.* . && touch posts
+    cp /run/lab/shared/web.* . && touch posts mails
     # On a busy machine, slow endpoints would end drills and abort rollouts.
     nice -n -10 node /run/lab/checkout/test/manual/lab/web.mjs > /run/lab/web.log 2>&1 &`)
   await restartParent(internet)
@@ -70,4 +72,25 @@ export async function translate(internet: Machine, name: string, outer: string, 
     chain received { type filter hook input priority raw; ip saddr ${inner} ip saddr set ${outer}; }
     chain leaving { type filter hook postrouting priority raw; ip saddr ${inner} ip saddr set ${outer}; }
   }' && ip route add ${outer} dev ${name}`)
+}
+
+/** Starts Unbound on the machine `resolver`. It follows the delegation from the lab's root. It never asks the servers at the addresses `avoided`. */
+export async function startUnbound(lab, { address, zone, avoided = [] }): Promise<void> {
+  const resolver = lab.on('resolver')
+  resolver.write('/etc/unbound/hints', lab.on('internet').read('/etc/bind/hints'))
+  resolver.write(
+    '/etc/unbound/unbound.conf',
+    `server:
+  interface: ${address}
+  access-control: 0.0.0.0/0 allow
+  do-ip6: no
+  use-syslog: no
+  root-hints: /etc/unbound/hints
+  module-config: "subnetcache iterator"
+  client-subnet-zone: ${zone}
+${avoided.map((one) => `  do-not-query-address: ${one}\n`).join('')}`,
+  )
+  resolver.write('/etc/systemd/system/unbound.service', 'ExecStart=unbound -d -p\n')
+  await resolver.run('systemctl start unbound')
+  await lab.untilShown('operator', `dig @${address} +short ${zone} SOA`, /hostmaster/)
 }

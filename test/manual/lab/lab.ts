@@ -176,11 +176,11 @@ export class Lab {
     }
   }
 
-  /** Waits until both servers know the token in a file of ns1. */
+  /** Waits until both servers know the token in a file of the operator. */
   async untilAccepted(file: string): Promise<void> {
-    const curl = `curl -so /dev/null -w '%{http_code}' --cacert /etc/windrose/ca.crt --oauth2-bearer "$(cat ${file})"`
+    const curl = `curl -so /dev/null -w '%{http_code}' --cacert operator/ca.crt --oauth2-bearer "$(cat ${file})"`
     for (const name of SERVERS)
-      await this.untilShown('ns1', `${curl} https://${ADDRESSES[name]}:8053/api/v1/status`, /200|403/)
+      await this.untilShown('operator', `${curl} https://${ADDRESSES[name]}:8053/api/v1/status`, /200|403/)
   }
 
   async close(): Promise<void> {

@@ -2,7 +2,9 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import http from 'node:http'
 import https from 'node:https'
+import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
+import tls from 'node:tls'
 
 async function answer(request, response) {
   const { method, headers, url, socket } = request
@@ -14,5 +16,23 @@ async function answer(request, response) {
   response.writeHead(existsSync(`${socket.localAddress}.fails`) ? 503 : isKnown ? 200 : 404).end('ok\n')
 }
 
+/** Accepts every login and every mail, and keeps all that the client says. */
+function takeMail(socket) {
+  let isData = false
+  socket.write('220 lab\r\n')
+  createInterface({ input: socket })
+    .on('error', () => socket.destroy())
+    .on('line', (line) => {
+      appendFileSync('mails', `${line}\n`)
+      if (isData && line !== '.') return
+      isData = line === 'DATA'
+      socket.write(`${MAIL_REPLIES[line.slice(0, 4)] ?? '250 ok'}\r\n`)
+    })
+}
+
+const MAIL_REPLIES = { EHLO: '250-lab\r\n250 AUTH PLAIN', AUTH: '235 ok', DATA: '354 go on', QUIT: '221 bye' }
+
+const identity = { key: readFileSync('web.key'), cert: readFileSync('web.crt') }
 http.createServer(answer).listen(80, '0.0.0.0')
-https.createServer({ key: readFileSync('web.key'), cert: readFileSync('web.crt') }, answer).listen(443, '0.0.0.0')
+tls.createServer(identity, takeMail).listen(465, '0.0.0.0')
+https.createServer(identity, answer).listen(443, '0.0.0.0')
