@@ -15,6 +15,9 @@ describeAsRoot('behind NAT, through sudo, and killed after each step, "fleet syn
     lab = new Lab()
     await lab.boot({ ns1: NS1, ns2: NS2, ns3: NS3, 'agent-sin': '203.0.113.40', client: '203.0.113.9' })
     await requireSudo(lab.on('ns2'))
+    // Each script is an argument of flock, which other users can see.
+    lab.on('ns2').write('/run/lab/bin/flock', '#!/bin/sh\necho "$@" >> /run/lab/sudo.log\nexec /usr/bin/flock "$@"\n')
+    await lab.on('ns2').run('chmod +x /run/lab/bin/flock')
     nameHost(lab.folder, 'ns2', '198.51.100.53', 'admin')
     // The agent has no such user, and only its address leads to ns3.
     nameHost(lab.folder, 'agent-sin', '203.0.113.40', 'alice')

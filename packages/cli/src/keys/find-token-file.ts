@@ -27,9 +27,11 @@ export function findTokenFile(): string {
   // Scripts keep a file in their own folder, and deploy it.
   if (served !== undefined && (!existsSync(LOCAL_FILE) || served === resolve(LOCAL_FILE))) return served
   printNote(
-    served === undefined
-      ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; run this in the folder of the fleet or as root on a server, or use --file`
-      : `warning: using ./${LOCAL_FILE}, but the server reads ${served}; choose with --file`,
+    served === undefined && isFleetFolder('.')
+      ? `warning: using ./${LOCAL_FILE}, which "windrose fleet sync" does not carry; to change the tokens of the servers, delete it, and run this again`
+      : served === undefined
+        ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; run this in the folder of the fleet or as root on a server, or use --file`
+        : `warning: using ./${LOCAL_FILE}, but the server reads ${served}; choose with --file`,
   )
   return LOCAL_FILE
 }

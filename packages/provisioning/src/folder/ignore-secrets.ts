@@ -17,6 +17,7 @@ const IGNORED = `# The secrets and the machines of windrose. Only gslb/ belongs 
 *.key
 *.private
 *.pem
+*.password
 /windrose*.deb
 /windrose*.tar.gz
 `

@@ -20,6 +20,8 @@ export interface Progress {
   readonly sent: Readonly<Record<string, string>>
   /** The digest that each copy of a file of shared/ or gslb/ had when it was made, by the path of that file in the folder. */
   readonly derived: Readonly<Record<string, string>>
+  /** Until the first sync: the digests of the copies that have been replaced. `setup` may have installed any of them. */
+  readonly earlier: readonly string[]
   /** The ids of the shared receivers, as windrose.yaml last got them. */
   readonly receivers: readonly string[]
 }
@@ -34,6 +36,7 @@ export function readProgress(folder: string): Progress {
       agreed = {},
       sent = {},
       derived = {},
+      earlier = [],
       receivers = [],
     } = JSON.parse(existsSync(file) ? readText(file) : '{}')
     if (![undefined, ...PHASES].includes(phase)) throw new Error('unknown phase')
@@ -45,6 +48,7 @@ export function readProgress(folder: string): Progress {
       derived: Object.fromEntries(
         Object.entries<string>(derived).filter(([name]) => /^(?!.*\.\.[/\\])\w+\/./.test(name)),
       ),
+      earlier: [...earlier],
       receivers: [...receivers],
     }
   } catch (error) {

@@ -17,7 +17,7 @@ import {
 import { readAuthority } from './authorities.ts'
 import { certificateFiles } from './authority.ts'
 import { type Change, changeKeys, changeStores, changeUsers } from './edits/change-machine.ts'
-import { removeKey, replaceValue } from './edits/edit-yaml.ts'
+import { removeItem, removeKey, replaceValue } from './edits/edit-yaml.ts'
 import { parseSettings, storesOf } from './edits/edits.ts'
 import { INSTALLED, KEY_FILE, OWN_FILE } from './layout.ts'
 import { type Member, machineOf, userOf } from './member.ts'
@@ -48,11 +48,14 @@ export function modelIn(folder: string, server: FolderServer): Model {
 
 /** What a server has in /etc/windrose for itself alone. All else there is the same on every server. */
 export function ownFilesOf({ server: { name }, file, text }: Model): readonly string[] {
-  const { control, health } = parseSettings(file, text)
+  const { control, health, notify } = parseSettings(file, text)
+  const heartbeats = (Array.isArray(notify) ? notify : []).flatMap((one) =>
+    one?.format === 'heartbeat' ? one.url_file : [],
+  )
   const logins = (health?.stores ?? []).flatMap((store) =>
     typeof store === 'object' ? [store.password_file, store.cert_file, store.key_file] : [],
   )
-  const renamed = [health?.signing_key, control?.cert_file, control?.key_file, ...logins].map((path) =>
+  const renamed = [health?.signing_key, control?.cert_file, control?.key_file, ...logins, ...heartbeats].map((path) =>
     relative(INSTALLED, resolve(INSTALLED, String(path ?? ''))),
   )
   const own = ['windrose.yaml', 'fleet.key', 'redis.password', `${name}.crt`, `${name}.key`, SETUP_FOLDER, ...renamed]
@@ -174,9 +177,16 @@ export function adaptOwnFile(
     ofModel.push(['health', 'stores', i, 'cert_file'], ['health', 'stores', i, 'key_file'])
   }
   const leftOut = ofModel.filter((path) => removeKey(text, path) !== text)
+  // Another server's calls would hide the death of the model.
+  const heartbeats = (Array.isArray(settings.notify) ? settings.notify : []).flatMap((one, i) =>
+    one?.format === 'heartbeat' ? i : [],
+  )
   return {
-    text: leftOut.reduce(removeKey, text),
-    leftOut: leftOut.map((path) => path.join('.').replace(/\.(\d+)/, '[$1]')),
+    text: heartbeats.reduceRight((rest, i) => removeItem(rest, ['notify'], i), leftOut.reduce(removeKey, text)),
+    leftOut: [
+      ...leftOut.map((path) => path.join('.').replace(/\.(\d+)/, '[$1]')),
+      ...(heartbeats.length > 0 ? ['the heartbeat in notify'] : []),
+    ],
   }
 }
 

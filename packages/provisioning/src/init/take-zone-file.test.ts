@@ -32,7 +32,8 @@ test('the new zone keeps all records but the SOA, its NS, and the addresses of s
 })
 
 test.each([
-  ['@ MX 10 @', 'an MX record names example.org, which is steered now'],
+  ['@ MX 10 @', 'an MX record names example.org, whose addresses change now'],
+  ['@ MX 10 ns1', 'an MX record names ns1.example.org'],
   ['@ DNSKEY 257 3 15 AAAA', 'left out 1 record of DNSSEC'],
 ])('"%s" gives a warning', (line, text) => {
   expect(take(line).warnings).toEqual([expect.stringContaining(text)])

@@ -50,7 +50,7 @@ export function takeZoneFile(file: string, text: string, { zone, steered, nameSe
   const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
   const kept = unsigned.filter((record) => !isReplaced(record))
   const mailHosts = kept.flatMap((record) =>
-    record.rtype === Rtype.MX ? steered.filter((host) => namesHost(record, host)) : [],
+    record.rtype === Rtype.MX ? [...steered, ...nameServers].filter((host) => namesHost(record, host)) : [],
   )
   const dropped = records.length - unsigned.length
   return {
@@ -64,7 +64,7 @@ export function takeZoneFile(file: string, text: string, { zone, steered, nameSe
       ...(mailHosts.length === 0
         ? []
         : [
-            `an MX record names ${printList([...new Set(mailHosts)])}, which is steered now, so mail would reach any site: give the mail server a name of its own`,
+            `an MX record names ${printList([...new Set(mailHosts)])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
           ]),
     ],
   }

@@ -21,9 +21,6 @@ export function shareCommon({ dir, servers }: Fleet, machines: readonly Copy[]):
     ...[KEY_FILE, CA_FILE, REMOVED_FILE, `windrose/${TOKENS_FILE}`, `windrose/${RECEIVERS_FILE}`],
     ...servers.flatMap((one) => ownFilesOf(modelIn(join(dir, one.name), one))).map((name) => `windrose/${name}`),
     ...copies.flatMap(({ sight }) => pathOf(sight.settings.control?.tokens) ?? []),
-    ...copies.flatMap((one) =>
-      receiversOf(one).flatMap((entry) => (isHeartbeat(entry) && pathOf(entry['url_file'] as string)) || []),
-    ),
     ...copies.flatMap((one) => noteSettings(dir, one)),
   ])
   mkdirSync(top, { recursive: true })

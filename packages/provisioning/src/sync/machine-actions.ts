@@ -1,4 +1,4 @@
-import { isSetting } from '../folder/derived/sources.ts'
+import { isSetting, isZoneKey } from '../folder/derived/sources.ts'
 import { CA_FILE, INSTALLED } from '../folder/layout.ts'
 import { AGENT_PATH, readMachineFolder, sourceOf, Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
@@ -33,12 +33,17 @@ export function restartCommand(member: FolderMember): string {
 }
 
 export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<void> {
-  const own = loadFiles(readMachineFolder(machine.folder).files)
-  const installed = new Map([...own, ...(await fetchShared(machine, own, plan))])
+  const filed = loadFiles(readMachineFolder(machine.folder).files)
+  const shared = await fetchShared(machine, filed, plan)
+  // A server joins with the DNSSEC keys that are in use. It gets others as all servers do, by a reload.
+  const own = new Map([...filed].filter(([path]) => plan.model === undefined || !isZoneKey(path) || shared.has(path)))
+  const installed = new Map([...own, ...shared])
   const files = new Map([...installed].map(([path, file]) => [sourceOf('', path), file]))
   const digests = digestsOf(own)
-  const settings = new Map([...installed].filter(([path]) => isSetting(sourceOfCopy(machine, path) ?? '')))
-  writeProgress(machine.folder, { agreed: { ...digests, ...digestsOf(settings) }, phase: machine.phase ?? 'founding' })
+  const inherited = new Map(
+    [...installed].filter(([path]) => isZoneKey(path) || isSetting(sourceOfCopy(machine, path) ?? '')),
+  )
+  writeProgress(machine.folder, { agreed: { ...digests, ...digestsOf(inherited) }, phase: machine.phase ?? 'founding' })
   // With this record, a later `setup` of the folder takes the shared files for edits of the machine, and keeps them.
   files.set('record', fileOf(JSON.stringify({ digests, toRestart: [] } satisfies SetupRecord)))
   const script = `code=0; windrose setup "$dir" || code=$?

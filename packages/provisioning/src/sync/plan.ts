@@ -132,6 +132,7 @@ function rememberProgress(
     writeProgress(folder, {
       agreed: { ...compareFiles(machine).agreed, ...tokens.agreed.get(machine) },
       sent: {},
+      earlier: [],
       phase: phase === 'joining' && !isKnown(member) ? phase : undefined,
     })
   }

@@ -1,6 +1,6 @@
 import { CommandFailure, confirm, type ExitCode, pause, progress } from '@windrose/terminal'
 import { derive } from '../folder/derived/derive.ts'
-import type { Derivation } from '../folder/derived/server-folder.ts'
+import { NO_TOKENS } from '../folder/derived/token-list.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { type Logins, withLogins } from '../remote/logins.ts'
 import { readPackage } from '../remote/package.ts'
@@ -37,8 +37,8 @@ export function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
 async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones): Promise<ExitCode> {
   const fleet = readFolder(input.dir)
   const choices = readChoices(input.dir, input)
-  const deriveCopies = (): Derivation => derive(fleet, { isRemoved: (name) => isAmongChosen(choices.remove, name) })
-  if (input.folderOnly) return printDerivation(deriveCopies(), input)
+  const removal = { isRemoved: (name: string) => isAmongChosen(choices.remove, name), dryRun: input.dryRun }
+  if (input.folderOnly) return printDerivation(derive(fleet, removal), input)
   if (fleet.isTrial)
     throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
   const offered = input.package === undefined ? undefined : readPackage(input.package)
@@ -49,7 +49,8 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
     refuseUnknown(seen, choices)
     if (!input.dryRun) await fetchChosen(seen, choices.fetch)
   }
-  const derivation = deriveCopies()
+  // Each look leaves out the tokens that the servers have revoked.
+  const derivation = derive(fleet, { ...removal, found: NO_TOKENS })
   const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
     progress('looking at the machines')
     const plan = await makePlan(await survey(), { ...input, ...choices }, askZones)

@@ -8,10 +8,11 @@ import { hashOctets } from '../file-content.ts'
 /** An entry of `notify`. `windrose check` judges its keys. */
 export type Receiver = Readonly<Record<string, unknown>>
 
-/** The receivers of all servers. Undefined if the file is missing. Throws a CommandFailure. */
+/** The receivers of all servers. Undefined if the file is missing or empty. Throws a CommandFailure. */
 export function readReceivers(file: string): readonly Receiver[] | undefined {
   if (!existsSync(file)) return undefined
   const { notify, ...others } = parseSettings(file)
+  if (notify === undefined && Object.keys(others).length === 0) return undefined
   const receivers = notify ?? []
   const isEntry = (one: unknown): boolean => typeof one === 'object' && one !== null && !Array.isArray(one)
   if (Object.keys(others).length > 0 || !Array.isArray(receivers) || !receivers.every(isEntry))

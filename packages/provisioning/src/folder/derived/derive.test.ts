@@ -8,7 +8,7 @@ import { digestOf } from '../file-content.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { withFolderTokens } from './folder-tokens.ts'
-import { printTokenList, readTokenList, withoutToken } from './token-list.ts'
+import { NO_TOKENS, printTokenList, readTokenList, withoutToken } from './token-list.ts'
 
 const CI = { name: 'ci', role: 'operate', sha256: 'c'.repeat(64) }
 const FILES = ['shared/tokens.yaml', 'ns1/windrose/tokens.yaml', 'ns2/windrose/tokens.yaml']
@@ -55,8 +55,37 @@ test('a shared secret is readable only by its owner, and its loss deletes nothin
   erase(join(dir, 'shared/fra.key'))
   expect(run().errors).toEqual([expect.stringMatching(/^shared\/fra.key is missing.*--remove shared\/fra.key$/)])
   expect(read('ns1/windrose/fra.key')).toBe('secret')
+  expect(run({ isRemoved: () => true, dryRun: true }).errors).toEqual([])
+  expect(read('ns1/windrose/fra.key')).toBe('secret')
   expect(run({ isRemoved: () => true }).errors).toEqual([])
+  expect(read('ns1/windrose/fra.key.bak')).toBe('secret')
   expect(existsSync(join(dir, 'ns1/windrose/fra.key'))).toBe(false)
+})
+
+test('a revocation by name also ends another token of that name', () => {
+  withFolderTokens(dir, addCi)
+  edit(join(dir, FILES[2]), (list) => ({ ...list, tokens: [list.tokens[0], { ...CI, sha256: 'd'.repeat(64) }] }))
+  withFolderTokens(dir, (file) => edit(file, (list) => withoutToken(list, 'ci')))
+  expect(names()).toEqual(Array(3).fill('admin'))
+})
+
+test('a zone whose key is missing gets no other one', () => {
+  const keyOf = (tag) => `shared/Kgslb.example.+015+${tag}.private`
+  put(keyOf(1), 'old')
+  run()
+  erase(join(dir, keyOf(1)))
+  put(keyOf(2), 'new')
+  expect(run()).toMatchObject({ written: [], errors: [expect.stringContaining('is missing')] })
+})
+
+test('an empty file of receivers is an error, and removes none', () => {
+  put('shared/receivers.yaml', 'notify: [{ url: "http://a/" }]')
+  run()
+  put('shared/receivers.yaml', '')
+  expect([run().errors, receiversOf('ns1')]).toEqual([
+    [expect.stringContaining('is missing or empty')],
+    [{ url: 'http://a/' }],
+  ])
 })
 
 test('an edited copy stays, and is named', () => {
@@ -91,9 +120,13 @@ test.each([
   expect(run).toThrow(message)
 })
 
-test('a server that is added gets the shared files, and follows them', async () => {
+test('a server that is added follows the shared files, and gets no heartbeat', async () => {
   put('shared/receivers.yaml', 'notify: [{ url: "http://a/" }]')
+  run()
+  appendFileSync(join(dir, 'ns1/windrose/windrose.yaml'), '  - { url_file: beat, format: heartbeat }\n')
+  put('ns1/windrose/beat', 'http://c/')
   await addServer()
+  expect(existsSync(join(dir, 'ns3/windrose/beat'))).toBe(false)
   put('shared/receivers.yaml', 'notify: [{ url: "http://b/" }]')
   expect([run().differences, receiversOf('ns3')]).toEqual([[], [{ url: 'http://b/' }]])
   expect(read('ns3/windrose/gslb.example.zone')).toContain('ns3')
@@ -107,7 +140,13 @@ test('a folder of an earlier release gets its tokens into shared/, and loses onl
   for (const name of ['ns1', 'ns2']) put(`${name}/sync.json`, JSON.stringify({ agreed }))
   appendFileSync(join(dir, 'gslb/gslb.example.zone'), 'applied TXT "1"\n')
   appendFileSync(join(dir, 'ns2', zone), 'own TXT "1"\n')
-  expect(run()).toMatchObject({ errors: [], differences: [expect.stringContaining('ns2 keeps its own')] })
+  expect(() => withFolderTokens(dir, addCi)).toThrow("the servers' folders disagree on the token ci")
+  expect(names()).toEqual(['', 'admin', 'admin,ci'])
+  expect(run({ found: NO_TOKENS })).toMatchObject({
+    errors: [],
+    differences: [expect.stringContaining('ns2 keeps its own')],
+  })
+  expect(read(`ns1/${zone}.bak`)).not.toContain('applied')
   expect([names(), read(`ns1/${zone}`)]).toEqual([Array(3).fill('admin,ci'), read('gslb/gslb.example.zone')])
 })
 

@@ -1,20 +1,36 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { printNote } from '@windrose/terminal'
-import { OWN_FILE, TOKENS_FILE } from '../layout.ts'
+import { CommandFailure, printNote } from '@windrose/terminal'
+import { OWN_FILE } from '../layout.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
-import { sharedFolderIn } from './sources.ts'
+import { tokenNameIn } from './derive-tokens.ts'
+import { ServerFolder, write } from './server-folder.ts'
+import { listMissing, printTokenList, readTokenList, withoutToken } from './token-list.ts'
 
 /**
  * Lets `work` read or change the tokens of all servers in the folder `dir`, and carries its changes into the servers' folders.
  * Throws a CommandFailure.
  */
 export function withFolderTokens(dir: string, work: (file: string) => void): void {
-  const fleet = readFolder(dir)
+  const [fleet, file] = [readFolder(dir), join(dir, tokenNameIn(dir))]
   // A folder of an earlier release has its tokens only in the servers' folders.
-  for (const error of derive(fleet).errors) printNote(`warning: ${error}`)
-  work(join(dir, sharedFolderIn(dir), TOKENS_FILE))
+  const { errors, notes } = derive(fleet)
+  if (!existsSync(file)) throw new CommandFailure(errors.join('\n'))
+  for (const text of [...errors, ...notes]) printNote(`warning: ${text}`)
+  const before = readTokenList(file)
+  work(file)
+  // A server's folder may have another token of a revoked name.
+  const [revoked, done] = [
+    listMissing(readTokenList(file), before),
+    { written: [], differences: [], notes: [], errors: [] },
+  ]
+  for (const { name, tokenPath, tokens } of fleet.servers.map((one) => new ServerFolder(dir, one.name, done))) {
+    const other = tokens.tokens.some(
+      (one) => revoked.includes(one.name) && !before.tokens.some(({ sha256 }) => sha256 === one.sha256),
+    )
+    if (other) write(dir, `${name}/${tokenPath}`, printTokenList(revoked.reduce(withoutToken, tokens)), 0o644, done)
+  }
   derive(fleet)
 }
 

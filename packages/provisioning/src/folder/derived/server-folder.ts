@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
@@ -41,11 +41,12 @@ export class ServerFolder {
   readonly #done: Derivation
   readonly #derived: Record<string, string>
   readonly #agreed: Readonly<Record<string, string>>
+  readonly #earlier: string[]
   #receivers: readonly string[]
 
   constructor(dir: string, name: string, done: Derivation) {
     const settings = parseSettings(join(dir, name, OWN_FILE))
-    const { agreed, derived, receivers } = readProgress(join(dir, name))
+    const { agreed, derived, earlier, receivers } = readProgress(join(dir, name))
     this.name = name
     this.tokenPath = pathOf(settings.control?.tokens)
     this.tokens = this.tokenPath === undefined ? NO_TOKENS : readTokenList(join(dir, name, this.tokenPath))
@@ -54,11 +55,16 @@ export class ServerFolder {
     this.#done = done
     this.#derived = { ...derived }
     this.#agreed = agreed
+    this.#earlier = [...earlier]
     this.#receivers = receivers
   }
 
   get sourceNames(): readonly string[] {
     return Object.keys(this.#derived)
+  }
+
+  get hasSharedReceivers(): boolean {
+    return this.#receivers.length > 0
   }
 
   /** True also before the first derivation. */
@@ -97,7 +103,9 @@ export class ServerFolder {
     const before = readTextFile(file)
     const text = followReceivers(file, before, this.#receivers, shared)
     const has = listReceiverIds(file, text)
-    if (text !== before) write(this.#dir, copy, text, statSync(file).mode & 0o777, this.#done)
+    // The URL of a receiver may be a secret.
+    if (text !== before)
+      this.#replace(copy, text, shared.some((one) => 'url' in one) ? 0o600 : statSync(file).mode & 0o777)
     this.#receivers = shared.map(idOfReceiver)
     const lacking = this.#receivers.flatMap((id, i) => (has.includes(id) ? [] : `${i + 1}`))
     if (lacking.length > 0)
@@ -112,7 +120,7 @@ export class ServerFolder {
     const [copies, names] = [edited.map(({ path }) => `${this.name}/${path}`), edited.map(({ name }) => name)]
     this.#done.differences.push(
       `${printList(copies)} ${copies.length === 1 ? 'differs' : 'differ'} from ${printList(names)}, so ${this.name} keeps its own. ` +
-        'To end that, delete the copy, or copy it over the original',
+        'To use the original, delete the copy. To use the copy everywhere, put it in place of the original',
     )
   }
 
@@ -125,9 +133,10 @@ export class ServerFolder {
       this.#derived[name] ??= ''
       return false
     }
+    if (isOwn) copyFileSync(join(this.#dir, copy), join(this.#dir, `${copy}.bak`))
     const gainsMode = (): boolean => isExecutable && (statSync(join(this.#dir, copy)).mode & 0o100) === 0
     if (present !== digest || gainsMode())
-      write(this.#dir, copy, content, isSetting(name) ? 0o644 : isExecutable ? 0o700 : 0o600, this.#done)
+      this.#replace(copy, content, isSetting(name) ? 0o644 : isExecutable ? 0o700 : 0o600)
     this.#derived[name] = digest
     return true
   }
@@ -140,15 +149,22 @@ export class ServerFolder {
     return this.#digestOf(copy) === this.#agreed[path] || (name.endsWith('.yaml') && bodyOf(copy) === bodyOf(name))
   }
 
-  /** Forgets a source, and deletes its copy unless that was edited. */
+  /** Forgets a source, and puts its copy aside unless that was edited. */
   drop(name: string): void {
     const copy = `${this.name}/${copyPathOf(this.#dir, name)}`
-    if (this.#digestOf(copy) === this.#derived[name]) rmSync(join(this.#dir, copy))
+    if (this.#digestOf(copy) === this.#derived[name]) renameSync(join(this.#dir, copy), join(this.#dir, `${copy}.bak`))
     delete this.#derived[name]
   }
 
   save(): void {
-    writeProgress(join(this.#dir, this.name), { derived: this.#derived, receivers: this.#receivers })
+    const earlier = this.#earlier.slice(-EARLIER_MAX)
+    writeProgress(join(this.#dir, this.name), { derived: this.#derived, earlier, receivers: this.#receivers })
+  }
+
+  #replace(copy: string, content: string | Uint8Array, mode: number): void {
+    const before = this.#digestOf(copy)
+    if (before !== undefined && Object.keys(this.#agreed).length === 0) this.#earlier.push(before)
+    write(this.#dir, copy, content, mode, this.#done)
   }
 
   #digestOf(name: string): string | undefined {
@@ -156,6 +172,9 @@ export class ServerFolder {
     return existsSync(file) ? digestOf(readFileSync(file)) : undefined
   }
 }
+
+/** A folder for containers is never synced. */
+const EARLIER_MAX = 1000
 
 export function write(dir: string, name: string, content: string | Uint8Array, mode: number, done: Derivation): void {
   try {

@@ -56,3 +56,13 @@ export function refuseClash(shared: readonly Source[], taken: readonly string[])
       `${clash.name} would replace a server's own /etc/${clash.path}: rename it; nothing has changed`,
     )
 }
+
+export function isZoneKey(path: string): boolean {
+  return /\/K[^/]*\+\d+\+\d+\.(key|private)$/.test(path)
+}
+
+/** Whether both are files of DNSSEC keys of one zone, in one folder. */
+export function isOfSameZone(path: string, other: string): boolean {
+  const zoneOf = (file: string): string => file.replace(/\+\d+\+\d+\.\w+$/, '')
+  return isZoneKey(path) && isZoneKey(other) && zoneOf(path) === zoneOf(other)
+}

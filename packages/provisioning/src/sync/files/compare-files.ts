@@ -38,7 +38,7 @@ export function compareFiles(machine: SeenMachine): Comparison {
 }
 
 function compare(machine: SeenMachine): Comparison {
-  const { folder, sight, sent } = machine
+  const { folder, sight, sent, earlier } = machine
   const [edited, settings, unclear] = [[] as string[], [] as string[], [] as string[]]
   const agreed = { ...machine.agreed }
   const isFirst = Object.keys(agreed).length === 0
@@ -49,14 +49,15 @@ function compare(machine: SeenMachine): Comparison {
     const { path } = file
     const [ours, theirs] = digestsOfBoth(file, machine)
     const source = sourceOfCopy(machine, path, ours)
-    if (theirs !== undefined && theirs === sent[path]) agreed[path] = theirs
+    if (theirs !== undefined && (theirs === sent[path] || (isFirst && earlier.includes(theirs)))) agreed[path] = theirs
     const last = agreed[path]
     const isNew = theirs === undefined && last === undefined && source !== undefined
-    if (ours === theirs || (isFirst && !isNew)) agreed[path] = ours
+    const isUnknown = isFirst && last === undefined && !isNew
+    if (ours === theirs || isUnknown) agreed[path] = ours
     if (ours === theirs) {
       // A checkout on Windows has lost the bit, so only its arrival counts.
       if (file.isExecutable && sight.files.get(path)?.isExecutable === false) edited.push(path)
-    } else if (!isNew && (isFirst || theirs !== last)) unclear.push(path)
+    } else if (!isNew && (isUnknown || theirs !== last)) unclear.push(path)
     else (source !== undefined && isSetting(source) ? settings : edited).push(path)
   }
   const [filed, listed] = [keysIn(folder), sight.keys].map((keys) => printFleetKeys(keys).split('\n').sort())

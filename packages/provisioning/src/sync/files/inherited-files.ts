@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { octetsOfText, readDocument } from '@windrose/config'
 import { fromInside, storeUrl } from '../../folder/addresses.ts'
+import { isZoneKey } from '../../folder/derived/sources.ts'
 import { printTokenList } from '../../folder/derived/token-list.ts'
 import { changeOptions } from '../../folder/edits/change-machine.ts'
 import { parseSettings, storesOf, takesRevisions } from '../../folder/edits/edits.ts'
@@ -39,7 +40,7 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
   const [{ shell }, server] = [model.sight, model.member as FolderServer]
   // An edit that the model is about to get must reach the new machine too.
   const due = compareFiles(model).edited.filter((path) =>
-    isServer(member) ? path.startsWith('windrose/') : path === CA_FILE,
+    isServer(member) ? path.startsWith('windrose/') && !isZoneKey(path) : path === CA_FILE,
   )
   const installed = new Map([
     ...(isServer(member) ? await fetchInstalled(shell) : []),

@@ -55,6 +55,14 @@ test("an edit is installed only over the file that it was made to, and the machi
   expect((await look({ send: ['shared', 'gslb'] })).changes).toEqual([`ns1 ${OWN}`])
 })
 
+test('a machine that was set up by hand gets a new receiver at its first sync', async () => {
+  copy(made, dir)
+  for (const url of ['http://a/', 'http://b/']) {
+    put(dir, 'shared/receivers.yaml', `notify: [{ url: "${url}" }]`)
+    expect(await look()).toMatchObject({ changes: [`ns1 ${OWN}`, `ns2 ${OWN}`], notes: '' })
+  }
+})
+
 test('a folder that has gone back to an earlier state does not undo a change, and names it', async () => {
   appendFileSync(join(dir, 'ns1', OWN), '# later\n')
   await syncAll()

@@ -1,6 +1,7 @@
 import { join, posix } from 'node:path'
 import { listLocalThings, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
 import { printFirst } from '@windrose/text'
+import { isOfSameZone } from '../../folder/derived/sources.ts'
 import { KEY_FILE, OWN_FILE } from '../../folder/layout.ts'
 import { AGENT_PATH } from '../../folder/machine-folder.ts'
 import { STORE_FILE } from '../../folder/store-files.ts'
@@ -46,9 +47,8 @@ export function planFiles(machine: SeenMachine, plan: MemberPlan, context: Conte
   )
 
   // A folder that has lost its keys must not give a zone a second one, which resolvers and the parent do not expect.
-  const lacking = [...unknown.filter(isZoneKey), ...unclear.filter((path) => isZoneKey(path) && !isSent(path))]
-  const isBlocked = (path: string): boolean =>
-    isZoneKey(path) && lacking.some((other) => zoneOfKey(other) === zoneOfKey(path))
+  const lacking = [...unknown, ...unclear.filter((path) => !isSent(path))]
+  const isBlocked = (path: string): boolean => lacking.some((other) => isOfSameZone(path, other))
   if (due.some(isBlocked))
     findings.block(
       `${machine.name} gets no DNSSEC key, because it has other keys of that zone than the folder: first settle that`,
@@ -57,14 +57,6 @@ export function planFiles(machine: SeenMachine, plan: MemberPlan, context: Conte
 }
 
 const WITH_MEMBERS = [OWN_FILE, STORE_FILE, AGENT_PATH, KEY_FILE]
-
-export function isZoneKey(path: string): boolean {
-  return /\/K[^/]*\+\d+\+\d+\.(key|private)$/.test(path)
-}
-
-function zoneOfKey(path: string): string {
-  return path.replace(/\+\d+\+\d+\.\w+$/, '')
-}
 
 /**
  * `apply` takes a key, a database or a command only if the server's own copy of the fleet settings names it. And a server

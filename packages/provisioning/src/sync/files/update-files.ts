@@ -1,4 +1,4 @@
-import { isSetting } from '../../folder/derived/sources.ts'
+import { isSetting, isZoneKey } from '../../folder/derived/sources.ts'
 import { hashOctets } from '../../folder/file-content.ts'
 import { OWN_FILE } from '../../folder/layout.ts'
 import { readMachineFolder } from '../../folder/machine-folder.ts'
@@ -9,7 +9,6 @@ import type { TokenUpdate, Update } from '../../steps/work.ts'
 import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from '../machine-actions.ts'
 import type { SeenMachine } from '../survey.ts'
 import { noteSending, sourceOfCopy } from './compare-files.ts'
-import { isZoneKey } from './plan-files.ts'
 
 /**
  * A new copy of the fleet settings only permits the next `apply` to use the files that it names. So a running server gets it after

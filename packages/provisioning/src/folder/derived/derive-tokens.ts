@@ -1,0 +1,49 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { printFirst } from '@windrose/text'
+import { digestOf } from '../file-content.ts'
+import { TOKENS_FILE } from '../layout.ts'
+import { type Derivation, type ServerFolder, write } from './server-folder.ts'
+import { sharedFolderIn } from './sources.ts'
+import {
+  describeLoss,
+  isUpToDate,
+  listMissing,
+  listUnequal,
+  mergeTokens,
+  NO_TOKENS,
+  printTokenList,
+  readTokenList,
+  type TokenList,
+} from './token-list.ts'
+
+export function tokenNameIn(dir: string): string {
+  return `${sharedFolderIn(dir)}/${TOKENS_FILE}`
+}
+
+/** Merges the shared tokens, those of the copies and those `found` on the servers. That is undefined if nobody has asked them. */
+export function deriveTokens(
+  dir: string,
+  copies: readonly ServerFolder[],
+  found: TokenList | undefined,
+  done: Derivation,
+): void {
+  const name = tokenNameIn(dir)
+  const lists = copies.flatMap((copy) => (copy.tokenPath === undefined ? [] : copy.tokens))
+  const filed = readTokenList(join(dir, name))
+  const tokens = mergeTokens([filed, ...lists, found ?? NO_TOKENS])
+  // Earlier releases left no trace of a revocation, so only the servers know why a file of theirs lacks a token.
+  const partial = new Set(lists.flatMap((list) => listUnequal(tokens, list)))
+  if (found === undefined && !existsSync(join(dir, name)) && partial.size > 0) {
+    done.errors.push(
+      `the servers' folders disagree on the token ${printFirst([...partial], 10)}, so there is no ${name} yet. Run "windrose fleet sync", or copy the right one of their files there`,
+    )
+    return
+  }
+  // A copy that nobody has edited shows what the shared file had.
+  const former = mergeTokens(copies.filter((copy) => !copy.hasEditedTokens(name)).map((copy) => copy.tokens))
+  const lost = listMissing(filed, tokens).filter((one) => former.tokens.some((token) => token.name === one))
+  if (lost.length > 0) done.errors.push(describeLoss(name, lost))
+  if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name))) write(dir, name, printTokenList(tokens), 0o644, done)
+  for (const copy of copies) copy.followTokens(name, tokens, digestOf(Buffer.from(printTokenList(filed))))
+}
