@@ -8,7 +8,7 @@ import { namespaceOf } from '../support/namespace.ts'
 import { eventually } from '../support/processes.ts'
 import { Application, type Condition } from './application.ts'
 import { FleetApi } from './fleet-api.ts'
-import { type Inventory, NEVER_INSTALLED, readInventory, SITES, type Site } from './inventory.ts'
+import { type Inventory, NEVER_INSTALLED, readInventory, SITES, type Site, ZONE } from './inventory.ts'
 import { applyTeams, bootMachines, PAGER, UNBOUND, writeFleetFiles } from './machines.ts'
 
 /** A notification, with the server that sent it. */

@@ -52,6 +52,8 @@ testHowTo('add-a-server', async (lab, page) => {
       .read('/etc/windrose/fleet.yaml')
       .match(/\w+\/\w+(?=:)/g),
   ).toEqual(['fra/ns4', 'sin/ns3', 'syd/agent'])
+  expect(await operator.run('windrose fleet sync')).toContain('gslb/ differs')
+  await operator.run('windrose config pull gslb')
   expect([await operator.run('windrose fleet sync'), await stopAsking()]).toEqual(['nothing to do on the machines', []])
   await lab.untilShown('operator', 'windrose status', /all healthy/)
 })

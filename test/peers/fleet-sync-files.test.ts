@@ -40,6 +40,24 @@ describeAsRoot('while clients ask, "fleet sync"', () => {
     expect(await onEach('ls /etc/windrose | grep -c fra.key || true')).toEqual(['0', '0', '0'])
   }, 600_000)
 
+  test('does not bring back a token that was deleted by hand on one server', async () => {
+    await lab.on('ns1').run(`sed -i '/^ci:/d' /etc/windrose/tokens.yaml`)
+    await lab.untilShown('ns1', 'cat /var/lib/windrose/access.json', /"revocations": ?\{\s*"/)
+    expect(await sync()).toContain('In the tokens of ns2, remove ci')
+    expect(await run('cat shared/tokens.yaml')).not.toMatch(/^ci:/m)
+    expect(await onEach('grep -cs ^ci: /etc/windrose/tokens.yaml || true')).toEqual(['0', '0', ''])
+  }, 600_000)
+
+  test('names the error of a receiver, and leaves the servers as they were', async () => {
+    await run('cp shared/receivers.yaml kept')
+    lab
+      .on('operator')
+      .merge('shared/receivers.yaml', { notify: [{ url: 'https://hooks.example.com/', format: 'slak' }] })
+    await expect(sync()).rejects.toThrow(/notify\[0\].format.*former files again/s)
+    await run('mv kept shared/receivers.yaml')
+    expect(await sync()).not.toContain('differ')
+  }, 600_000)
+
   test('fetches what was made on the machines', async () => {
     for (const name of SERVERS) lab.on(name).write("/etc/windrose/it's here", 'both')
     lab.on('ns2').merge('/etc/windrose/windrose.yaml', { server: { nsid: 'two' } })

@@ -9,6 +9,8 @@ export const SHARED_FOLDER = 'shared'
 /** These two of its files are merged by entry. */
 export const TOKENS_FILE = 'tokens.yaml'
 export const RECEIVERS_FILE = 'receivers.yaml'
+/** The copies that have left a server's folder, by their former paths. */
+export const ASIDE_FOLDER = 'operator/replaced'
 /** The token of the first administrator. */
 export const TOKEN_FILE = 'operator/admin.token'
 /** In the folder of `init`, and in that of a machine that was added or removed. */

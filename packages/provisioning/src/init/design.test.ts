@@ -183,8 +183,10 @@ test.each([
 })
 
 test('a whole domain without its zone file gets warnings of lost mail and of its DS record', () => {
-  expect(design({ ...BASE, zone: 'example.com' }).warnings.join()).toMatch(/its mail.*--zone-file.*DS record/)
-  expect(design(BASE).warnings).toEqual([])
+  expect(design({ ...BASE, zone: 'example.com', servers: ['192.0.2.53'] }).warnings.join()).toMatch(
+    /its mail.*--zone-file.*DS record/,
+  )
+  expect(design({ ...BASE, servers: ['192.0.2.53'] }).warnings).toEqual([])
 })
 
 test.each([

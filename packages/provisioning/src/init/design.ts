@@ -104,7 +104,8 @@ export function design(answers: InitAnswers): Design {
     receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify, answers.smtp),
     isTrial: kinds.has(true),
     assumptions,
-    warnings: warnOfMove(zone, taken),
+    // Nobody delegates to a trial.
+    warnings: kinds.has(false) || taken !== undefined ? warnOfMove(zone, taken) : [],
   }
 }
 

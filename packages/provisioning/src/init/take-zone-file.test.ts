@@ -21,7 +21,7 @@ const KEPT = [
   'mail A 192.0.2.3',
   '@ TXT "a; b" "\\"c"',
   'sub NS ns.example.net.',
-  '* CNAME www',
+  '* CNAME mail',
   '@ CAA 0 issue "a"',
 ]
 
@@ -33,6 +33,8 @@ test('the new zone keeps all records but the SOA, its NS, and the addresses of s
 
 test.each([
   ['@ MX 10 @', 'an MX record names example.org, whose addresses change now'],
+  ['imap CNAME @', 'a CNAME leads imap.example.org to a steered name'],
+  ['shop A 192.0.2.9 ; cf_tags=cf-proxied:true', "Cloudflare's proxy"],
   ['@ MX 10 ns1', 'an MX record names ns1.example.org'],
   ['@ DNSKEY 257 3 15 AAAA', 'left out 1 record of DNSSEC'],
 ])('"%s" gives a warning', (line, text) => {
@@ -46,6 +48,10 @@ test.each([
   ['$INCLUDE /etc/hosts', /^old.zone:2: /],
 ])('a zone file with "%s" is refused', (line, message) => {
   expect(() => take(line)).toThrow(message)
+})
+
+test("Route 53's wildcard and Cloudflare's automatic TTL keep their meaning", () => {
+  expect(take('\\052.dev 1 A 192.0.2.1').kept).toEqual(['*.dev.example.org. 300 IN A 192.0.2.1'])
 })
 
 test('a zone file of more than 4 MiB is refused', () => {

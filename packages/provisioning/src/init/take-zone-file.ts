@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { reasonOf } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
-import { printCount, printList } from '@windrose/text'
+import { printCount, printFirst, printList } from '@windrose/text'
 
 /** What a new zone keeps of the zone file of its former provider. Each record is one line with absolute names. */
 export interface TakenZone {
@@ -33,7 +33,11 @@ export function readZoneFile(file: string): string {
 
 /** Throws a CommandFailure if the file has errors, or is that of another zone. */
 export function takeZoneFile(file: string, text: string, { zone, steered, nameServers }: NewZone): TakenZone {
-  const { records, problems } = readMasterFile({ file, text, origin: readName(`${zone}.`) as Name })
+  const { records, problems } = readMasterFile({
+    file,
+    text: text.replaceAll(OCTAL_WILDCARD, '*'),
+    origin: readName(`${zone}.`) as Name,
+  })
   const refuse = (line: number, what: string): CommandFailure =>
     new CommandFailure(`${file}:${line}: ${what}. Correct the zone file, and run this again; nothing written`)
   const error = problems.find(({ severity }) => severity === 'error')
@@ -49,27 +53,35 @@ export function takeZoneFile(file: string, text: string, { zone, steered, nameSe
   }
   const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
   const kept = unsigned.filter((record) => !isReplaced(record))
-  const mailHosts = kept.flatMap((record) =>
-    record.rtype === Rtype.MX ? [...steered, ...nameServers].filter((host) => namesHost(record, host)) : [],
+  const naming = (rtype: number, hosts: readonly string[]): FileRr[] =>
+    kept.filter((record) => record.rtype === rtype && hosts.some((host) => namesHost(record, host)))
+  const mail = naming(Rtype.MX, [...steered, ...nameServers]).map((record) =>
+    printRr(record).split(' ').at(-1)!.slice(0, -1),
   )
-  const dropped = records.length - unsigned.length
+  const [aliases, dropped] = [naming(Rtype.CNAME, steered).map(ownerOf), records.length - unsigned.length]
+  const warnings = [
+    dropped > 0 && `left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`,
+    mail.length > 0 &&
+      `an MX record names ${printList([...new Set(mail)])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
+    aliases.length > 0 &&
+      `a CNAME leads ${printFirst(aliases, 10)} to a steered name, and so to any site: if only one machine serves such a name, give it that address`,
+    text.includes('cf-proxied:true') &&
+      "the records with cf-proxied:true no longer pass Cloudflare's proxy, so their addresses become public",
+  ]
   return {
-    kept: kept.map(printRr),
+    kept: kept.map((record) => printRr(record.ttl === AUTOMATIC_TTL ? { ...record, ttl: 300 } : record)),
     replaced: unsigned.filter(isReplaced).map(printRr),
     warnings: [
       ...problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
-      ...(dropped === 0
-        ? []
-        : [`left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`]),
-      ...(mailHosts.length === 0
-        ? []
-        : [
-            `an MX record names ${printList([...new Set(mailHosts)])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
-          ]),
+      ...warnings.filter((one) => one !== false),
     ],
   }
 }
 
+/** Route 53 writes the label `*` in octal. A zone file would read it as the digit 4. */
+const OCTAL_WILDCARD = /^\\052(?=[.\s])/gm
+/** Cloudflare exports its automatic TTL of five minutes as 1. */
+const AUTOMATIC_TTL = 1
 const ADDRESS_TYPES: readonly number[] = [Rtype.A, Rtype.AAAA, Rtype.CNAME]
 /** The former provider has made these with its own keys, or for the former content. */
 const SIGNER_TYPES: readonly number[] = [

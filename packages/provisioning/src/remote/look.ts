@@ -97,7 +97,8 @@ async function readTokenMemory(
   const file = quote(posix.resolve(INSTALLED, String(folder), 'access.json'))
   const text = String(await shell.read(`[ ! -f ${file} ] || head -c ${2 ** 26} ${file}`))
   try {
-    const { file: watched, names, revocations } = JSON.parse(text).tokens
+    // The first line is a checksum.
+    const { file: watched, names, revocations } = JSON.parse(text.slice(text.indexOf('\n') + 1)).tokens
     // Another file is another list.
     return { names: pathOf(watched) === pathOf(control?.tokens) ? { ...names } : {}, revocations: { ...revocations } }
   } catch {

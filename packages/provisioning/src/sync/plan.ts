@@ -115,7 +115,7 @@ async function noteUnapplied(dir: string, { model }: MemberPlan, findings: Findi
   if (!('texts' in revision) || isInForce(dir, revision)) return
   findings.differ(
     1,
-    `${FLEET_FOLDER}/ differs from the configuration in force. Run "windrose apply ${FLEET_FOLDER}/${FLEET_FILE}", or "windrose config pull ${FLEET_FOLDER}"`,
+    `${FLEET_FOLDER}/ differs from the configuration in force. If a colleague has applied a change, run "windrose config pull ${FLEET_FOLDER}". If you have edited it, run "windrose apply ${FLEET_FOLDER}/${FLEET_FILE}"`,
   )
 }
 

@@ -26,6 +26,14 @@ export function readReceivers(file: string): readonly Receiver[] | undefined {
   return receivers
 }
 
+/** The relative paths in keys such as `url_file`, at any depth. An absolute one may exist only on the machines. */
+export function listNamedFiles(value: unknown): string[] {
+  return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).flatMap(([key, inner]) => {
+    if (key === 'labels') return []
+    return /(^|_)file$/.test(key) && typeof inner === 'string' && !inner.startsWith('/') ? inner : listNamedFiles(inner)
+  })
+}
+
 /** The same for the same keys and values, in any order. A URL may be a secret, so this is a hash. */
 export function idOfReceiver(receiver: unknown): string {
   return hashOctets(Buffer.from(stringify(receiver ?? null, { sortMapEntries: true }))).slice(0, 16)

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { printFirst } from '@windrose/text'
 import { digestOf } from '../file-content.ts'
+import { IGNORE_FILE } from '../ignore-secrets.ts'
 import { TOKENS_FILE } from '../layout.ts'
 import { type Derivation, type ServerFolder, write } from './server-folder.ts'
 import { sharedFolderIn } from './sources.ts'
@@ -44,6 +45,9 @@ export function deriveTokens(
   const former = mergeTokens(copies.filter((copy) => !copy.hasEditedTokens(name)).map((copy) => copy.tokens))
   const lost = listMissing(filed, tokens).filter((one) => former.tokens.some((token) => token.name === one))
   if (lost.length > 0) done.errors.push(describeLoss(name, lost))
+  // The user's own rules for git do not know this folder.
+  if (!existsSync(join(dir, sharedFolderIn(dir))))
+    write(dir, `${sharedFolderIn(dir)}/${IGNORE_FILE}`, '# It has secrets.\n*\n', 0o644, done)
   if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name))) write(dir, name, printTokenList(tokens), 0o644, done)
   for (const copy of copies) copy.followTokens(name, tokens, digestOf(Buffer.from(printTokenList(filed))))
 }

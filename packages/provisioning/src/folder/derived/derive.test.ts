@@ -58,7 +58,7 @@ test('a shared secret is readable only by its owner, and its loss deletes nothin
   expect(run({ isRemoved: () => true, dryRun: true }).errors).toEqual([])
   expect(read('ns1/windrose/fra.key')).toBe('secret')
   expect(run({ isRemoved: () => true }).errors).toEqual([])
-  expect(read('ns1/windrose/fra.key.bak')).toBe('secret')
+  expect(read('operator/replaced/ns1/windrose/fra.key')).toBe('secret')
   expect(existsSync(join(dir, 'ns1/windrose/fra.key'))).toBe(false)
 })
 
@@ -76,6 +76,11 @@ test('a zone whose key is missing gets no other one', () => {
   erase(join(dir, keyOf(1)))
   put(keyOf(2), 'new')
   expect(run()).toMatchObject({ written: [], errors: [expect.stringContaining('is missing')] })
+})
+
+test('a receiver whose secret is missing is an error, and reaches no server', () => {
+  put('shared/receivers.yaml', 'notify: [{ url: "http://a/", auth: { token_file: pager }, labels: { file: a } }]')
+  expect(run()).toMatchObject({ written: [], errors: [expect.stringContaining('names pager, which shared/ lacks')] })
 })
 
 test('an empty file of receivers is an error, and removes none', () => {
@@ -146,7 +151,8 @@ test('a folder of an earlier release gets its tokens into shared/, and loses onl
     errors: [],
     differences: [expect.stringContaining('ns2 keeps its own')],
   })
-  expect(read(`ns1/${zone}.bak`)).not.toContain('applied')
+  expect(read(`operator/replaced/ns1/${zone}`)).not.toContain('applied')
+  expect(read('shared/.gitignore')).toContain('*')
   expect([names(), read(`ns1/${zone}`)]).toEqual([Array(3).fill('admin,ci'), read('gslb/gslb.example.zone')])
 })
 

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { CA_FILE, KEY_FILE, RECEIVERS_FILE } from '../layout.ts'
+import { printFirst } from '@windrose/text'
+import { ASIDE_FOLDER, CA_FILE, KEY_FILE, RECEIVERS_FILE } from '../layout.ts'
 import { modelIn, ownFilesOf } from '../new-folder.ts'
 import type { Fleet } from '../read-folder.ts'
 import { REMOVED_FILE } from '../removed-keys.ts'
-import { readReceivers } from './derive-receivers.ts'
+import { listNamedFiles, type Receiver, readReceivers } from './derive-receivers.ts'
 import { deriveTokens, tokenNameIn } from './derive-tokens.ts'
 import { type Derivation, ServerFolder } from './server-folder.ts'
 import {
@@ -46,11 +47,12 @@ export function derive({ dir, servers }: Pick<Fleet, 'dir' | 'servers'>, options
     done.errors.push(
       `${receiversName} is missing or empty. Restore it. To remove all its receivers, write "notify: []" into it`,
     )
+  const complete = receivers && withSecrets(dir, copies, receivers, done)
   const missing = settleMissing(dir, copies, settings !== undefined, options, done)
   // A folder that has lost a zone's key must not give the zone a second one.
   const usable = shared.filter(({ name }) => !missing.some((other) => isOfSameZone(name, other)))
   for (const copy of copies) {
-    if (receivers !== undefined) copy.followReceivers(receivers)
+    if (complete !== undefined) copy.followReceivers(complete)
     copy.followFiles([...usable, ...(copy.takesRevisions ? (settings ?? []) : [])])
     copy.save()
   }
@@ -66,24 +68,42 @@ function settleMissing(
   done: Derivation,
 ): string[] {
   const names = new Set(copies.flatMap(({ sourceNames }) => sourceNames))
-  return [...names].filter((name) => {
-    if (name === tokenNameIn(dir) || existsSync(join(dir, name))) return false
-    const having = copies.filter(({ sourceNames }) => sourceNames.includes(name))
-    const first = `${having[0]!.name}/${copyPathOf(dir, name)}`
-    if (isSetting(name)) {
-      if (hasSettings) for (const copy of having) copy.drop(name)
-      return false
-    }
-    if (!isRemoved?.(name)) {
-      done.errors.push(
-        `${name} is missing. Restore it, as from ${first}. To delete it on all servers, add --remove ${name}`,
-      )
-      return true
-    }
-    if (!dryRun) for (const copy of having) copy.drop(name)
+  const gone = [...names].filter((name) => name !== tokenNameIn(dir) && !existsSync(join(dir, name)))
+  const removed = gone.filter((name) => !isSetting(name) && isRemoved?.(name))
+  const missing = gone.filter((name) => !isSetting(name) && !removed.includes(name))
+  for (const name of [...(dryRun ? [] : removed), ...(hasSettings ? gone.filter(isSetting) : [])])
+    for (const copy of copies) copy.drop(name)
+  if (removed.length > 0)
     done.notes.push(
-      dryRun ? `${name} would be deleted on all servers` : `${name} is removed; ${first}.bak keeps a copy`,
+      dryRun
+        ? `${printFirst(removed, 10)} would be deleted on all servers`
+        : `the folder's copies of ${printFirst(removed, 10)} are now in ${ASIDE_FOLDER}/`,
     )
-    return false
-  })
+  const [first] = missing
+  if (first !== undefined) {
+    const copy = `${copies.find(({ sourceNames }) => sourceNames.includes(first))!.name}/${copyPathOf(dir, first)}`
+    done.errors.push(
+      `${printFirst(missing, 10)} ${missing.length === 1 ? 'is' : 'are'} missing. Restore that from the copies, such as ${copy}. To delete a file or a folder on all servers, name it, as in --remove ${first}`,
+    )
+  }
+  return missing
+}
+
+/** A receiver without its secret would page nobody. Returns the receivers if the folder has all files that they name. */
+function withSecrets(
+  dir: string,
+  copies: readonly ServerFolder[],
+  receivers: readonly Receiver[],
+  done: Derivation,
+): readonly Receiver[] | undefined {
+  const top = sharedFolderIn(dir)
+  const lacking = listNamedFiles(receivers).filter(
+    (file) =>
+      !existsSync(join(dir, top, file)) && !copies.every(({ name }) => existsSync(join(dir, name, 'windrose', file))),
+  )
+  if (lacking.length === 0) return receivers
+  done.errors.push(
+    `${top}/${RECEIVERS_FILE} names ${printFirst(lacking, 10)}, which ${top}/ lacks. Put it there; until then, the receivers stay as they are`,
+  )
+  return undefined
 }

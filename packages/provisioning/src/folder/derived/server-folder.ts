@@ -1,11 +1,11 @@
-import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { printFirst, printList } from '@windrose/text'
 import { parseSettings, takesRevisions } from '../edits/edits.ts'
 import { digestOf } from '../file-content.ts'
-import { OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
+import { ASIDE_FOLDER, OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
 import { readProgress, writeProgress } from '../machine-progress.ts'
 import { followReceivers, idOfReceiver, listReceiverIds, type Receiver } from './derive-receivers.ts'
 import { copyPathOf, isSetting, type Source, sharedFolderIn } from './sources.ts'
@@ -133,7 +133,10 @@ export class ServerFolder {
       this.#derived[name] ??= ''
       return false
     }
-    if (isOwn) copyFileSync(join(this.#dir, copy), join(this.#dir, `${copy}.bak`))
+    if (isOwn) {
+      this.#earlier.push(present!)
+      this.#putAside(copy)
+    }
     const gainsMode = (): boolean => isExecutable && (statSync(join(this.#dir, copy)).mode & 0o100) === 0
     if (present !== digest || gainsMode())
       this.#replace(copy, content, isSetting(name) ? 0o644 : isExecutable ? 0o700 : 0o600)
@@ -152,13 +155,19 @@ export class ServerFolder {
   /** Forgets a source, and puts its copy aside unless that was edited. */
   drop(name: string): void {
     const copy = `${this.name}/${copyPathOf(this.#dir, name)}`
-    if (this.#digestOf(copy) === this.#derived[name]) renameSync(join(this.#dir, copy), join(this.#dir, `${copy}.bak`))
+    if (name in this.#derived && this.#digestOf(copy) === this.#derived[name]) this.#putAside(copy)
     delete this.#derived[name]
   }
 
   save(): void {
     const earlier = this.#earlier.slice(-EARLIER_MAX)
     writeProgress(join(this.#dir, this.name), { derived: this.#derived, earlier, receivers: this.#receivers })
+  }
+
+  #putAside(copy: string): void {
+    const target = join(this.#dir, ASIDE_FOLDER, copy)
+    mkdirSync(dirname(target), { recursive: true })
+    renameSync(join(this.#dir, copy), target)
   }
 
   #replace(copy: string, content: string | Uint8Array, mode: number): void {

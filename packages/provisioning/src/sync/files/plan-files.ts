@@ -1,10 +1,11 @@
 import { join, posix } from 'node:path'
 import { listLocalThings, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
 import { printFirst } from '@windrose/text'
-import { isOfSameZone } from '../../folder/derived/sources.ts'
+import { isOfSameZone, isZoneKey } from '../../folder/derived/sources.ts'
 import { KEY_FILE, OWN_FILE } from '../../folder/layout.ts'
 import { AGENT_PATH } from '../../folder/machine-folder.ts'
 import { STORE_FILE } from '../../folder/store-files.ts'
+import { quote } from '../../remote/ssh-session.ts'
 import type { Update } from '../../steps/work.ts'
 import type { Findings } from '../findings.ts'
 import type { MemberPlan } from '../plan-members.ts'
@@ -85,11 +86,9 @@ function nameDifferences(
       paths.map((path) => `/etc/${path}`),
       LISTED_MAX,
     )
-    if (files.length > 0)
-      findings.differ(
-        files.length,
-        `${name} ${what.replace('%', () => list)}. ${advice(files.length === 1 ? files[0]! : `${name}/PATH`)}`,
-      )
+    const words = files.slice(0, NAMED_MAX).map((file) => (/^[\w./+-]+$/.test(file) ? file : quote(file)))
+    const named = `${words.join(' ')}${files.length > NAMED_MAX ? ' and so on' : ''}`
+    if (files.length > 0) findings.differ(files.length, `${name} ${what.replace('%', () => list)}. ${advice(named)}`)
   }
   const isThere = (path: string): boolean => sight.hashes.has(path) || sight.files.has(path)
   const ordinary = unclear.filter((path) => path !== KEY_FILE)
@@ -104,7 +103,12 @@ function nameDifferences(
     (file) => `To install that, add --send ${file}; or delete it in the folder`,
   )
   tell(
-    extra,
+    extra.filter(isZoneKey),
+    'has the DNSSEC key %, which the folder lacks',
+    (file) => `To copy that into the folder, add --fetch ${file}`,
+  )
+  tell(
+    extra.filter((path) => !isZoneKey(path)),
     'has %, which the folder lacks',
     (file) => `To copy that into the folder, add --fetch ${file}; to delete it, add --remove ${file}`,
   )
@@ -117,3 +121,4 @@ function nameDifferences(
 }
 
 const LISTED_MAX = 100
+const NAMED_MAX = 4

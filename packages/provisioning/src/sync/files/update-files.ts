@@ -34,22 +34,26 @@ export async function updateFiles(
   noteSending(machine, load(paths))
   if (others.length > 0 || !isRunning) {
     const isOfStore = (path: string): boolean => path.startsWith('redis/')
+    // A takeover that fails does not say why.
+    const restart = isRunning ? `{ ${restartCommand(member)} || { ${CHECK}; false; }; }` : restartCommand(member)
     const commands = [
       ...(others.some(isOfStore) ? [RESTART_STORE] : []),
       // Only a reload asks the parent zone whether the chain of trust holds with these keys.
       ...(isRunning && others.some(isZoneKey) ? [reload] : []),
-      others.every((path) => isOfStore(path) || isZoneKey(path)) ? startCommand(member) : restartCommand(member),
+      others.every((path) => isOfStore(path) || isZoneKey(path)) ? startCommand(member) : restart,
     ]
     await replaceFiles(machine, load(others), { commands, removed: isRunning ? [] : removed })
   }
   if (isRunning && settings.length + removed.length > 0) {
     // A reload fails if the settings in force need a deleted file.
-    const command = removed.length > 0 ? reload : `windrose check /etc/${OWN_FILE}`
+    const command = removed.length > 0 ? reload : CHECK
     await replaceFiles(machine, load(settings), { commands: [command], removed })
   }
   const agreed = Object.entries(readProgress(folder).agreed).filter(([path]) => !removed.includes(path))
   writeProgress(folder, { agreed: Object.fromEntries(agreed) })
 }
+
+const CHECK = `windrose check /etc/${OWN_FILE}`
 
 /** A server notices new tokens by itself. It would revoke one that was made since the look, so such a file stays. */
 export function updateTokens(machine: SeenMachine, { path, text }: TokenUpdate): Promise<void> {

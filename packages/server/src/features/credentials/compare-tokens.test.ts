@@ -34,7 +34,9 @@ async function openTwo(second = WITH_FILE) {
 test('both servers report a token that one lacks, until that one has it', async () => {
   const give = await openTwo()
   const lacking = [
-    expect.stringMatching(/^iad\/ns2 lacks the token ci as another server has it: run "windrose fleet sync"/),
+    expect.stringMatching(
+      /^iad\/ns2 lacks the token ci of another server, or gives it other rights: run "windrose fleet sync"/,
+    ),
   ]
   expect(await give([CI, BOB], [BOB])).toEqual([lacking, lacking])
   expect(await give([CI, BOB], [BOB, { ...CI, sites: ['iad', 'fra'] }])).toEqual([[], []])

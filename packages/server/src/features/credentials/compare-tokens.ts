@@ -68,7 +68,7 @@ function compareTokens(servers: ReadonlyMap<string, Outlines>, nowMs: number): r
       names.map((name) => printableText(name, NAME_LENGTH)),
       5,
     )
-    const message = `${machine} lacks the token ${list} as another server has it: run "windrose fleet sync", or give all servers the same tokens`
+    const message = `${machine} lacks the token ${list} of another server, or gives it other rights: run "windrose fleet sync", or give all servers the same tokens`
     return { subject: machine, about: { machine }, message }
   })
 }
