@@ -78,6 +78,8 @@ describeAsRoot('behind NAT, through sudo, and killed after each step, "fleet syn
     )
     expect(status.match(/^rediss:\S+ +up /gm)).toHaveLength(2)
     expect(await lab.on('ns3').run('cat /etc/windrose/{it*,windrose.yaml}')).toMatch(/^shared.*hooks.example.com/s)
+    expect(await operator().run('windrose fleet sync')).toMatch(/ns2 keeps its own.*ns3 keeps its own.*5 files differ/s)
+    await operator().run('windrose config pull gslb && windrose fleet sync --fetch ns2 ns3 --yes')
     expect(await operator().run(`windrose fleet sync ${PACKAGE}`)).toBe('nothing to do on the machines')
     expect([await stopAsking(), lab.on('ns1').read('/run/lab/sshd.log')]).toEqual([[], logins])
   }, 1_200_000)

@@ -167,7 +167,7 @@ test('a wrong answer to a question is explained, and the question is asked again
 test('the dialogue asks for the zone file of a whole domain', async () => {
   const asked = []
   const ask = async (question) => asked.push(question) && ''
-  await askQuestions({ ...BASE, zone: 'example.co.uk' }, { ask, show: () => {} })
+  await askQuestions({ ...BASE, zone: 'example.co.uk', servers: ['192.0.2.53'] }, { ask, show: () => {} })
   expect(asked.at(-1)).toMatch(/^Zone file with the present records of example.co.uk/)
 })
 
