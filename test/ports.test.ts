@@ -48,7 +48,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
 
 test('init turns on no feature whose flows the first table of docs/ports.md lacks', () => {
   const { server, ...others } = parse(written('ns1/windrose/windrose.yaml'))
-  expect(Object.keys(server)).toEqual(['check_ds', 'check_name_servers'])
+  expect(Object.keys(server)).toEqual(['check_ds', 'check_delegation', 'check_name_servers'])
   expect(Object.keys(others).sort()).toEqual(['control', 'health', 'include', 'listen', 'revisions', 'state_dir'])
   expect(written('agent-sin/windrose-agent')).not.toMatch(/--(metrics|control|no-control|resolver)\b/)
   expect(written('ns1/redis/redis-windrose.conf').match(/^(?:tls-)?port .*/gm)).toEqual(['port 0', 'tls-port 6380'])

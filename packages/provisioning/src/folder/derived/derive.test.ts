@@ -156,6 +156,12 @@ test('a folder of an earlier release gets its tokens into shared/, and loses onl
   expect([names(), read(`ns1/${zone}`)]).toEqual([Array(3).fill('admin,ci'), read('gslb/gslb.example.zone')])
 })
 
+test('a folder that was never synced keeps its own copy of gslb/ only for a server that is not set up', () => {
+  for (const path of ['shared', 'ns1/sync.json', 'ns2/sync.json']) erase(join(dir, path))
+  appendFileSync(join(dir, 'gslb/gslb.example.zone'), 'applied TXT "1"\n')
+  expect(run({ running: ['ns1'] }).differences).toEqual([expect.stringContaining('ns2 keeps its own')])
+})
+
 test("git takes no secret of a new folder, and a repository's own rules stay", async () => {
   erase(dir)
   execFileSync('git', ['init', '--quiet', dir])

@@ -41,10 +41,11 @@ export class ServerFolder {
   readonly #done: Derivation
   readonly #derived: Record<string, string>
   readonly #agreed: Readonly<Record<string, string>>
+  readonly #isRunning: boolean
   readonly #earlier: string[]
   #receivers: readonly string[]
 
-  constructor(dir: string, name: string, done: Derivation) {
+  constructor(dir: string, name: string, done: Derivation, isRunning = false) {
     const settings = parseSettings(join(dir, name, OWN_FILE))
     const { agreed, derived, earlier, receivers } = readProgress(join(dir, name))
     this.name = name
@@ -55,6 +56,7 @@ export class ServerFolder {
     this.#done = done
     this.#derived = { ...derived }
     this.#agreed = agreed
+    this.#isRunning = isRunning
     this.#earlier = [...earlier]
     this.#receivers = receivers
   }
@@ -144,12 +146,13 @@ export class ServerFolder {
     return true
   }
 
-  /** Earlier releases left the copies of gslb/ as on the first day, with other comments at the top. The machine has such a copy too. */
+  /** Earlier releases left the copies of gslb/ as on the first day, with other comments at the top. Only an edit that has yet to arrive stays. */
   #isOfEarlierRelease(path: string, name: string): boolean {
     if (this.#derived[name] !== undefined) return false
     const copy = `${this.name}/${path}`
     const bodyOf = (file: string): string => readTextFile(join(this.#dir, file)).replace(/^(#.*\n)+/, '')
-    return this.#digestOf(copy) === this.#agreed[path] || (name.endsWith('.yaml') && bodyOf(copy) === bodyOf(name))
+    const isUnsent = path in this.#agreed ? this.#digestOf(copy) !== this.#agreed[path] : !this.#isRunning
+    return !isUnsent || (name.endsWith('.yaml') && bodyOf(copy) === bodyOf(name))
   }
 
   /** Forgets a source, and puts its copy aside unless that was edited. */

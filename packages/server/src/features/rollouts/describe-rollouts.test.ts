@@ -23,7 +23,16 @@ const statesOf = ({ servers }) => servers.map(({ server, state }) => `${server} 
 
 test('a fleet without rollouts is settled on its own files', () => {
   const servers = [{ server: 'ns1', state: 'current' }]
-  const body = { now: time(0), head: null, lost: [], guardsChains: true, settled: true, servers, rollouts: [] }
+  const body = {
+    now: time(0),
+    head: null,
+    lost: [],
+    guardsChains: true,
+    plansSince: true,
+    settled: true,
+    servers,
+    rollouts: [],
+  }
   expect(bodyOf([], peer('ns1', null))).toStrictEqual(body)
   expect(describeRollouts([], [], 'it is off', 0).unavailable).toBe('it is off')
 })
