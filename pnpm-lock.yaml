@@ -703,6 +703,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/terminal':
+        specifier: workspace:*
+        version: link:../terminal
       '@windrose/text':
         specifier: workspace:*
         version: link:../text

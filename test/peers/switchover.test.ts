@@ -155,7 +155,12 @@ test('switchovers of Patroni move the clients and page nobody, although the form
   await untilActive(IAD)
   await switchOver('iad', 'fra', IAD)
   await untilActive(FRA)
-  await expectPageOnlyFor(() => Promise.all([nodes.iad.stop(), nodes.fra.stop()]))
+  // A replica that runs could take over before the page is sent.
+  const fault = () => {
+    nodes.iad.signal('SIGSTOP')
+    return nodes.fra.stop()
+  }
+  await expectPageOnlyFor(fault).finally(() => nodes.iad.signal('SIGCONT'))
 })
 
 /** The clients of a primary at fra and its replica at iad. The check logs in as the manual says. */

@@ -1,7 +1,7 @@
 import { check } from '@windrose/cli/check/check-verb'
-import { withSurroundings } from '@windrose/cli/surroundings'
-import { capture } from '@windrose/cli/testing/capture'
 import { Draw } from '@windrose/simulator/draw'
+import { withSurroundings } from '@windrose/terminal'
+import { capture } from '@windrose/terminal/testing/capture'
 import { drawSettings } from './loss-settings.ts'
 
 /** How often the judges had something to compare. */

@@ -36,6 +36,10 @@ const INPUTS = {
     'Kz.test.+013+00001.key': padded(n),
     'Kz.test.+013+00001.private': '',
   }),
+  '`windrose init --zone-file`': (n) => ({
+    args: ['init', '--zone', 'z.test', '--site', 'fra=192.0.2.1', '--zone-file', 'zone'],
+    zone: padded(n),
+  }),
   'a password file, token file or certificate file that a command reads': (n) => ({
     args: ['drain', 'p', '--reason', 'x', '--api', 'http://127.0.0.1:1', '--token-file', 'token'],
     token: padded(n),

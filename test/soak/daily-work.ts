@@ -67,7 +67,8 @@ export class DailyWork {
     const rollouts = async () => JSON.parse(await fleet.call('ns1', 'GET', '/api/v1/rollouts'))
     await operator.run(`echo 'round${round} A 192.0.2.80' >> ${ZONE_FILE} &&
       sed -i s/round${round - 1}/round${round}/ gslb/gslb.yaml`)
-    if (round % PLAN_ROUNDS === 1) await operator.run('windrose apply gslb/gslb.yaml --yes')
+    // The other rounds use the API, so the folder's record looks outdated.
+    if (round % PLAN_ROUNDS === 1) await operator.run('windrose apply gslb/gslb.yaml --yes --force')
     else {
       const revision = await packRevision(operator.pathOf('gslb/gslb.yaml'))
       await fleet.call('ns1', 'POST', '/api/v1/rollouts', {

@@ -6,7 +6,6 @@
  */
 
 export type { Surroundings } from '@windrose/terminal'
-export { CommandFailure } from '@windrose/terminal'
 export { failureOf, ResponseLost } from './client/request-failures.ts'
 export { deploy } from './deploy/deploy-steps.ts'
 export type { Pipeline } from './deploy/pipeline.ts'

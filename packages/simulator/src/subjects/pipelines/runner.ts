@@ -1,5 +1,6 @@
 import { createClient, type ErrorBody } from '@windrose/api'
-import { CommandFailure, deploy, failureOf, type Pipeline, ResponseLost } from '@windrose/cli'
+import { deploy, failureOf, type Pipeline, ResponseLost } from '@windrose/cli'
+import { CommandFailure } from '@windrose/terminal'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
