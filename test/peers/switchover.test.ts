@@ -81,11 +81,11 @@ zones: { gslb.example: { records: zone, steer: { db: db } } }`
       const { incidents } = await (await fetch(`${server.api}/api/v1/incidents`)).json()
       expect({ pages, incidents }).toEqual({ pages: [], incidents: [] })
       await fault()
-      const [first] = await eventually(
-        () => pages,
-        ({ length }) => length > 0,
+      // Just after a switchover, the former primary still stands for its successor. The first page then only names the failed site.
+      await eventually(
+        () => pages.join(),
+        (text) => /no healthy|no active|no other is active/.test(text),
       )
-      expect(first).toMatch(/no healthy|no active|no other is active/)
     },
   }
 }
