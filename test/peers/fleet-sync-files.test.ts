@@ -41,7 +41,7 @@ describeAsRoot('while clients ask, "fleet sync"', () => {
   }, 600_000)
 
   test('does not bring back a token that was deleted by hand on one server', async () => {
-    await lab.on('ns1').run(`sed -i '/^ci:/d' /etc/windrose/tokens.yaml`)
+    await lab.on('ns1').run(`sed -i '/^ci:/,/sha256:/d' /etc/windrose/tokens.yaml`)
     await lab.untilShown('ns1', 'cat /var/lib/windrose/access.json', /"revocations": ?\{\s*"/)
     expect(await sync()).toContain('In the tokens of ns2, remove ci')
     expect(await run('cat shared/tokens.yaml')).not.toMatch(/^ci:/m)
