@@ -120,6 +120,11 @@ export const PROBLEMS = {
     remedy: 'Restart it. If it is gone for good: windrose fleet remove NAME',
   },
   name_in_use: { ...TICKET, remedy: 'Give each server its own health.name, then restart it.' },
+  own_key_not_trusted: {
+    ...TICKET,
+    remedy:
+      "List this server's key in the fleet.yaml of all servers. Replicas that share a key are listed as VANTAGE/*.",
+  },
   servers_differ: {
     ...TICKET,
     remedy: 'Load the same configuration on all servers: windrose reload, or windrose apply.',
@@ -228,6 +233,7 @@ const NOTES = {
   unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
   tokens_differ: { ...TICKET, rule: 'none' },
+  file_overruled: { ...TICKET, rule: 'none' },
   team_unprotected: UNSENT,
   site_removed: UNSENT,
   endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },

@@ -28,6 +28,7 @@ import type { FleetSet, SetChange } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Pushes, PushSharing } from './instructions/pushes.ts'
+import { ExpectedOutages } from './problems/expected-outages.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
@@ -61,7 +62,8 @@ export class Fleet {
   readonly #peers: Peers
   readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
-  readonly #serviceProblems = new ServiceProblems()
+  readonly outages: ExpectedOutages = new ExpectedOutages(() => this.overrides.inForce)
+  readonly #serviceProblems = new ServiceProblems(() => this.outages.deletedHosts())
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []
@@ -247,6 +249,7 @@ export class Fleet {
     const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, moment)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
+    this.problems.set('own_key_not_trusted', this.#announcer.trust.findProblems(peers))
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
   }
 
@@ -259,9 +262,8 @@ export class Fleet {
   }
 
   #findServiceProblems(): void {
-    const found = this.#serviceProblems
-    if (found.update(this.#endpointIndex, lacksContact(this.#contact), this.clock.now()))
-      this.problems.setAll(found.all)
+    const [found, isCut] = [this.#serviceProblems, lacksContact(this.#contact)]
+    if (found.update(this.#endpointIndex, isCut, this.clock.now())) this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {
@@ -388,9 +390,9 @@ export class Fleet {
     return this.#saver.save()
   }
 
-  async stop(): Promise<void> {
+  async stop(hasSuccessor = false): Promise<void> {
     await this.save()
-    await Promise.all([this.#replicator.stop(), this.#prober.stop()])
+    await Promise.all([this.#replicator.stop(this.#announcer.farewell(hasSuccessor)), this.#prober.stop()])
   }
 }
 

@@ -71,8 +71,9 @@ function readWish(
   if (publish === 'false' || (named === undefined && publish === undefined)) {
     return before && { ...NOTHING, state: 'withdrawn' }
   }
-  if (kind === 'Service' && spec.type !== 'LoadBalancer') {
-    return { ...NOTHING, state: 'invalid', problems: [`the Service has the type ${spec.type}: expected LoadBalancer`] }
+  if (kind === 'Service' && spec.type !== 'LoadBalancer' && (spec.type !== 'NodePort' || !(ADDRESS in annotations))) {
+    const problem = `the Service has the type ${spec.type}: expected LoadBalancer, or NodePort with ${ADDRESS}`
+    return { ...NOTHING, state: 'invalid', problems: [problem] }
   }
   const problems: string[] = []
   const readSwitch = (key: string, byDefault: boolean): boolean | undefined => {

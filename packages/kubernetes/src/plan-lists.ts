@@ -11,6 +11,8 @@ export interface HostList {
     | string
     | { readonly address: string; readonly weight?: number; readonly ready?: false | null }
   )[]
+  /** Without endpoints: an object still asks for the name. A name that is not listed at all has been deleted. */
+  readonly lacksAddress?: true
 }
 
 /** What is known of the host name of a load balancer. */
@@ -86,6 +88,8 @@ export function planLists(
         hosts.add(host)
       }
     }
+    if (object.publication.state === 'wanted' && hosts.size === 0)
+      for (const host of object.publication.hosts) list(object, host, [])
     const unready = [...hosts].filter((host) => readinessOf(object, host) === false)
     return {
       object,
@@ -105,6 +109,7 @@ export function planLists(
         ? address
         : { address, ...(weight !== 1 && { weight }), ...(!isReady && { ready: isReady }) },
     ),
+    ...(endpoints.size === 0 && { lacksAddress: true as const }),
   }))
   return { lists, objects }
 }

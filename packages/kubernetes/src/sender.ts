@@ -74,7 +74,7 @@ export class Sender {
     return false
   }
 
-  /** Servers of earlier releases refuse the whole request if it has the field `ready`, so they get the lists without it. */
+  /** Servers of earlier releases refuse the whole request if it has `lacksAddress` or `ready`, so they get the lists without. */
   async #offer(recipient: Recipient, lists: readonly HostList[], signal: AbortSignal): Promise<ListingBody> {
     const { site, source, log } = this.#parts
     const { label: server, client } = recipient
@@ -84,11 +84,16 @@ export class Sender {
         { site, source, lists: sent, staleAfter: '3m' },
         { signal },
       )
+    const filled = lists.filter(({ lacksAddress }) => !lacksAddress)
     try {
-      return await put(lists)
+      return await put(lists).catch((error: Error) =>
+        filled.length < lists.length && /^invalid lists|"lacksAddress"/.test(error.message)
+          ? put(filled)
+          : Promise.reject(error),
+      )
     } catch (error) {
       if (!/^invalid lists\[\d+\]\.endpoints|"ready"/.test((error as Error).message)) throw error
-      const listing = await put(lists.map(withoutReadiness))
+      const listing = await put(filled.map(withoutReadiness))
       if (!this.#withoutReadiness.has(recipient)) {
         const message = `readiness not sent to ${server}, so only checks notice applications without a ready pod: upgrade that server`
         log.warn({ event: 'readiness_not_sent', server }, message)

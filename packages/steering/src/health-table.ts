@@ -15,7 +15,8 @@ import { type RampStep, rampPercent } from './pools/ramp.ts'
  *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
  *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
- *              failback has made the drain; one less if the endpoint is dead, and its failover is pending
+ *              failback has made the drain; one less if the endpoint is dead, and its failover is pending; two less if it is
+ *              dead, and gives way to ready endpoints
  *
  * Verdict and stability share one word (an idea of gdnsd).
  */
@@ -73,6 +74,8 @@ const PARTIAL_SHIFT = 25
 export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
 /** Of a dead endpoint without an override: its pool has manual failback, and loses no clients to a later tier yet. */
 export const KEEPS_CLIENTS: number = 0x7e << PARTIAL_SHIFT
+/** Of a dead endpoint without an override: its source reports it as not ready, while a ready one fails its checks but responds. */
+export const UNREADY: number = 0x7d << PARTIAL_SHIFT
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
 export const STABILITY_MAX = 0xffff
@@ -151,6 +154,10 @@ export function keepsClients(cell: number): boolean {
   return (cell & HELD) === KEEPS_CLIENTS
 }
 
+export function isUnreadyCell(cell: number): boolean {
+  return cell >>> PARTIAL_SHIFT === UNREADY >>> PARTIAL_SHIFT
+}
+
 /** Whether a cell can have the flag KEEPS_CLIENTS. */
 export function mayKeepClients(cell: number): boolean {
   return isDeadCell(cell) && (cell & (DRAINED | FORCED)) === 0 && cellDrainedPercent(cell) === 0
@@ -169,7 +176,8 @@ export function cellDrainedPercent(cell: number): number {
 
 /** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
 export function partlyDrained(cell: number, percent: number): number {
-  return ((keepsClients(cell) ? cell & ~KEEPS_CLIENTS : cell) | (percent << PARTIAL_SHIFT)) >>> 0
+  const isFlagged = keepsClients(cell) || isUnreadyCell(cell)
+  return ((isFlagged ? cell & ~(0x7f << PARTIAL_SHIFT) : cell) | (percent << PARTIAL_SHIFT)) >>> 0
 }
 
 export function cellRamp(cell: number): RampStep {

@@ -59,6 +59,7 @@ export {
   STABILITY_MAX,
   STALE,
   STEPPING_DOWN,
+  UNREADY,
   Verdict,
   WARMING,
 } from './health-table.ts'

@@ -1,5 +1,5 @@
 import { type KeyObject, sign, verify } from 'node:crypto'
-import type { FleetKeys } from '@windrose/system'
+import { type FleetKeys, memberOf } from '@windrose/system'
 
 /**
  * The key that this process signs with, and the keys that it trusts. Both functions are called each time, so that keys can change
@@ -46,7 +46,8 @@ export class EntrySigner {
     if (end < 0) return 'not signed'
     const signature = Buffer.from(text.toString('latin1', end + 1), 'base64')
     const message = this.#message(key, json)
-    const isGood = trusted.get(writer)?.some((publicKey) => verify(null, message, publicKey, signature)) ?? false
+    const publicKeys = trusted.get(memberOf(trusted, writer) ?? writer) ?? []
+    const isGood = publicKeys.some((publicKey) => verify(null, message, publicKey, signature))
     return isGood ? json : 'not signed with a key of its writer'
   }
 

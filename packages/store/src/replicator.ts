@@ -3,6 +3,8 @@ import { SILENCE_MS } from '@windrose/health'
 import {
   type EntryWriter,
   type FleetKeys,
+  isReplicas,
+  memberOf,
   printPublicKey,
   readWriterKey,
   Throttle,
@@ -207,19 +209,29 @@ export class Replicator {
   #isMember(key: string): boolean {
     const isRead = this.#options.self.kind === 'server' || key.startsWith('server:')
     const trusted = this.#options.trust?.()
-    return isRead && key !== this.#key && (trusted?.has(key) ?? readWriterKey(key) !== undefined)
+    return (
+      isRead &&
+      key !== this.#key &&
+      (trusted ? memberOf(trusted, key) : readWriterKey(key)) !== undefined &&
+      !isReplicas(key)
+    )
   }
 
-  #members(): readonly string[] | undefined {
+  #members(): ReturnType<SessionContext['members']> {
     const trusted = this.#options.trust?.()
-    return trusted && [...trusted.keys()].filter((key) => this.#isMember(key))
+    const members = [...(trusted?.keys() ?? [])]
+    return {
+      named: members.filter((key) => this.#isMember(key)),
+      isOpen: trusted === undefined || members.some(isReplicas),
+    }
   }
 
   #tidy(caches: readonly StoreCache[]): void {
     const { clock, sign, trust } = this.#options
     this.#entries.tidy(caches, clock.monotonicMs())
     const [own, trusted] = [sign?.(), trust?.()]
-    const isTrusted = own && trusted?.get(this.#key)?.some((key) => printPublicKey(key) === printPublicKey(own))
+    const listed = trusted?.get(memberOf(trusted, this.#key) ?? this.#key)
+    const isTrusted = own && listed?.some((key) => printPublicKey(key) === printPublicKey(own))
     if (trusted === undefined || isTrusted) return
     const message = `others ignore ${this.#key}: its signing key is not among the fleet's keys`
     this.#report({ event: 'own_key_not_trusted', key: this.#key, message })

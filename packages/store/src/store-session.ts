@@ -18,8 +18,8 @@ export interface SessionContext {
   readonly clock: Timing
   /** The size limit of a part, by its name. */
   readonly maxOctets: (part: string) => number
-  /** Keys of the writers to read; undefined if the writers have to be searched for in the store. */
-  readonly members: () => readonly string[] | undefined
+  /** Keys of the writers that the fleet's keys name. If it `isOpen`, there may be more, which have to be searched for in the store. */
+  readonly members: () => { readonly named: readonly string[]; readonly isOpen: boolean }
   /** Whether entries under this key are read. */
   readonly isMember: (key: string) => boolean
   readonly onReceived: (writers: readonly PeerEntry[]) => void
@@ -122,13 +122,13 @@ export class StoreSession {
   /** Keys of the writers to read. At the start and once a minute, searches the store for writers whose hints were missed. */
   async #findWriters(count: number): Promise<readonly string[]> {
     const { isAgent, entries, members, isMember } = this.#context
-    const trusted = members()
-    const known = trusted ?? [...entries.received.keys()]
+    const { named, isOpen } = members()
+    const known = isOpen ? [...new Set([...named, ...entries.received.keys()])] : named
     if (this.#newFor <= 0 && count % LIST_BEATS > 0)
       return isAgent ? known.slice(count % known.length).slice(0, 1) : known
-    const listed = trusted ?? (await this.#store.list().catch(() => undefined))
+    const listed = isOpen ? await this.#store.list().catch(() => undefined) : []
     this.#isListed = listed !== undefined
-    if (trusted !== undefined || listed === undefined) return known
+    if (listed === undefined) return known
     return [...new Set([...known, ...listed.filter(isMember).slice(0, LISTED_MAX)])]
   }
 

@@ -109,6 +109,10 @@ const entry = z
     service: service.exactOptional(),
     host: z.string().max(255).exactOptional(),
     endpoints: siteEndpoints,
+    lacksAddress: z
+      .boolean()
+      .exactOptional()
+      .describe('with no endpoints: the host is not deleted, but has lost its address, so its end is paged'),
   })
   .refine((sent) => (sent.service === undefined) !== (sent.host === undefined))
 

@@ -6,6 +6,7 @@ import { LastResult } from '@windrose/system'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
+import { ServerTrust } from '../state/server-trust.ts'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
@@ -15,7 +16,7 @@ import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
-type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates'>
+type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
 type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
   Pick<FleetProber, 'counted' | 'early' | 'sampled' | 'passive'> &
   DoubtingProber
@@ -29,7 +30,9 @@ export class Announcer {
   readonly #votes: VotesWriter
   readonly #doubts: DoubtExchange
   readonly sourceDigest: SourceDigest = new SourceDigest()
+  readonly trust: ServerTrust
   #published = ''
+  #body: object = {}
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
 
@@ -37,6 +40,7 @@ export class Announcer {
     this.#replicator = replicator
     this.#prober = prober
     this.#about = about
+    this.trust = new ServerTrust(about)
     this.#report = new SelfReport(prober)
     this.#votes = new VotesWriter(replicator, prober)
     this.#doubts = new DoubtExchange(about.self.vantage, prober)
@@ -85,12 +89,19 @@ export class Announcer {
       digestAt: this.#digest.at,
       sources: this.sourceDigest.text,
       lived,
+      trusts: this.trust.published,
       ...queries,
       ...more,
     }
     this.#replicator.publish({ ...body, ...doubts.fields, places }, doubts.isUrgent || text !== this.#published)
     this.#published = text
+    this.#body = body
     return body
+  }
+
+  /** A replica says that it leaves, unless another process takes its place. All other servers are missed while they are away. */
+  farewell(hasSuccessor: boolean): object | undefined {
+    return this.trust.isReplica && !hasSuccessor ? { ...this.#body, left: true } : undefined
   }
 
   /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */

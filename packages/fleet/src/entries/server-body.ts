@@ -86,6 +86,8 @@ export interface ServerBody {
   readonly uptime?: number | undefined
   /** Older releases do not send it. */
   readonly queries?: QueryRates | undefined
+  /** The servers whose entries it reads: see `ServerTrust`. Absent without `health.keys`. Version 0.6.0 does not send it. */
+  readonly trusts?: string | undefined
   /** Its answer rates by site. */
   readonly load: Readonly<Record<string, SiteFlow>>
   /** The shares of clients that full sites keep and take, if this server decides on them. */
@@ -146,6 +148,7 @@ const SERVER_BODY = z.object({
   digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
   sources: ifValid(z.string()),
   lived: FIGURE,
+  trusts: ifValid(z.string()),
   queries: ifValid(z.object({ answered: AMOUNT, lost: AMOUNT.nullable().catch(null) })),
   load: goodFields(
     z

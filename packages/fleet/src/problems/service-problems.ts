@@ -42,6 +42,12 @@ export class ServiceProblems {
   #before: { readonly endpointIndex: EndpointIndex; readonly epochs: Int32Array; readonly isCut: boolean } | undefined
   /** By the index of a service that has any. */
   readonly #found = new Map<number, Followed>()
+  readonly #deletedHosts: () => ReadonlySet<string>
+
+  /** A host that its owner has deleted is expected to fail while its last addresses stay. */
+  constructor(deletedHosts: () => ReadonlySet<string> = () => new Set()) {
+    this.#deletedHosts = deletedHosts
+  }
 
   /** Call it after the epochs have moved. Returns whether `all` may have changed. */
   update(endpointIndex: EndpointIndex, isCut: boolean, now: number): boolean {
@@ -74,7 +80,9 @@ export class ServiceProblems {
   }
 
   get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-    return new Map(KINDS.map((kind) => [kind, [...this.#found.values()].flatMap((found) => found[kind])]))
+    const isWanted = ({ about }: FoundProblem): boolean => !about.services?.some((one) => this.#deletedHosts().has(one))
+    const all = [...this.#found.values()]
+    return new Map(KINDS.map((kind) => [kind, all.flatMap((found) => found[kind]).filter(isWanted)]))
   }
 }
 

@@ -30,6 +30,8 @@ const ROSTER = goodFields(z.object({ at: TIME, left: z.boolean().catch(false) })
  * Remembers each member that was heard, for as long as the fleet's keys list it (A11). The stores forget a silent member after a
  * day, or when they are emptied. From then on it is no peer, so no majority, lease or rollout counts it. But it is still missed.
  *
+ * Replicas are not listed by name, and come and go, so they are not remembered.
+ *
  * Servers tell each other whom the stores have forgotten, so a server with an empty disk misses the same members.
  */
 export class Roster {
@@ -74,7 +76,8 @@ export class Roster {
     const { size } = this.#heard
     const byKey = new Map(peers.map((peer) => [peer.key, peer]))
     if (keys !== undefined) {
-      for (const entry of received.values()) this.#note(entry, byKey.get(entry.key), now, timeMs)
+      for (const entry of received.values())
+        if (keys.has(entry.key)) this.#note(entry, byKey.get(entry.key), now, timeMs)
       for (const peer of peers) if (peer.isAlive) this.#learnFrom(peer, timeMs)
     }
     for (const key of this.#heard.keys()) if (key === own || !keys?.has(key)) this.#heard.delete(key)

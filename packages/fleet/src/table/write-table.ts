@@ -103,6 +103,7 @@ export function writeEndpoint(
       isSeenUp,
       isUnconfirmed,
       isAbsent: record.absence !== undefined,
+      isOutranked: record.isOutranked,
       failsOverAt: record.pool[record.family].failover?.at,
       isPassive: isPassiveOn(endpoint, row, passive[view]!),
       awaitsSuccessorUntil:

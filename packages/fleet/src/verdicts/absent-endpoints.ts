@@ -37,6 +37,9 @@ interface Watched {
  *
  * An unreachable endpoint is left out at once if the other one is up. Otherwise that takes SILENT_MS, so that overload does not chase
  * clients from site to site. It stays out until it responds.
+ *
+ * The check of a template may not fit an application, and then only readiness tells the clusters apart. So an endpoint that is not
+ * ready is *outranked* while a ready one fails its checks but responds.
  */
 export class AbsentEndpoints {
   /** The endpoints that are not up. */
@@ -47,11 +50,12 @@ export class AbsentEndpoints {
   note({ index: row }: IndexedEndpoint, record: EndpointRecord, now: LivedTime): void {
     if (isAlive(record.memory)) {
       record.absence = undefined
+      record.isOutranked = false
       this.#watched.delete(record)
     } else this.#watched.set(record, { since: now, ...this.#watched.get(record), row })
   }
 
-  /** Reads the reasons of failures. Returns the endpoints that have become absent, or no longer are. */
+  /** Reads the reasons of failures. Returns the endpoints that have become absent or outranked, or no longer are. */
   look(
     endpointIndex: EndpointIndex,
     rows: readonly EndpointRecord[],
@@ -67,14 +71,18 @@ export class AbsentEndpoints {
     }
     const responds = (row: number): boolean => !this.#watched.get(rows[row]!)?.isSilent && !rows[row]!.absence
     const look = { endpointIndex, situation, responderFor: findResponders(endpointIndex, responds) }
+    const isOutranked = findOutranked(endpointIndex, (row) => this.#watched.get(rows[row]!)?.isSilent === false)
     // All are judged by what the others were before this look.
     const found = [...this.#watched].map(([record, watched]) => ({
       record,
       row: watched.row,
       absence: findAbsence(record, watched, look),
+      isOutranked: isOutranked(watched.row),
     }))
-    const changed = found.filter(({ record, absence }) => !absence !== !record.absence)
-    for (const { record, absence } of found) record.absence = absence
+    const changed = found.filter(
+      ({ record, absence, isOutranked }) => !absence !== !record.absence || isOutranked !== record.isOutranked,
+    )
+    for (const { record, absence, isOutranked } of found) Object.assign(record, { absence, isOutranked })
     return changed.map(({ row }) => endpoints[row]!)
   }
 }
@@ -160,5 +168,28 @@ function findResponders(
       return known[family].get(service)!
     })
     return found.find(({ isUp }) => isUp) ?? found[0]
+  }
+}
+
+/** Whether an endpoint is not ready, while a ready one of the same family and of a common service `failsButResponds`. */
+function findOutranked(
+  { configuration, endpoints }: EndpointIndex,
+  failsButResponds: (row: number) => boolean,
+): (row: number) => boolean {
+  const known = { ipv4: new Map<number, boolean>(), ipv6: new Map<number, boolean>() }
+  const find = (service: number, family: Family): boolean =>
+    leafPools(configuration.services[service]!).some((pool) =>
+      pool.endpoints.some(
+        (one) => isCandidate(one, family) && failsButResponds(one.index) && !isUnready(endpoints[one.index]!.rule),
+      ),
+    )
+  return (row) => {
+    if (!isUnready(endpoints[row]!.rule)) return false
+    const { endpoint, servedBy } = configuration.endpoints[row]!
+    const family = familyOf(endpoint)
+    return servedBy.some((service) => {
+      if (!known[family].has(service)) known[family].set(service, find(service, family))
+      return known[family].get(service)
+    })
   }
 }

@@ -31,6 +31,7 @@ import {
   STABILITY_MAX,
   STALE,
   STEPPING_DOWN,
+  UNREADY,
   Verdict,
   WARMING,
 } from '@windrose/steering'
@@ -49,6 +50,8 @@ export interface CellSource {
   readonly isUnconfirmed: boolean
   /** No machine seems to be at its address. */
   readonly isAbsent: boolean
+  /** It is not ready, and a ready endpoint that is not up either responds. */
+  readonly isOutranked?: boolean
   /** Its pool has failed, but keeps its clients until then. */
   readonly failsOverAt?: LivedTime | undefined
   /** `state` is down only because it is passive. */
@@ -141,8 +144,9 @@ function whileNotUp(source: CellSource, result: Verdict): Standing {
 }
 
 /** The TTL ends with the wait, so that caches do not add their time to it. */
-function untilFailover(standing: Standing, { failsOverAt, override, now }: CellSource): Standing {
-  if (failsOverAt === undefined || override !== undefined) return standing
+function untilFailover(standing: Standing, { failsOverAt, isOutranked, override, now }: CellSource): Standing {
+  if (failsOverAt === undefined || override !== undefined)
+    return isOutranked ? { ...standing, flags: standing.flags | UNREADY } : standing
   const leftMs = Math.max(PLANNED_MS, elapsedMs(now, failsOverAt))
   return { flags: standing.flags | KEEPS_CLIENTS, changesInMs: Math.min(standing.changesInMs, leftMs) }
 }

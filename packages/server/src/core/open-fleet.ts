@@ -75,7 +75,7 @@ export function openFleet(
   host.clock.every(BEAT_MS, () => fleet.beat())
   let stopped: Promise<void> | undefined
   const stop = (): Promise<void> => {
-    stopped ??= fleet.stop()
+    stopped ??= fleet.stop(!ownsState.current)
     return stopped
   }
   lifecycle.onStop(stop)

@@ -154,6 +154,19 @@ export class Reloader {
     return this.#context.queue.alone(() => this.#hashOwnFile())
   }
 
+  /** The `editHashOf` the own file as it is on the disk, and whether its settings are served. Undefined if it has errors. */
+  compareOwnFile(): Promise<{ readonly hash: string; readonly isServed: boolean } | undefined> {
+    return this.#context.queue.alone(async () => {
+      const own = await this.#prepareOwnFile()
+      if ('refusal' in own) return undefined
+      const [{ configuration }, served] = [own.compiled, this.#context.files.current.configuration]
+      return {
+        hash: editHashOf(configuration),
+        isServed: hasSameSettings(configuration, served.platformHashes ?? served),
+      }
+    })
+  }
+
   /** Compiles a revision as `apply` would, and changes nothing. Of one that `isSent`, the result has what may be stored. */
   async tryRevision(
     revision: RevisionFiles | undefined,

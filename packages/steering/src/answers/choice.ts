@@ -35,6 +35,7 @@ export interface Members {
  *   all-down      the first tier with an endpoint that is passive; then with one that is down
  *   unreachable   the same for those that send no packet back, although others did
  *   never-up      the same for those that have failed every probe. From `disputed` on, standby and drained ones come last
+ *   all-down      the same for those that their source reports as not ready, while a ready one responds
  *   none          every candidate is forced down, or there is none
  *
  * A better basis in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
@@ -150,6 +151,7 @@ const LEVELS: readonly Level[] = [
   ...failedLevels('all-down', 'down'),
   ...failedLevels('unreachable', 'unreachable'),
   ...failedLevels('never-up', 'neverUp'),
+  ...failedLevels('all-down', 'unready'),
 ]
 
 function failedLevels(basis: Basis, rank: keyof ByHealth): readonly Level[] {

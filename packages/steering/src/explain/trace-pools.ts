@@ -12,6 +12,7 @@ import {
   isAbsentCell,
   isPassiveCell,
   isSheddingCell,
+  isUnreadyCell,
   Verdict,
 } from '../health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
@@ -138,6 +139,7 @@ function qualify(cell: number): string {
   if (cellResult(cell) === Verdict.up) return ''
   const isDown = cellResult(cell) === Verdict.down
   if ((cell & DISPUTED) !== 0) return isDown ? 'up from some vantage' : 'stale: was up, no recent data'
+  if (isUnreadyCell(cell)) return 'not ready'
   if (!isAbsentCell(cell)) return ''
   return isDown ? 'unreachable' : 'has failed every probe'
 }

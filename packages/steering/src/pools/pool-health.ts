@@ -53,7 +53,8 @@ export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: n
   const byShare = poolCondition(inService, question.service.panic)
   if (byShare === 'down' || (byShare === 'panic' && !mayHaveShare(state, question.service))) return 'down'
   // An endpoint that has never been up may still be starting, but it does not make up for one that is down.
-  const hasDead = inService.disputed.length + inService.down.length + inService.unreachable.length > 0
+  const hasDead =
+    inService.disputed.length + inService.down.length + inService.unreachable.length + inService.unready.length > 0
   const open = inService.unknown.length + (hasDead ? 0 : inService.neverUp.length)
   return isTooFew(pool, healthy + open + allOf(drained).length + forcedDown.length) ? 'small' : undefined
 }

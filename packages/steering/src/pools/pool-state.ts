@@ -238,15 +238,21 @@ function allOrNone({ inService, considered }: Sorted): ByHealth {
  * point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as they should be.
  */
 export function poolCondition(
-  { up, flapping, unknown, disputed, passive, down, unreachable, neverUp }: ByHealth,
+  { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready }: ByHealth,
   panic: number,
 ): Condition {
-  const dead = disputed.length + down.length + unreachable.length
+  const dead = disputed.length + down.length + unreachable.length + unready.length
   if (up.length + passive.length > 0) {
     const enough = up.length > 0 ? 'ok' : 'passive'
     if (flapping.length + dead === 0) return enough
     const upWeight = sumWeights(up) + sumWeights(passive)
-    const whole = upWeight + sumWeights(flapping) + sumWeights(disputed) + sumWeights(down) + sumWeights(unreachable)
+    const whole =
+      upWeight +
+      sumWeights(flapping) +
+      sumWeights(disputed) +
+      sumWeights(down) +
+      sumWeights(unreachable) +
+      sumWeights(unready)
     return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : enough
   }
   if (flapping.length + unknown.length > 0) return 'unsure'

@@ -15,6 +15,8 @@ test.each([
   ['serve_all leaves out addresses that have never been up', { p: ['D', 'L', 'N'], q: ['D', 'N'] }, 'p1 p2'],
   ['serve_all leaves out a site that was unreachable before', { p: ['X'], q: ['D'] }, 'q1'],
   ['unreachable addresses are answered if there are no others', { p: ['N'], q: ['X'], r: ['X'] }, 'q1'],
+  ['an endpoint that is not ready ranks below one that has never been up', { p: ['R'], q: ['N'] }, 'q1'],
+  ['endpoints that are not ready are answered if there are no others', { p: ['R'], q: ['R'] }, 'p1'],
   ['a restarted endpoint is left out while its pool can do without it', { p: ['F j', 'U', 'U'], q: ['U'] }, 'p2 p3'],
   ['a pool keeps its clients with endpoints that have restarted', { p: ['F j', 'L', 'U'], q: ['U'] }, 'p1 p3'],
   ['a pool keeps its clients when all its endpoints have restarted', { p: ['F j', 'F j'], q: ['U'] }, 'p1 p2'],

@@ -11,6 +11,7 @@ import {
   isAbsentCell,
   isHeldCell,
   isPassiveCell,
+  isUnreadyCell,
   keepsClients,
   REJOINED,
   Verdict,
@@ -34,6 +35,8 @@ export interface ByHealth {
   readonly unreachable: readonly Endpoint[]
   /** It has failed every probe. */
   readonly neverUp: readonly Endpoint[]
+  /** Its source reports that it cannot serve, while a ready endpoint only fails its checks. */
+  readonly unready: readonly Endpoint[]
 }
 
 export const NOBODY: readonly Endpoint[] = []
@@ -46,11 +49,12 @@ export const NOTHING: ByHealth = {
   down: NOBODY,
   unreachable: NOBODY,
   neverUp: NOBODY,
+  unready: NOBODY,
 }
 
 export function allOf(sorted: ByHealth): readonly Endpoint[] {
-  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp } = sorted
-  return [...up, ...flapping, ...unknown, ...disputed, ...passive, ...down, ...unreachable, ...neverUp]
+  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready } = sorted
+  return [...up, ...flapping, ...unknown, ...disputed, ...passive, ...down, ...unreachable, ...neverUp, ...unready]
 }
 
 /**
@@ -138,6 +142,7 @@ export function rankOf(cell: number, ramped: number): keyof ByHealth {
     case Verdict.down:
       if (isPassiveCell(cell)) return 'passive'
       if ((cell & DISPUTED) !== 0) return 'disputed'
+      if (isUnreadyCell(cell)) return 'unready'
       return isAbsentCell(cell) ? 'unreachable' : 'down'
     default:
       return isAbsentCell(cell) ? 'neverUp' : 'unknown'

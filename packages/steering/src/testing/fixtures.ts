@@ -17,6 +17,7 @@ import {
   RAMP_SHIFT,
   REJOINED,
   STABILITY_MAX,
+  UNREADY,
   Verdict,
   WARMING,
 } from '../health-table.ts'
@@ -40,6 +41,7 @@ export interface Fixture {
  *   L       flapping, down now     U r1  came back, first step of its ramp
  *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
  *   D k     down, but it keeps its clients: its manual failover is pending
+ *   R       down, and not ready
  *   N       never up               X     down and unreachable                 ~^U   drained by a team
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
@@ -125,11 +127,11 @@ export function makeEndpoint({ siteName, ...words }: EndpointWords): Endpoint {
 }
 
 function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
-  const [, marks, letter, seconds, rest] = /^([!~^=+]*)([UDFLNXP?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
+  const [, marks, letter, seconds, rest] = /^([!~^=+]*)([UDFLNXPR?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
   if (marks === undefined || letter === undefined) throw new Error(`no endpoint: ${text}`)
   const group = / g(\d+)/.exec(rest!)?.[1]
   const { up, down, flapping, unknown } = Verdict
-  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, P: down, '?': unknown }[letter]!
+  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, P: down, R: down, '?': unknown }[letter]!
   const ramp = (Number(/ [rn](\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT) | (/ n\d/.test(rest!) ? WARMING : 0)
   const flags =
     (marks.includes('!') ? FORCED : 0) |
@@ -138,7 +140,7 @@ function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 
     (marks.includes('=') ? HELD : 0) |
     (/ k\b/.test(rest!) ? KEEPS_CLIENTS : 0) |
     (/ j\b/.test(rest!) ? REJOINED : 0) |
-    ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE }[letter] ?? 0) |
+    ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE, R: UNREADY }[letter] ?? 0) |
     ramp
   return {
     cell: healthCell(verdict, flags, seconds === undefined ? STABILITY_MAX : Number(seconds)),
@@ -198,8 +200,13 @@ const anyCell: fc.Arbitrary<number> = fc
     stability: fc.oneof(fc.nat(400), fc.constant(STABILITY_MAX)),
   })
   .map(({ verdict, flags, isRejoined, ramp, stability }) =>
-    healthCell(verdict, flags | (isRejoined && verdict & Verdict.up ? REJOINED : 0) | (ramp << RAMP_SHIFT), stability),
+    healthCell(verdict, flags | (isRejoined ? rareFlagOf(verdict, flags) : 0) | (ramp << RAMP_SHIFT), stability),
   )
+
+function rareFlagOf(verdict: Verdict, flags: number): number {
+  if (verdict & Verdict.up) return REJOINED
+  return verdict === Verdict.down && (flags & FORCED) === 0 ? UNREADY : 0
+}
 
 const anyWeight: fc.Arbitrary<number> = fc.oneof(
   { weight: 5, arbitrary: fc.constant(1) },

@@ -11,6 +11,7 @@ import {
   DRAINED,
   FLAPPING,
   FORCED,
+  isUnreadyCell,
   PASSIVE,
   RAMP_SHIFT,
   REJOINED,
@@ -74,7 +75,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     })
 
     holds(
-      'serves the best there is: up, standby, flapping, unknown, drained, disputed, passive, down, unreachable, never up',
+      'serves the best there is: up, standby, flapping, unknown, drained, disputed, passive, down, unreachable, never up, not ready',
       ({ decision, rows }) => {
         const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
         expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
@@ -345,6 +346,7 @@ const RANKS = {
   down: 7,
   unreachable: 8,
   neverUp: 9,
+  unready: 10,
 }
 
 function rankOf(verdict: number, cell: number): number {
@@ -352,6 +354,7 @@ function rankOf(verdict: number, cell: number): number {
   if (verdict === Verdict.unknown) return isAbsent ? RANKS.neverUp : RANKS.unknown
   if (verdict !== Verdict.down) return verdict === Verdict.up ? RANKS.up : RANKS.flapping
   if ((cell & PASSIVE) !== 0) return RANKS.passive
+  if ((cell & DISPUTED) === 0 && isUnreadyCell(cell)) return RANKS.unready
   return (cell & DISPUTED) !== 0 ? RANKS.disputed : isAbsent ? RANKS.unreachable : RANKS.down
 }
 

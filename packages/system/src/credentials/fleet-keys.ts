@@ -1,15 +1,30 @@
 import type { KeyObject } from 'node:crypto'
 import { parse } from 'yaml'
 import { printPublicKey, readPublicKey } from './signing-key.ts'
-import { readWriterKey } from './writer.ts'
+import { isName, readWriterKey } from './writer.ts'
 
-/** The public keys of all processes that may write, by writer key: `server:ams/ns1`. A writer may have several valid keys. */
+/**
+ * The public keys of all processes that may write, by writer key: `server:ams/ns1`. A writer may have several valid keys.
+ * `server:fra/*` stands for the replicas of a vantage, which share their keys, and come and go under any name.
+ */
 export type FleetKeys = ReadonlyMap<string, readonly KeyObject[]>
+
+/** The member of the fleet that a writer counts as: itself if it is listed, or else the replicas of its vantage. */
+export function memberOf(keys: FleetKeys, writer: string): string | undefined {
+  if (keys.has(writer)) return writer
+  const replicas = writer.replace(/\/.*/, '/*')
+  return keys.has(replicas) && readWriterKey(writer) !== undefined ? replicas : undefined
+}
+
+/** Whether a member stands for the replicas of a vantage. */
+export function isReplicas(member: string): boolean {
+  return isName(/^server:(.*)\/\*$/.exec(member)?.[1])
+}
 
 /**
  * Reads fleet.yaml:
  *
- *   servers: { ams/ns1: [BASE64, ...] }
+ *   servers: { ams/ns1: [BASE64, ...], fra/*: [BASE64] }
  *   agents: { sin/probe-1: [BASE64] }
  */
 export function readFleetKeys(text: string): FleetKeys | { readonly problem: string } {
@@ -27,7 +42,8 @@ export function readFleetKeys(text: string): FleetKeys | { readonly problem: str
     if (!isMapping(members)) return { problem: `invalid "${section}": expected VANTAGE/NAME: [KEY]` }
     for (const [member, texts] of Object.entries(members)) {
       const writer = `${section.slice(0, -1)}:${member}`
-      if (readWriterKey(writer) === undefined) return { problem: `invalid member "${member}": expected VANTAGE/NAME` }
+      if (readWriterKey(writer) === undefined && !isReplicas(writer))
+        return { problem: `invalid member "${member}": expected VANTAGE/NAME, or VANTAGE/* for replicas of a server` }
       const read = (Array.isArray(texts) ? texts : []).map((one) => readPublicKey(String(one)))
       if (read.length === 0 || read.includes(undefined)) {
         return { problem: `invalid keys of ${member}: expected a list of public keys, 32 bytes in base64 each` }

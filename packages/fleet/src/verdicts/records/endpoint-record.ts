@@ -30,6 +30,8 @@ export interface EndpointRecord extends RememberedVerdicts {
   unvotedSince: LivedTime | undefined
   /** No machine seems to be there. `provisional`: the others may have fallen silent with it, and only be slower to show that. */
   absence: 'provisional' | 'sure' | undefined
+  /** It is not ready, and a ready endpoint that is not up either responds. */
+  isOutranked: boolean
   /** A source has added it, and it is not warm yet: the number of warm endpoints that its pool had then. With 0 it has no ramp. */
   warmBefore: number | undefined
   /** A revision on trial has changed its checks, so it keeps its verdict. */
@@ -60,6 +62,7 @@ export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: Rememb
     views: known?.views,
     unvotedSince: undefined,
     absence: undefined,
+    isOutranked: false,
     warmBefore: undefined,
     isOnTrial: false,
     move: NO_MOVE,

@@ -1,6 +1,6 @@
 import { teamsIn } from '@windrose/config'
 import { findUnreachedAddresses, lacksContact } from '@windrose/fleet'
-import { addMs, announcedOutages, BEAT_MS, matchGlob, type Override, rankOverrides } from '@windrose/health'
+import { addMs, BEAT_MS, matchGlob, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
 import { groupBy, type Source, Value } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
@@ -40,9 +40,9 @@ export function startAlarm(
     steppedAt = addMs(steppedAt, elapsedMs)
     if (!readings.isWhole || lacksContact(fleet.contact) || lifecycle.stopping.aborted) return
     const changed = readings.takeChanged()
-    clients.step(readings.all, changed, elapsedMs, listExcused(fleet.overrides.inForce, readings))
+    clients.step(readings.all, changed, elapsedMs, listExcused(fleet, readings))
     // The shares of thousands of services take a while, and A5 does not wait for them.
-    const measuring = shares.beat(elapsedMs, changed, announcedOutages(fleet.overrides.inForce))
+    const measuring = shares.beat(elapsedMs, changed, fleet.outages.all)
     alarms.set(listAlarms(server, readings, clients, shares))
     for (const kind of ['answers_failing', 'requests_failing'] as const)
       fleet.problems.set(kind, listProblems(alarms.current.filter((one) => one.kind === kind)))
@@ -85,9 +85,9 @@ function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClien
   ]
 }
 
-/** The services with an announced outage (EA8), and those that are forced down but have no endpoint to show it (EA7). */
-function listExcused(overrides: readonly Override[], readings: Readings): ReadonlySet<string> {
-  const forced = overrides.flatMap(({ action, target }) =>
+/** The services with an expected outage (EA8), and those that are forced down but have no endpoint to show it (EA7). */
+function listExcused({ overrides, outages }: Server['fleet'], readings: Readings): ReadonlySet<string> {
+  const forced = overrides.inForce.flatMap(({ action, target }) =>
     action === 'down' && target.kind === 'service' ? target.service : [],
   )
   const empty = (forced.length === 0 ? [] : [...readings.all]).flatMap(([service, { groups }]) =>
@@ -95,7 +95,7 @@ function listExcused(overrides: readonly Override[], readings: Readings): Readon
       ? service
       : [],
   )
-  return new Set([...announcedOutages(overrides), ...empty])
+  return new Set([...outages.all, ...empty])
 }
 
 /** The clients of a name stay the same when the name is steered to another service. */

@@ -1,6 +1,6 @@
 import { KINDS, NOTE_KINDS, type NoteKind } from '@windrose/api'
 import { type Fleet, isInMinority, Problems, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
-import { announcedOutages, SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/health'
 import { groupBy, minOf } from '@windrose/system'
 import type { Note } from '../../core/notes.ts'
 import type { Alarm } from '../alarm/describe-alarms.ts'
@@ -68,8 +68,8 @@ export class Findings {
 
   /** The problems of the alarm are left out: its own list names the clients. */
   #ofProblems(notes: readonly Note[]): readonly Found[] {
-    const { problems, overrides } = this.#fleet
-    const announced = announcedOutages(overrides.inForce)
+    const { problems, outages } = this.#fleet
+    const announced = outages.all
     const isAnnounced = ({ about }: Problem | Note): boolean =>
       about.services?.every((one) => announced.has(one)) === true
     // An announced outage ends its pages. Its tickets stay open, but there are no new ones.

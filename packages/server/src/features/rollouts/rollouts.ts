@@ -5,6 +5,7 @@ import { noteBody } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
 import type { Planner } from '../what-if/plan-route.ts'
 import { headOf, runningOf } from './ledger.ts'
+import { watchOverruledFile } from './overruled-file.ts'
 import { addPlatformRoutes } from './requests/platform-routes.ts'
 import { RolloutDriver } from './rollout-driver.ts'
 
@@ -17,6 +18,7 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
   const { lifecycle, routes, metrics } = server
   const rollouts = new RolloutDriver(server)
   lifecycle.onRunning(() => rollouts.start())
+  watchOverruledFile(server, rollouts)
   server.catchUp.include(() => rollouts.catchUp())
   server.catchUp.require(rollouts)
   lifecycle.onStop(() => rollouts.settled())

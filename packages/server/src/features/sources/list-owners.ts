@@ -17,12 +17,13 @@ export function isOwnList(list: SourceList | undefined, author: string): boolean
   return list !== undefined && teamOfAuthor(list.author) === teamOfAuthor(author)
 }
 
-/** The lists with endpoints that have this name at a site: those of the author's owner, and those of others. */
+/** The lists with endpoints, or with a host that lacks them, that have this name at a site: those of the author's owner, and those of others. */
 export function listsAtSite(
   registry: SourceRegistry,
   { site, source, author }: SiteSource,
 ): Record<'own' | 'foreign', readonly SourceList[]> {
-  const lists = registry.inForce.flatMap(({ list }) => (list.source === source && list.site === site ? list : []))
+  const all = new Set([...registry.inForce, ...registry.addressless].map(({ list }) => list))
+  const lists = [...all].filter((list) => list.source === source && list.site === site)
   return {
     own: lists.filter((list) => isOwnList(list, author)),
     foreign: lists.filter((list) => !isOwnList(list, author)),

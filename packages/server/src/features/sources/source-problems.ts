@@ -1,8 +1,8 @@
 import type { ProblemKind } from '@windrose/api'
 import { templateOf } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
-import type { Served } from '@windrose/snapshot'
-import { findOverflow, teamOfAuthor } from '@windrose/system'
+import { indexServices, type Served } from '@windrose/snapshot'
+import { findOverflow, groupBy, teamOfAuthor } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
@@ -37,7 +37,8 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     }
     noteIfStale(latestReport(registry, list))
     noteIfStale(state)
-    const kept = describeKept(state, now)
+    const isExpected = isDeletion(server, state) && state.held.every(({ hold }) => hold === 'replaced')
+    const kept = isExpected ? undefined : describeKept(state, now)
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
   for (const [key, { reason, author, isSpare, isPartial }] of failures.all) {
@@ -62,7 +63,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   return new Map([
     ['source_failing', failing],
     ['lapsed_endpoints_answered', [...lapsed].map(([service, states]) => describeLastResort(service, states))],
-    ['dropped_endpoints_answered', findEndingGrace(server, now)],
+    ['dropped_endpoints_answered', [...findEndingGrace(server, now), ...findLostHosts(server, now)]],
     ['server_lacks_endpoints', findLacking(server)],
   ])
 }
@@ -84,6 +85,12 @@ export function findNetworkProblems({ unprobed }: Served): readonly FoundProblem
   })
 }
 
+/** An empty list is how the owner of a host deletes it. */
+function isDeletion({ served }: WithSources, { list, listed }: ListState): boolean {
+  const { templates } = served.current.compiled.configuration
+  return listed.length === 0 && !list.lacksAddress && templateOf(templates, list.service) !== undefined
+}
+
 /** Why endpoints stay that the source has not asked for. */
 function describeKept(state: ListState, now: number): { text: string; afterMs?: number } | undefined {
   const { listed, held } = state
@@ -102,16 +109,16 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
 }
 
 /** The services whose clients lose their last healthy address when a grace period ends, once half of it has passed (C10). */
-function findEndingGrace({ sources: { registry }, served }: WithSources, now: number): readonly FoundProblem[] {
-  const { sources, templates } = served.current.compiled.configuration
+function findEndingGrace(server: WithSources, now: number): readonly FoundProblem[] {
+  const [{ registry }, { sources }] = [server.sources, server.served.current.compiled.configuration]
   const found = new Map<string, FoundProblem>()
   let health: HealthView | undefined
-  for (const { list, listed, held } of registry.inForce) {
+  for (const state of registry.inForce) {
+    const { list, held } = state
     const ending = held.filter(
       (one) => isGrace(one.hold) && one.failedAt === undefined && one.until - now <= sources.graceMs / 2,
     )
-    // An empty list is how the owner of a host deletes it.
-    if (ending.length === 0 || (listed.length === 0 && templateOf(templates, list.service))) continue
+    if (ending.length === 0 || isDeletion(server, state)) continue
     health ??= registry.viewHealth()
     const last = ending.find(({ address }) => health!.isNeeded(list, address))
     if (last === undefined) continue
@@ -119,6 +126,19 @@ function findEndingGrace({ sources: { registry }, served }: WithSources, now: nu
     found.set(list.service, { level: 'error', subject: list.service, about: { services: [list.service] }, message })
   }
   return [...found.values()]
+}
+
+/** The page goes on when a host that its source still has leaves the zone, because no service is left that could fail. */
+function findLostHosts({ sources: { registry }, served }: WithSources, now: number): readonly FoundProblem[] {
+  const { sources, templates, services } = served.current.compiled.configuration
+  const lost = registry.addressless.filter(
+    ({ list: { service }, seenAt }) =>
+      now - seenAt >= sources.graceMs / 2 && templateOf(templates, service) && !indexServices(services).has(service),
+  )
+  return [...groupBy(lost, ({ list }) => list.service)].slice(0, LISTED_MAX).map(([subject, [first]]) => {
+    const message = `${subject} no longer resolves: ${printSource(listKey(first!.list))} still has this host, but no address for it`
+    return { level: 'error', subject, about: { services: [subject] }, message }
+  })
 }
 
 function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {

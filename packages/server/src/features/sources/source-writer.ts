@@ -33,6 +33,8 @@ export interface Listing {
   readonly refused?: ReadonlyMap<string, string>
   /** Of a whole listing: the addresses that were refused, and are left out of `lists`, by service. */
   readonly leftOut?: ReadonlyMap<string, readonly { readonly address: string; readonly problem: string }[]>
+  /** Of a whole listing: the services with an empty list that the source still has, without an address. */
+  readonly addressless?: ReadonlySet<string>
   /** Of a whole listing: whether its caller may empty the lists that there are now. Asked before it is taken again. */
   readonly isAllowed?: () => boolean
   /** The caller, whose part of the shared limits counts. It names the owner of the lists. */
@@ -209,7 +211,7 @@ export class SourceWriter {
   }
 
   /** The lists with the endpoints that stay for a grace period. */
-  #withHeld({ site, source, bridged }: Listing, lists: Lists, wallMs: number): Lists {
+  #withHeld({ site, source, bridged, isWhole }: Listing, lists: Lists, wallMs: number): Lists {
     const { registry } = this
     const { graceMs } = this.#server.served.current.compiled.configuration.sources
     const replacements = [...lists].map(([service, endpoints]) => ({
@@ -217,7 +219,8 @@ export class SourceWriter {
       endpoints,
       isBridged: bridged?.has(service),
     }))
-    const marked = markHeld(replacements, { graceMs, wallMs, offsetMs: registry.clock.offsetMs }, registry.viewHealth())
+    const times = { graceMs, wallMs, offsetMs: registry.clock.offsetMs }
+    const marked = markHeld(replacements, times, registry.viewHealth(), isWhole)
     return new Map([...lists.keys()].map((service, i) => [service, marked[i]!]))
   }
 
@@ -253,7 +256,9 @@ export class SourceWriter {
     const isOfSite = isWhole === true && !isSiteReport(service)
     // Only a listing of a whole site is large enough to leave out what is unchanged: `RecentListings` makes up for that.
     const isTimed = (forMs ?? known?.expiresAt ?? known?.staleAt) !== undefined
-    const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
+    const lacksAddress = listing.addressless?.has(service) || undefined
+    const isSame =
+      JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints) && known?.lacksAddress === lacksAddress
     // Another server may still hold what the last version dropped, even if this one does not.
     const endsGrace = listing.isForced && known?.forcedAt !== known?.at
     const changesOwner = endpoints.length > 0 && !isOwnList(known, author)
@@ -284,6 +289,7 @@ export class SourceWriter {
       ...(staleAfterMs !== undefined && { staleAt: timeMs + staleAfterMs }),
       ...(isLeasedOnly && { isLeasedOnly }),
       ...(isOfSite && { isWhole: true }),
+      ...(lacksAddress && { lacksAddress }),
       ...(forcedAt !== undefined && { forcedAt }),
       ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.watermarks.floor) }),
     }

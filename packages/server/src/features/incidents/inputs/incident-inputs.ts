@@ -1,7 +1,7 @@
 import { hasSameSettings } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, isInMaintenance, isKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { announcedOutages, elapsedMs, isAlive, laterOf, PROCESS_START } from '@windrose/health'
+import { elapsedMs, isAlive, laterOf, PROCESS_START } from '@windrose/health'
 import {
   DRAINED,
   type Endpoint,
@@ -61,7 +61,7 @@ export class IncidentInputsReader {
     const turns = new TurnTimes(fleet, at)
     this.#report = undefined
     const tables = tablesOf(fleet)
-    const announced = announcedOutages(fleet.overrides.inForce)
+    const announced = fleet.outages.all
     this.#readServices({ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf })
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
       const endpoints = this.#endpointsOf(service, site)

@@ -59,11 +59,13 @@ export function markHeld(
   replacements: readonly Replacement[],
   { graceMs, wallMs, offsetMs }: Readonly<Record<'graceMs' | 'wallMs' | 'offsetMs', number>>,
   health: HealthView,
+  isWhole = false,
 ): readonly (readonly ListedEndpoint[])[] {
   const present = replacements.map(({ before }): readonly Present[] =>
     before ? withoutStandby([...before.listed, ...before.held.filter(({ hold }) => hold === 'sudden')]) : [],
   )
-  const shrinkage = measureShrinkage(present.flat(), withoutStandby(replacements.flatMap(({ endpoints }) => endpoints)))
+  const measured = measureShrinkage(present.flat(), withoutStandby(replacements.flatMap(({ endpoints }) => endpoints)))
+  const shrinkage = isWhole && dropsOneHost(replacements, health) ? { ...measured, isSudden: false } : measured
   return replacements.map(({ before, endpoints, isBridged = false }, i) => {
     const families = new Set(endpoints.map(({ address }) => familyOf(address)))
     const wanted = new Set(endpoints.map(({ address }) => address))
@@ -79,6 +81,14 @@ export function markHeld(
     })
     return [...endpoints, ...held.slice(0, SOURCE_LIMITS.endpoints)]
   })
+}
+
+/** The deletion of one application does not look like a broken source, even if it was the only one. */
+function dropsOneHost(replacements: readonly Replacement[], health: HealthView): boolean {
+  const [first, second] = replacements.filter(
+    ({ before, endpoints }) => endpoints.length < (before?.listed.length ?? 0),
+  )
+  return second === undefined && first?.endpoints.length === 0 && health.isHost(first.before!.list)
 }
 
 /** The endpoints to hold when `next` replaces `before`. `stepGrace` then releases those that are not needed. */
@@ -134,7 +144,8 @@ export function stepGrace(one: HeldEndpoint, state: ListState, health: HealthVie
 }
 
 function lacksReplacement(one: HeldEndpoint, { list, listed }: ListState, health: HealthView): boolean {
-  if (!health.hasChecks(list, one.address)) return false
+  if (!health.hasChecks(list, one.address))
+    return listed.length === 0 && health.isHost(list) && health.isNeeded(list, one.address)
   // A list that has become empty awaits no new endpoint, so its clients go to other pools if they can.
   const isAwaited = listed.length > 0 && !health.isReplaced(list, one)
   return isAwaited || health.isNeeded(list, one.address)

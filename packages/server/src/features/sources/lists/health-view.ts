@@ -1,4 +1,4 @@
-import { teamsIn } from '@windrose/config'
+import { teamsIn, templateOf } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { rankOverrides } from '@windrose/health'
 import { indexServices, PoolNeeds } from '@windrose/snapshot'
@@ -15,6 +15,8 @@ export interface HealthView {
   readonly isHealthy: (list: SourceList, address: string) => boolean
   readonly isDown: (list: SourceList, address: string) => boolean
   readonly hasChecks: (list: SourceList, address: string) => boolean
+  /** Whether the list is that of a host of a template. Such a host leaves its zone with its last address. */
+  readonly isHost: (list: SourceList) => boolean
   /** Whether some client that may use the address has no healthy one of that family, apart from held ones. */
   readonly isNeeded: (list: SourceList, address: string) => boolean
   /**
@@ -33,7 +35,7 @@ type IsListed = (key: string, address: string) => boolean
 /** The view of a server that has no verdicts yet. */
 export function blindView(now: number): HealthView {
   const no = (): boolean => false
-  return { now, hasVerdicts: false, isHealthy: no, isDown: no, hasChecks: no, isNeeded: no, isReplaced: no }
+  return { now, hasVerdicts: false, isHealthy: no, isDown: no, hasChecks: no, isHost: no, isNeeded: no, isReplaced: no }
 }
 
 /** What a server sees at this moment. It remembers its results, so make a new one after each change of what is listed. */
@@ -92,6 +94,7 @@ export function viewHealth(
     hasVerdicts: true,
     isHealthy: (list, address) => prober.isCut || HEALTHY.includes(cellVerdict(cellOf(find(list, address)))),
     isDown: (list, address) => !prober.isCut && cellResult(cellOf(find(list, address))) === Verdict.down,
+    isHost: ({ service }) => templateOf(configuration.templates, service) !== undefined,
     hasChecks: (list, address) => {
       const endpoint = find(list, address)
       return endpoint !== undefined && configuration.endpoints[endpoint.index]!.targets.length > 0

@@ -47,6 +47,8 @@ export interface SourceList {
   readonly isLeasedOnly?: true
   /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
   readonly isWhole?: true
+  /** It lists nothing, but its source still has the host, and has only lost its address. Version 0.6.0 ignores this. */
+  readonly lacksAddress?: true
   /** The `at` of the last version that removed endpoints by name or with `force`. */
   readonly forcedAt?: number
   /** Only if it is changed address by address. */
@@ -190,6 +192,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
       .optional(),
     isLeasedOnly: FLAG,
     isWhole: FLAG,
+    lacksAddress: FLAG,
     forcedAt: TIME.optional(),
     edits: z
       .object({

@@ -61,6 +61,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   heardAt: number
   readonly #entries = new Map<string, Entry>()
   readonly #tombstones = new Tombstones()
+  /** The keys of the lists with `lacksAddress`. Most of them are tombstones. */
+  readonly #addressless = new Set<string>()
   readonly #followers: (() => void)[] = []
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
   #current: readonly AddedEndpoint[] | undefined
@@ -100,6 +102,12 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   /** All lists, including tombstones. There may be tens of thousands of those, so code that runs often reads `inForce`. */
   get lists(): readonly SourceList[] {
     return [...this.inForce.map(({ list }) => list), ...this.#tombstones.lists]
+  }
+
+  /** The lists whose sources have lost the address of a host. */
+  get addressless(): readonly ListState[] {
+    for (const key of this.#addressless) if (!this.get(key)?.lacksAddress) this.#addressless.delete(key)
+    return [...this.#addressless].map((key) => this.stateOf(key)!)
   }
 
   get(key: string): SourceList | undefined {
@@ -295,6 +303,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
       this.#tombstones.delete(key)
       this.#entries.set(key, { state, endpoints: after })
     }
+    if (list.lacksAddress) this.#addressless.add(key)
     this.#count += after.length - before.length
     for (const { since = 0 } of after)
       if (since !== NO_SENIORITY) this.#latestSince = Math.max(this.#latestSince, since)

@@ -4,6 +4,7 @@ import { authorOf, printOwner } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { isOwnList, listsAtSite } from '../list-owners.ts'
+import { hasEndpoints } from '../lists/list-state.ts'
 import { latestReport, type SiteSource } from '../lists/site-report.ts'
 import { listKey, SOURCE_LIMITS } from '../lists/source-list.ts'
 import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
@@ -19,11 +20,12 @@ type Entry = SiteRequest['lists'][number]
 export async function replaceSite(
   server: WithSources,
   caller: Grant | undefined,
-  { site, source, author, lists: entries, staleAfter: staleAfterMs, force: isForced }: SiteRequest,
+  { site, source, author, lists: sent, staleAfter: staleAfterMs, force: isForced }: SiteRequest,
 ): Promise<ListingBody> {
   const from = { site, source, author: authorOf(caller, author) }
   admitSource(server, caller, from)
   const { configuration } = server.served.current.compiled
+  const entries = sent.filter((entry) => !awaitsFirstAddress(server, from, entry))
   const problems = new Map<Entry, string>()
   const byService = groupByService(server, entries, problems)
   const refuse = (service: string, problem: string): void => {
@@ -43,6 +45,8 @@ export async function replaceSite(
   }
   const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
   const refused = new Map([...problems].map(([entry, problem]) => [services.get(entry) ?? entry.host!, problem]))
+  const isAddressless = (own: readonly Entry[]): boolean =>
+    own.some(({ lacksAddress }) => lacksAddress) && own.every(({ endpoints }) => endpoints.length === 0)
   const body = await replaceLists(server, caller, {
     site,
     source,
@@ -51,6 +55,7 @@ export async function replaceSite(
     isWhole: true,
     refused,
     leftOut,
+    addressless: new Set([...byService].flatMap(([service, own]) => (isAddressless(own) ? service : []))),
     isAllowed: () => findBeyondToken(server, caller, from) === undefined,
     staleAfterMs,
     isForced,
@@ -63,10 +68,23 @@ export async function replaceSite(
   const warnings = new Set(refusedAddresses.map(({ address, problem }) => `${address} is refused: ${problem}`))
   return {
     ...body,
-    refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })),
+    refused: [...problems].map(([entry, problem]) => ({ ...nameOf(entry), problem })),
     ...(refusedAddresses.length > 0 && { refusedAddresses }),
     warnings: [...body.warnings, ...[...warnings].slice(0, SOURCE_LIMITS.endpoints)],
   }
+}
+
+function nameOf({ service, host }: Entry): Pick<Entry, 'service' | 'host'> {
+  return service === undefined ? { host: host! } : { service }
+}
+
+/** Such an entry changes nothing, so it is not refused either. */
+function awaitsFirstAddress(server: WithSources, { site, source }: SiteSource, entry: Entry): boolean {
+  if (!entry.lacksAddress || entry.endpoints.length > 0) return false
+  const found = entry.service === undefined ? serviceOfHost(server, entry.host!) : { service: entry.service }
+  if ('problem' in found) return true
+  const state = server.sources.registry.stateOf(listKey({ service: found.service, site, source }))
+  return state === undefined || !(hasEndpoints(state) || state.list.lacksAddress)
 }
 
 type RefusedAddresses = NonNullable<ListingBody['refusedAddresses']>
@@ -81,10 +99,10 @@ function sortOutAddresses(
 ): { readonly endpoints: readonly GivenEndpoint[]; readonly refused: RefusedAddresses } {
   const whole = { endpoints: entries.flatMap((entry) => givenEndpoints(entry.endpoints)), refused: [] }
   if (whole.endpoints.length <= 1 || whole.endpoints.length > SOURCE_LIMITS.endpoints) return whole
-  const refused = entries.flatMap(({ endpoints, ...name }) =>
-    givenEndpoints(endpoints).flatMap(({ address }) => {
+  const refused = entries.flatMap((entry) =>
+    givenEndpoints(entry.endpoints).flatMap(({ address }) => {
       const problem = excessOf([address]) ?? findUnconnectable(address)
-      return problem === undefined ? [] : { ...name, address, problem }
+      return problem === undefined ? [] : { ...nameOf(entry), address, problem }
     }),
   )
   const addresses = new Set(refused.map(({ address }) => address))

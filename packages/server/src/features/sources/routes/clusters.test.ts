@@ -1,0 +1,182 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { decide, UNPLACED } from '@windrose/steering'
+import { NO_ANSWER, ProbingFleet } from '../../../testing/probing-fleet.ts'
+import { replaceSite } from './replace-site.ts'
+
+const [FRA, IAD] = ['192.0.2.20', '198.51.100.20']
+const NOT_FOUND = { outcome: 'failure', reason: 'status 404' }
+const SLOW_MS = 600_000
+const GRACE_S = 240
+
+let [fleet, server, sent, results] = []
+afterEach(() => fleet.close())
+
+async function open(checks = '[app]') {
+  const config = `listen: 127.0.0.1:5300
+state_dir: state
+health: { control: [] }
+sources: { grace: ${GRACE_S}s }
+notify: [{ url: "http://127.0.0.1:1/", problems: ticket }]
+sites: { fra: { country: DE }, iad: { country: US } }
+checks: { app: { type: http, path: /healthz, interval: 3s, timeout: 1s } }
+services: { app: { policy: failover, checks: ${checks}, pools: { fra: [], iad: [] } } }
+zones: { gslb.example.com: { records: gslb.zone, templates: { "*.apps": app } } }
+`
+  fleet = new ProbingFleet()
+  sent = []
+  results = new Map()
+  fleet.resultOf = (_, { address, check }) => results.get(`${check.host.split('.')[0]} ${address}`) ?? {}
+  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void sent.push(notice) })
+  while (!Number.isFinite(server.notifier.polledAt)) await pass(3)
+}
+
+/** Hosts are compiled in real time. */
+async function pass(seconds) {
+  for (let passed = 0; passed < seconds; passed++) {
+    await fleet.clock.advance(1000)
+    await server.templateCompiler.settled()
+  }
+}
+
+const hostOf = (name) => `${name}.apps.gslb.example.com`
+const told = () => sent.map(({ kind, severity, status }) => `${kind} ${severity} ${status}`)
+const problems = () => server.fleet.problems.all.map(({ kind }) => kind)
+const fail = (name, result, addresses = [FRA, IAD]) => addresses.map((one) => results.set(`${name} ${one}`, result))
+
+/** As the controller of a cluster does. A plain name is ready. */
+async function publish(site, ...hosts) {
+  const address = site === 'fra' ? FRA : IAD
+  const lists = hosts.map((one) => {
+    const { name = one, ready, lacksAddress } = one
+    return {
+      host: hostOf(name),
+      ...(lacksAddress ? { endpoints: [], lacksAddress } : { endpoints: [{ address, ready }] }),
+    }
+  })
+  const taken = replaceSite(server, undefined, { site, source: 'kubernetes', lists, force: false })
+  while ((await Promise.race([taken, sleep(2)])) === undefined) await fleet.clock.advance(10)
+  return taken
+}
+
+async function publishBoth(...hosts) {
+  for (const site of ['fra', 'iad']) await publish(site, ...hosts)
+}
+
+function answered(name) {
+  const { configuration, table } = server.fleet.endpointIndex
+  const service = configuration.services.find((one) => one.name === hostOf(name))
+  const decision = service && decide(service, 'ipv4', UNPLACED, table.health)
+  return decision?.variants.flatMap(({ endpoints }) => endpoints.map(({ label }) => label))
+}
+
+test.each([
+  ['has never passed', 0],
+  ['no longer passes', 20],
+])(
+  'if the check %s in any cluster, clients go to the ready one, and return when theirs is ready again',
+  async (_, passesS) => {
+    await open()
+    if (passesS === 0) fail('wiki', NOT_FOUND)
+    await publishBoth('wiki')
+    await pass(passesS)
+    fail('wiki', NOT_FOUND)
+    await pass(30)
+    expect(answered('wiki')).toEqual([FRA])
+    await publish('fra', { name: 'wiki', ready: false })
+    await pass(1)
+    expect(answered('wiki')).toEqual([IAD])
+    await publish('fra', 'wiki')
+    await pass(3)
+    expect(answered('wiki')).toEqual([FRA])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a cluster that was ready when it fell silent does not rank above one that responds',
+  async () => {
+    await open()
+    await publishBoth('wiki')
+    await pass(20)
+    fail('wiki', NOT_FOUND)
+    await publish('iad', { name: 'wiki', ready: false })
+    await pass(20)
+    expect(answered('wiki')).toEqual([FRA])
+    fail('wiki', NO_ANSWER, [FRA])
+    await pass(60)
+    expect(answered('wiki')).toEqual([IAD])
+  },
+  SLOW_MS,
+)
+
+test.each([
+  ['one of five applications', ['a', 'b', 'c', 'd'], 0],
+  ['the only application', [], 0],
+  ['the only application, in one cluster after the other,', [], 90],
+])(
+  'the deletion of %s causes no page and no ticket, although its addresses stay and fail',
+  async (_, others, pauseS) => {
+    await open()
+    await publishBoth(...others, 'old')
+    await pass(100)
+    await publish('fra', ...others)
+    if (pauseS > 0) fail('old', NOT_FOUND, [FRA])
+    await pass(pauseS)
+    await publish('iad', ...others)
+    fail('old', NOT_FOUND)
+    await pass(GRACE_S / 2 + 20)
+    expect([answered('old').length, problems()]).toEqual([1, []])
+    await pass(GRACE_S / 2)
+    expect([answered('old'), told()]).toEqual([undefined, []])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a source that suddenly drops several hosts is a ticket',
+  async () => {
+    await open()
+    await publishBoth('a', 'b')
+    await pass(30)
+    await publish('fra')
+    await pass(90)
+    expect(told()).toEqual(['source_failing ticket down'])
+  },
+  SLOW_MS,
+)
+
+test.each(['[app]', '[]'])(
+  'with the checks %s, a host that has lost its address keeps it for the grace period, and pages until it is deleted',
+  async (checks) => {
+    await open(checks)
+    await publishBoth('a', 'b', 'shop')
+    await pass(30)
+    await publishBoth('a', 'b', { name: 'shop', lacksAddress: true })
+    const pages = () => told().filter((one) => one.includes(' page '))
+    await pass(GRACE_S / 2 - 10)
+    expect([answered('shop').length, pages()]).toEqual([1, []])
+    await pass(GRACE_S / 2)
+    expect([answered('shop').length, pages()]).toEqual([1, ['dropped_endpoints_answered page down']])
+    await pass(120)
+    expect([answered('shop'), pages().length]).toEqual([undefined, 1])
+    expect(server.fleet.problems.all.map(({ message }) => message)).toEqual([
+      expect.stringContaining(`${hostOf('shop')} no longer resolves: source kubernetes of`),
+    ])
+    await publishBoth('a', 'b')
+    await pass(5)
+    expect(problems()).toEqual([])
+  },
+  SLOW_MS,
+)
+
+test(
+  'a new host that waits for its first address is neither refused nor reported',
+  async () => {
+    await open()
+    const waiting = ['new', 'not allowed'].map((name) => ({ name, lacksAddress: true }))
+    expect((await publish('fra', 'a', ...waiting)).refused).toEqual([])
+    await pass(GRACE_S)
+    expect([problems(), told()]).toEqual([[], []])
+  },
+  SLOW_MS,
+)
