@@ -1,3 +1,8 @@
+# For a fleet, start with the values that "windrose init --kubernetes" writes.
+
+# The start of the names of all objects. RELEASE-windrose, if empty.
+fullnameOverride: ""
+
 image:
   repository: localhost/windrose
   # The version of the chart, if empty.
@@ -32,11 +37,30 @@ controller:
   nodeSelector: {}
   tolerations: []
 
+fleet:
+  # The Secret of "windrose init --kubernetes". Its files are in /etc/windrose, beside the configuration.
+  secret: ""
+  # It changes with that Secret, which restarts the pods.
+  checksum: ""
+
+# A Redis for the fleet, with the configuration in fleet.secret. Other clusters and agents reach it on TCP port 6380.
+# Of the other values, it uses imagePullSecrets, nodeSelector, tolerations, priorityClassName and podLabels.
+store:
+  enabled: false
+  image: docker.io/library/redis:7
+  resources: { requests: { cpu: 50m, memory: 64Mi } }
+  # As in "service".
+  service:
+    annotations: {}
+    loadBalancerIP: ""
+    loadBalancerClass: ""
+    loadBalancerSourceRanges: []
+
 # Run the chart at two sites or more: one cluster may be lost. Several replicas need "health.stores" in the configuration.
 replicas: 2
 
 # The text of windrose.yaml. A change restarts the pods one after another. The chart sets "listen", "state_dir" and
-# "control.metrics" itself. If "control.listen" has an address beyond loopback, the Service RELEASE-windrose-control leads to it.
+# "control.metrics" itself. If "control.listen" has an address beyond loopback, the Service NAME-control leads to it.
 configuration: |
   sites:
     fra: { country: DE }
@@ -52,7 +76,10 @@ configuration: |
       records: gslb.example.zone
       steer: { www: web, whoami: whoami }
 
-# Zone files that the configuration names.
+# A Job runs "windrose check" before each upgrade. It needs the Secrets that the values name, so they must exist before the upgrade.
+checkBeforeUpgrade: true
+
+# Zone files and other files that the configuration names.
 zones:
   gslb.example.zone: |
     $TTL 1h

@@ -1,3 +1,8 @@
+{{/* The start of the names of all objects. */}}
+{{- define "windrose.name" -}}
+{{ .Values.fullnameOverride | default (print .Release.Name "-windrose") }}
+{{- end }}
+
 {{/* The labels of all objects. They select the pods too, and Kubernetes refuses to change the selector of a StatefulSet. */}}
 {{- define "windrose.labels" -}}
 {{ dict "app.kubernetes.io/name" "windrose" "app.kubernetes.io/instance" .Release.Name | toJson }}
@@ -6,6 +11,21 @@
 {{/* Empty without name servers. The values of an earlier release lack the key. */}}
 {{- define "windrose.hasServers" -}}
 {{ if dig "enabled" true (.Values.servers | default dict) }}true{{ end }}
+{{- end }}
+
+{{/* Empty unless several replicas have no store, and so share nothing. */}}
+{{- define "windrose.lacksStore" -}}
+{{- $health := include "windrose.section" (list . "health") | fromJson }}
+{{- if and (include "windrose.hasServers" .) (gt (int .Values.replicas) 1) (not $health.stores) }}true{{ end }}
+{{- end }}
+
+{{/* The annotations of a pod. A new checksum restarts it. */}}
+{{- define "windrose.podAnnotations" -}}
+{{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+{{- with (.Values.fleet | default dict).checksum }}
+{{- $_ := set $annotations "checksum/secret" . }}
+{{- end }}
+{{- toJson $annotations }}
 {{- end }}
 
 {{/* The port of the first address in a value. Takes a list of the value's name and its text. */}}

@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-windrose-control
+  name: {{ include "windrose.name" . }}-control
   labels: {{ include "windrose.labels" . }}
 spec:
   type: ClusterIP

@@ -5,7 +5,7 @@
 {{- fail (printf "controller.%s is missing: name %s" $key $what) }}
 {{- end }}
 {{- end }}
-{{- $name := printf "%s-windrose-controller" .Release.Name }}
+{{- $name := print (include "windrose.name" .) "-controller" }}
 {{- /* Another name than that of the servers, or their Service would send queries here. */}}
 {{- $labels := dict "app.kubernetes.io/name" "windrose-controller" "app.kubernetes.io/instance" .Release.Name }}
 {{- $args := list "kubernetes" (print "--site=" $controller.site) (print "--source=" ($controller.source | default "kubernetes")) }}
@@ -62,7 +62,7 @@ spec:
   template:
     metadata:
       labels: {{ merge (dict) $labels (.Values.podLabels | default dict) | toJson }}
-      annotations: {{ .Values.podAnnotations | default dict | toJson }}
+      annotations: {{ include "windrose.podAnnotations" . }}
     spec:
       serviceAccountName: {{ $name }}
       {{- range $key, $value := merge (pick .Values "imagePullSecrets" "priorityClassName") (pick $controller "nodeSelector" "tolerations") }}
@@ -81,8 +81,8 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: {{ toJson $args }}
           ports: [{ name: metrics, containerPort: {{ include "windrose.port" (list "metrics" .Values.metrics) }} }]
-          readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 5 }
-          livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, failureThreshold: 12 }
+          readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 5, timeoutSeconds: 10 }
+          livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 12 }
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -92,5 +92,9 @@ spec:
           volumeMounts: [{ name: secret, mountPath: /etc/windrose-controller, readOnly: true }]
       volumes:
         - name: secret
-          secret: { secretName: {{ quote $controller.secret }}, defaultMode: 0440 }
+          secret:
+            secretName: {{ quote $controller.secret }}
+            defaultMode: 0440
+            # The Secret may also have the keys of the servers.
+            items: [{ key: token, path: token }{{ if $controller.privateCA }}, { key: ca.crt, path: ca.crt }{{ end }}]
 {{- end }}

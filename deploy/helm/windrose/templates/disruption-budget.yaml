@@ -2,7 +2,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}-windrose
+  name: {{ include "windrose.name" . }}
 spec:
   maxUnavailable: 1
   selector:

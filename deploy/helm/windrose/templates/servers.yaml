@@ -1,5 +1,4 @@
 {{- if include "windrose.hasServers" . }}
-{{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) }}
 {{- $checksum := dict "checksum/configuration" (list .Values.configuration .Values.zones | toJson | sha256sum) }}
 {{- $labels := include "windrose.labels" . | fromJson }}
 {{- range $name, $_ := .Values.podLabels }}
@@ -12,28 +11,29 @@
 {{- fail (printf "env: the chart sets %s itself: remove it; the values listen and metrics set the addresses" .name) }}
 {{- end }}
 {{- end }}
+{{- if and .Release.IsInstall (.Values.controller | default dict).enabled (include "windrose.lacksStore" .) }}
+{{- fail "the replicas have no store, so the controller's endpoints would reach only one of them, and the others would answer NXDOMAIN: use the values of \"windrose init --kubernetes\", set health.stores in the value \"configuration\", or set \"replicas\" to 1" }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}-windrose
+  name: {{ include "windrose.name" . }}
   labels: {{ include "windrose.labels" . }}
 spec:
   replicas: {{ .Values.replicas }}
-  serviceName: {{ .Release.Name }}-windrose
+  serviceName: {{ include "windrose.name" . }}
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{ include "windrose.labels" . }}
   template:
     metadata:
       labels: {{- merge $labels (.Values.podLabels | default dict) | toYaml | nindent 8 }}
-      annotations: {{- merge $checksum (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}
+      annotations: {{- merge $checksum (include "windrose.podAnnotations" . | fromJson) | toYaml | nindent 8 }}
     spec:
-      automountServiceAccountToken: false
+      {{- include "windrose.serverPod" . | nindent 6 }}
       terminationGracePeriodSeconds: 30
-      {{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
-      {{- if $value }}
-      {{ $key }}: {{ toJson $value }}
-      {{- end }}
+      {{- with .Values.affinity }}
+      affinity: {{ toJson . }}
       {{- end }}
       securityContext:
         runAsNonRoot: true
@@ -51,20 +51,7 @@ spec:
             matchLabels: {{ include "windrose.labels" . }}
       containers:
         - name: windrose
-          image: {{ $image }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          env: &environment
-            - { name: WINDROSE_LISTEN, value: {{ .Values.listen | quote }} }
-            # Volumes belong to root; the server makes a folder of its own.
-            - { name: WINDROSE_STATE_DIR, value: /var/lib/windrose/state }
-            - { name: WINDROSE_TOKEN_FILE, value: /var/lib/windrose/state/token }
-            - { name: WINDROSE_METRICS, value: {{ .Values.metrics | quote }} }
-            {{- range .Values.env }}
-            - {{ toJson . }}
-            {{- end }}
-          {{- with .Values.envFrom }}
-          envFrom: {{ toJson . }}
-          {{- end }}
+          {{- include "windrose.serverContainer" . | nindent 10 }}
           ports:
             - { name: dns, containerPort: {{ include "windrose.port" (list "listen" .Values.listen) }}, protocol: UDP }
             - { name: dns-tcp, containerPort: {{ include "windrose.port" (list "listen" .Values.listen) }}, protocol: TCP }
@@ -72,52 +59,23 @@ spec:
             {{- with include "windrose.controlPort" . }}
             - { name: control, containerPort: {{ . }} }
             {{- end }}
-          readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 2 }
-          livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, failureThreshold: 12 }
+          # The probes ask the main thread. On a busy node it is the first to be slow, while other threads still answer queries.
+          startupProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 300 }
+          readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 6 }
+          livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 12 }
           # It answers on while Kubernetes takes its address out of the service.
           lifecycle: { preStop: { sleep: { seconds: 10 } } }
-          securityContext: &restricted
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            # Also geo-update needs it: Node.js in the image has this capability, and Linux does not start it without.
-            capabilities: { drop: [ALL], add: [NET_BIND_SERVICE] }
           resources: {{ toYaml .Values.resources | nindent 12 }}
-          volumeMounts: &files
-            - { name: configuration, mountPath: /etc/windrose }
-            - { name: state, mountPath: /var/lib/windrose }
-            {{- if .Values.secret }}
-            - { name: secret, mountPath: /etc/windrose-secrets }
-            {{- end }}
-            {{- if .Values.dnssecSecret }}
-            - { name: dnssec, mountPath: /etc/windrose-dnssec }
-            {{- end }}
         {{- if .Values.geoUpdate.enabled }}
         - name: geo-update
-          image: {{ $image }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: {{ concat (list "geo" "update" "--config" "/etc/windrose/windrose.yaml" "--every" "7d") .Values.geoUpdate.options | toJson }}
-          env: *environment
-          {{- with .Values.envFrom }}
-          envFrom: {{ toJson . }}
-          {{- end }}
-          securityContext: *restricted
+          {{- include "windrose.serverContainer" . | nindent 10 }}
           {{- with .Values.geoUpdate.resources }}
           resources: {{- toYaml . | nindent 12 }}
           {{- end }}
-          volumeMounts: *files
         {{- end }}
       volumes:
-        - name: configuration
-          configMap: { name: {{ .Release.Name }}-windrose }
-        {{- if .Values.secret }}
-        - name: secret
-          secret: { secretName: {{ quote .Values.secret }}, defaultMode: 0440 }
-        {{- end }}
-        {{- if .Values.dnssecSecret }}
-        - name: dnssec
-          # windrose refuses private keys that everybody can read. It reads these through fsGroup.
-          secret: { secretName: {{ quote .Values.dnssecSecret }}, defaultMode: 0440 }
-        {{- end }}
+        {{- include "windrose.serverVolumes" (list . (include "windrose.name" .)) | nindent 8 }}
   volumeClaimTemplates:
     - metadata: { name: state }
       spec:

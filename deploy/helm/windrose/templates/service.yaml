@@ -7,16 +7,16 @@
 {{- end }}
 {{- $udp := dict "name" "dns" "port" 53 "protocol" "UDP" "targetPort" "dns" }}
 {{- $tcp := dict "name" "dns-tcp" "port" 53 "protocol" "TCP" "targetPort" "dns-tcp" }}
-{{- $portsByName := dict "windrose" (list $udp $tcp) }}
+{{- $portsByName := dict "" (list $udp $tcp) }}
 {{- if $service.separateTCP }}
-{{- $portsByName = dict "windrose" (list $udp) "windrose-tcp" (list $tcp) }}
+{{- $portsByName = dict "" (list $udp) "-tcp" (list $tcp) }}
 {{- end }}
-{{- range $name, $ports := $portsByName }}
+{{- range $suffix, $ports := $portsByName }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $.Release.Name }}-{{ $name }}
+  name: {{ include "windrose.name" $ }}{{ $suffix }}
   labels: {{ include "windrose.labels" $ }}
   {{- with $service.annotations }}
   annotations: {{- toYaml . | nindent 4 }}

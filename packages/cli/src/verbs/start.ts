@@ -51,6 +51,11 @@ export const INIT = defineVerb({
     '--check <check>': 'health check: a URL, tcp:PORT or none (default: tcp:443)',
     '--servers <site=address...>':
       'name servers: fra=192.0.2.53,iad=198.51.100.53; behind NAT, fra=PUBLIC/PRIVATE. Each gets a folder with its keys, Redis configuration and tokens',
+    '--kubernetes': {
+      help: 'with --servers: each is the load balancer of a cluster, which gets a Secret and the values of the Helm chart',
+      conflicts: ['site', 'store', 'zoneFile'],
+    },
+    '--image <name>': 'with --kubernetes: where the nodes find the image, such as registry.example.com/windrose',
     '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
     '--no-store': {
       help: 'with --servers: the smallest set-up, without Redis or agents. The servers then share nothing',
@@ -67,6 +72,7 @@ export const INIT = defineVerb({
     '',
     '--zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10',
     '--zone gslb.example.com --site fra=192.0.2.10 --servers fra=192.0.2.53',
+    '--kubernetes --zone gslb.example.com --servers fra=192.0.2.53,iad=198.51.100.53',
   ],
   progress: false,
 })

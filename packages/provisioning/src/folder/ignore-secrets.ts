@@ -23,11 +23,11 @@ const IGNORED = `# The secrets and the machines of windrose. Only gslb/ belongs 
 `
 
 /** Keeps the secrets of a new folder out of git. A repository's own rules stay. */
-export function ignoreSecrets(dir: string): void {
+export function ignoreSecrets(dir: string, ignored: string = IGNORED): void {
   const file = join(dir, IGNORE_FILE)
   try {
     const before = existsSync(file) ? readTextFile(file) : ''
-    if (!before.includes(IGNORED)) appendFileSync(file, before === '' ? IGNORED : `\n${IGNORED}`)
+    if (!before.includes(ignored)) appendFileSync(file, before === '' ? ignored : `\n${ignored}`)
   } catch (error) {
     printNote(`warning: cannot write ${file} (${reasonOf(error)}). Add only gslb/ to git: the rest has secrets`)
   }

@@ -11,6 +11,8 @@ export const TOKENS_FILE = 'tokens.yaml'
 export const RECEIVERS_FILE = 'receivers.yaml'
 /** The copies that have left a server's folder, by their former paths. */
 export const ASIDE_FOLDER = 'operator/replaced'
+/** Only the folder of `init --kubernetes` has it. Its format is that of the list of machines, with one server for each cluster. */
+export const CLUSTERS_FILE = 'operator/clusters.yaml'
 /** The token of the first administrator. */
 export const TOKEN_FILE = 'operator/admin.token'
 /** In the folder of `init`, and in that of a machine that was added or removed. */

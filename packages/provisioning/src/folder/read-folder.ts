@@ -8,7 +8,7 @@ import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { fromInside, storeUrl } from './addresses.ts'
 import { parseSettings, storesOf } from './edits/edits.ts'
-import { KEY_FILE, OWN_FILE } from './layout.ts'
+import { CLUSTERS_FILE, KEY_FILE, OWN_FILE } from './layout.ts'
 import type { DesignedServer } from './member.ts'
 import { AGENT_PREFIX, agentAt, type Member, machineOf } from './member.ts'
 import { MEMBERS_FILE, printMembers, type RecordedServer, readMembers } from './members-file.ts'
@@ -48,6 +48,10 @@ export interface Fleet {
  * only a folder is read from that. Throws a CommandFailure.
  */
 export function readFolder(dir: string): Fleet {
+  if (existsSync(join(dir, CLUSTERS_FILE)))
+    throw new CommandFailure(
+      `this command is for machines, and ${dir} has clusters. To remove a cluster or an agent, delete it from ${CLUSTERS_FILE} and from gslb/, and run "windrose fleet sync"`,
+    )
   const has = (name: string, file: string): boolean => existsSync(join(dir, name, file))
   const file = join(dir, MEMBERS_FILE)
   const record = readMembers(file, existsSync(file) ? readTextFile(file) : '')

@@ -17,7 +17,7 @@ export const ADMINISTRATOR = 'windrose_admin'
 export function storeFiles(server: DesignedServer, users: readonly string[], trialDir: string | undefined): NewFile[] {
   const password = randomSecret()
   const text = printRedis(
-    server,
+    addressOf(fromInside(server)),
     [printAdministrator(password), ...users],
     trialDir && join(trialDir, server.name, 'redis'),
   )
@@ -37,11 +37,11 @@ export function printAdministrator(password: string): string {
   return `user ${ADMINISTRATOR} #${hashPassword(password)} ${ADMINISTRATOR_ACL}`
 }
 
-/** For Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; or to run from `trialFolder`. */
-function printRedis(server: DesignedServer, users: readonly string[], trialFolder: string | undefined): string {
+/** For Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; for a pod; or to run from `trialFolder`. */
+export function printRedis(bind: string, users: readonly string[], trialFolder?: string): string {
   const pathOf = (name: string): string => JSON.stringify(join(trialFolder ?? '/etc/redis', name))
   return `# A store for windrose, for Redis 7 or Valkey. Made by "windrose init".
-bind ${addressOf(fromInside(server))}
+bind ${bind}
 
 # TLS only. Clients log in with a password.
 port 0

@@ -60,7 +60,7 @@ export interface Design {
 }
 
 /** Any one store is enough, and each more costs every server a connection and all its writes. */
-const STORES_MAX = 3
+export const STORES_MAX = 3
 export const DEFAULT_CHECK = 'tcp:443'
 
 /** Turns answers into a design. Throws a usage error for the first answer that is wrong. */

@@ -12,6 +12,7 @@ import {
   surroundings,
 } from '@windrose/terminal'
 import { printCount } from '@windrose/text'
+import { designClusters, writeClusters } from '../clusters/init-clusters.ts'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from '../folder/authority.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { IGNORE_FILE, ignoreSecrets } from '../folder/ignore-secrets.ts'
@@ -29,14 +30,19 @@ import { printSingleFile } from './print-configuration.ts'
 interface InitInput extends Partial<InitAnswers> {
   readonly dir: string
   readonly json?: boolean
+  readonly kubernetes?: boolean
+  readonly image?: string
 }
 
 /** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
-export async function init({ dir, json = false, ...flags }: InitInput): Promise<void> {
-  const designed = design(await answersOf(flags))
+export async function init({ dir, json = false, kubernetes = false, image, ...flags }: InitInput): Promise<void> {
+  if (image !== undefined && !kubernetes) throw new CommandFailure('--image needs --kubernetes', ExitCode.usage)
+  const designed = kubernetes ? designClusters(flags, image) : design(await answersOf(flags))
   const { servers, isTrial, steered, taken } = designed
-  const [steps, hasMachines] = [nextSteps(designed), servers.length > 0 && !isTrial]
-  const done = await writeChecked(dir, designed, `${steps}\n`)
+  const hasMachines = servers.length > 0 && !isTrial && !kubernetes
+  const { steps, ...done } = kubernetes
+    ? await writeClusters(dir, designed, { image, secret: await secretOf(designed) })
+    : await writeChecked(dir, designed)
   const assumptions = [...designed.assumptions, ...(hasMachines ? OF_MACHINES : [])]
   const warnings = [...designed.warnings, ...done.warnings]
   if (servers.length > 0 && designed.stores.length === 0) warnings.push(...WITHOUT_STORE)
@@ -59,18 +65,14 @@ export async function init({ dir, json = false, ...flags }: InitInput): Promise<
   print(hasMachines ? `\n${printNextCommand(where, true, STEPS_FILE)}` : `\nNext steps${where}:\n\n${steps}`)
 }
 
-/** Writes all files or none. Returns their paths in `dir`, and the warnings of `windrose check`. */
-async function writeChecked(
-  dir: string,
-  designed: Design,
-  steps: string,
-): Promise<Record<'written' | 'warnings', readonly string[]>> {
-  const isAlone = designed.servers.length === 0
+/** Writes all files or none. Returns their paths in `dir`, the warnings of `windrose check`, and the next steps. */
+async function writeChecked(dir: string, designed: Design): ReturnType<typeof writeClusters> {
+  const [isAlone, steps] = [designed.servers.length === 0, nextSteps(designed)]
   const files = [
     ...(isAlone
       ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))
       : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()), await secretOf(designed))),
-    { path: STEPS_FILE, text: steps },
+    { path: STEPS_FILE, text: `${steps}\n` },
   ]
   const undo = writeNewFiles(dir, files)
   try {
@@ -83,6 +85,7 @@ async function writeChecked(
     }
     if (!isAlone) ignoreSecrets(dir)
     return {
+      steps,
       written: [...new Set([...files.map(({ path }) => path), ...derived, ...(isAlone ? [] : [IGNORE_FILE])])],
       warnings: problems.map(({ message, hint }) => (hint === undefined ? message : `${message}; ${hint}`)),
     }

@@ -43,28 +43,16 @@ export async function machineFiles(
   authority: PrivateAuthority,
   secret: string,
 ): Promise<NewFile[]> {
-  const { zone, isTrial, receiver } = design
+  const { zone, isTrial } = design
   const servers = design.servers.map(({ name, vantage }): Member => ({ kind: 'server', name, vantage }))
   const machines = [...servers, ...design.agents.map(agentAt)].map((member) => ({ member, ...makeSecrets() }))
-  const token = randomSecret()
-  const admin = { name: 'admin', role: 'administer', sha256: hashToken(token) } as const
   const keys = printKeyFile(new Map(machines.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const recorded = design.servers.map((server) => ({ ...server, hasStore: design.stores.includes(server) }))
   const files: NewFile[] = [
     ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(design)),
-    { path: 'operator/ca.crt', text: authority.cert },
-    { path: 'operator/ca.key', text: authority.key, isSecret: true },
-    { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },
+    ...operatorFiles(design, authority, secret),
     { path: MEMBERS_FILE, text: printMembers({ ...design, servers: recorded }) },
-    { path: `${SHARED_FOLDER}/${TOKENS_FILE}`, text: printTokenList({ tokens: [admin], revoked: [] }) },
-    {
-      path: `${SHARED_FOLDER}/${RECEIVERS_FILE}`,
-      text: printReceivers(receiver ? [receiver.entry] : []),
-      isSecret: true,
-    },
   ]
-  if (receiver?.secret !== undefined)
-    files.push({ path: `${SHARED_FOLDER}/${receiver.secret.file}`, text: `${secret}\n`, isSecret: true })
   for (const { member, ...secrets } of machines) {
     files.push({ path: `${machineOf(member)}/windrose/ca.crt`, text: authority.cert })
     if (design.stores.length > 0)
@@ -84,5 +72,25 @@ export async function machineFiles(
   const stores = design.stores.map(storeUrl)
   for (const vantage of isTrial ? [] : design.agents)
     files.push(agentFile(vantage, printAgentFile(agentOptions(vantage, stores, INSTALLED))))
+  return files
+}
+
+/** The authority, the first token and the receivers. `secret` is that of the receiver. */
+export function operatorFiles({ receiver }: Design, authority: PrivateAuthority, secret: string): NewFile[] {
+  const token = randomSecret()
+  const admin = { name: 'admin', role: 'administer', sha256: hashToken(token) } as const
+  const files: NewFile[] = [
+    { path: 'operator/ca.crt', text: authority.cert },
+    { path: 'operator/ca.key', text: authority.key, isSecret: true },
+    { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },
+    { path: `${SHARED_FOLDER}/${TOKENS_FILE}`, text: printTokenList({ tokens: [admin], revoked: [] }) },
+    {
+      path: `${SHARED_FOLDER}/${RECEIVERS_FILE}`,
+      text: printReceivers(receiver ? [receiver.entry] : []),
+      isSecret: true,
+    },
+  ]
+  if (receiver?.secret !== undefined)
+    files.push({ path: `${SHARED_FOLDER}/${receiver.secret.file}`, text: `${secret}\n`, isSecret: true })
   return files
 }

@@ -19,14 +19,36 @@ export function printSingleFile(design: Design): string {
 
 /** The fleet settings. */
 export function printFleetFile(design: Design): string {
-  const vantages = new Set([...design.servers.map(({ vantage }) => vantage), ...design.agents])
   const header = `# Made by "windrose init". The settings of all servers, without any secret. Edit them only in ${FLEET_FOLDER}/, and keep that in git.
 # After a change: windrose check ${FLEET_FOLDER}/${FLEET_FILE}, then windrose apply ${FLEET_FOLDER}/${FLEET_FILE}.`
-  const health = `health:
+  // Without a store, a server would miss the votes of the others.
+  return [header, ...(design.stores.length > 0 ? [printVantages(design)] : []), printSteering(design)].join('\n\n')
+}
+
+export function printVantages({ servers, agents }: Design): string {
+  const vantages = new Set([...servers.map(({ vantage }) => vantage), ...agents])
+  return `health:
   # Each place with a server or an agent has one vote on what is healthy.
   vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
-  // Without a store, a server would miss the votes of the others.
-  return [header, ...(design.stores.length > 0 ? [health] : []), printSteering(design)].join('\n\n')
+}
+
+export function printSites(sites: readonly DesignedSite[]): string {
+  return `sites:\n${sites.map(printSite).join('\n')}`
+}
+
+/** `isPublic`: all places can reach all endpoints. */
+export function printCheckDefaults(isPublic: boolean): string {
+  return `# For all checks, also those of teams.
+check_defaults:
+  # A check that sets one of these keys still inherits the others.
+  inherit: per_key
+  # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
+  interval: 5s
+  fast_interval: 1s
+  down_after: 2s
+  keep_connection: 10m
+  # Clients also leave a pool that stays up, but fails a steady share of its probes.
+  when_unreliable: avoid${isPublic ? '\n  vantages: all' : ''}`
 }
 
 function printSteering({ zone, sites, check, steered }: Design): string {
@@ -38,18 +60,8 @@ function printSteering({ zone, sites, check, steered }: Design): string {
   )
   const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
-    `sites:\n${sites.map(printSite).join('\n')}`,
-    `# For all checks, also those of teams.
-check_defaults:
-  # A check that sets one of these keys still inherits the others.
-  inherit: per_key
-  # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
-  interval: 5s
-  fast_interval: 1s
-  down_after: 2s
-  keep_connection: 10m
-  # Clients also leave a pool that stays up, but fails a steady share of its probes.
-  when_unreliable: avoid${isPrivate ? '' : '\n  vantages: all'}`,
+    printSites(sites),
+    printCheckDefaults(!isPrivate),
     ...(check === undefined ? [] : [`checks:\n  web: { ${keys.join(', ')} }`]),
     `services:
   web:
@@ -117,7 +129,7 @@ health:
 ${stores.length > 0 ? sharing : ''}`
 }
 
-function printSite({ name, title, at, country }: DesignedSite): string {
+export function printSite({ name, title, at, country }: DesignedSite): string {
   const titled = title === undefined ? '' : `title: ${scalar(title)}, `
   return `  ${scalar(name)}: { ${titled}at: ${printPoint(at)}, country: ${scalar(country)} }`
 }

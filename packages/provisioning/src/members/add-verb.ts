@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import { isLoopback } from '@windrose/config'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { printList } from '@windrose/text'
+import { addToClusters } from '../clusters/change-clusters.ts'
+import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { AGENT_FILE } from '../folder/agent-file.ts'
 import { derive } from '../folder/derived/derive.ts'
@@ -42,6 +44,7 @@ interface AddInput {
 export async function addMachine(input: AddInput): Promise<void> {
   if (input.server === undefined && input.agent === undefined)
     throw new CommandFailure('name the machine: --server SITE=ADDRESS or --agent VANTAGE', ExitCode.usage)
+  if (isClusterFolder(input.dir)) return addToClusters(input)
   const fleet = readChangeableFolder(input.dir)
   const server = input.server === undefined ? undefined : designServer(fleet, input.server, input.store ?? false)
   const member = server ?? agentAt(readLabel('agent', input.agent!))

@@ -2,6 +2,8 @@ import { existsSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
+import { renewClusters } from '../clusters/change-clusters.ts'
+import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { AUTHORITY, beginRenewal, isOurs, readCertificates } from '../folder/authorities.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { report } from '../steps/report.ts'
@@ -14,6 +16,7 @@ interface RenewInput {
 
 /** `windrose fleet renew`. The certificates of `init` end together with their authority, so a renewal replaces that too. */
 export async function renew({ dir, json }: RenewInput): Promise<void> {
+  if (isClusterFolder(dir)) return renewClusters({ dir, json })
   const fleet = readFolder(dir)
   const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
   if (fleet.isTrial) throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { CommandFailure, confirm, type ExitCode, pause, progress } from '@windrose/terminal'
+import { CommandFailure, confirm, ExitCode, pause, progress } from '@windrose/terminal'
+import { syncClusters } from '../clusters/change-clusters.ts'
+import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { tokenNameIn } from '../folder/derived/derive-tokens.ts'
 import { NO_TOKENS } from '../folder/derived/token-list.ts'
@@ -33,8 +35,10 @@ interface SyncInput extends Permits {
  * `windrose fleet sync`. It keeps no journal: each look finds what is left to do, so a run that was interrupted needs only another one.
  * It looks again after its steps, and ends when that finds no task. Returns the exit code.
  */
-export function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
-  return withLogins((logins) => syncThrough(logins, input, askZones))
+export async function sync(input: SyncInput, askZones: AskZones): Promise<ExitCode> {
+  if (!isClusterFolder(input.dir)) return withLogins((logins) => syncThrough(logins, input, askZones))
+  await syncClusters(input)
+  return ExitCode.done
 }
 
 async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones): Promise<ExitCode> {

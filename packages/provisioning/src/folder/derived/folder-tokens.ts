@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure, printNote } from '@windrose/terminal'
-import { OWN_FILE } from '../layout.ts'
+import { CLUSTERS_FILE, OWN_FILE } from '../layout.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { tokenNameIn } from './derive-tokens.ts'
@@ -13,7 +13,13 @@ import { listMissing, printTokenList, readTokenList, withoutToken } from './toke
  * Throws a CommandFailure.
  */
 export function withFolderTokens(dir: string, work: (file: string) => void): void {
-  const [fleet, file] = [readFolder(dir), join(dir, tokenNameIn(dir))]
+  const file = join(dir, tokenNameIn(dir))
+  // Only `fleet sync` writes the Secrets of clusters.
+  if (existsSync(join(dir, CLUSTERS_FILE))) {
+    work(file)
+    return
+  }
+  const fleet = readFolder(dir)
   // A folder of an earlier release has its tokens only in the servers' folders.
   const { errors, notes } = derive(fleet)
   if (!existsSync(file)) throw new CommandFailure(errors.join('\n'))
@@ -34,7 +40,8 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
   derive(fleet)
 }
 
-/** Whether `init --servers` of any release has written `dir`. */
+/** Whether `init --servers` of any release, or `init --kubernetes`, has written `dir`. */
 export function isFleetFolder(dir: string): boolean {
+  if (existsSync(join(dir, CLUSTERS_FILE))) return true
   return existsSync(join(dir, 'operator')) && readdirSync(dir).some((name) => existsSync(join(dir, name, OWN_FILE)))
 }

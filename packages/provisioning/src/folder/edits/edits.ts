@@ -67,7 +67,11 @@ export interface WrittenSettings {
         })
     )[]
   }
-  readonly zones?: Readonly<Record<string, { readonly records?: unknown } | null>>
+  readonly sites?: object
+  readonly services?: Readonly<Record<string, { readonly pools?: object } | null>>
+  readonly zones?: Readonly<
+    Record<string, { readonly records?: unknown; readonly templates?: Readonly<Record<string, string>> } | null>
+  >
 }
 
 /** Reads within the limits of the configuration. Throws a CommandFailure. */

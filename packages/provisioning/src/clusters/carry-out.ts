@@ -1,0 +1,52 @@
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { reasonOf, replaceFileSync } from '@windrose/system'
+import { CommandFailure } from '@windrose/terminal'
+import { agentAt, machineOf } from '../folder/member.ts'
+import type { NewFile } from '../folder/write-new-files.ts'
+import { type Step, step } from '../steps/step.ts'
+import { type Cluster, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
+
+/* How the files of the folder get to their places. windrose itself contacts no cluster. */
+
+/** The files whose content is new. */
+export function listChanged(dir: string, files: readonly NewFile[]): readonly NewFile[] {
+  return files.filter(({ path, text }) => {
+    const file = join(dir, path)
+    return !existsSync(file) || !readFileSync(file).equals(Buffer.from(text))
+  })
+}
+
+/** Returns the paths of the files that have changed. Throws a CommandFailure. */
+export function writeDerived(dir: string, files: readonly NewFile[]): string[] {
+  return listChanged(dir, files).map(({ path, text, isSecret }) => {
+    const file = join(dir, path)
+    try {
+      mkdirSync(dirname(file), { recursive: true })
+      replaceFileSync(file, text, { mode: isSecret ? 0o600 : 0o644 })
+    } catch (error) {
+      throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}. Repair that, and run "windrose fleet sync"`)
+    }
+    return path
+  })
+}
+
+export function installStep(clusters: readonly Cluster[]): Step {
+  return step(
+    'Run each line against its cluster, one after the other. CHART is the chart of windrose:',
+    ...clusters.map(
+      ({ vantage: site }) =>
+        `kubectl apply -f ${site}/${SECRET_FILE} && helm upgrade --install gslb CHART -f ${site}/${VALUES_FILE} --wait`,
+    ),
+  )
+}
+
+export function agentSteps(vantages: readonly string[]): Step[] {
+  if (vantages.length === 0) return []
+  return [
+    step(
+      "Install windrose on each agent's machine, copy its folder there, and run as root:",
+      ...vantages.map((vantage) => `windrose setup ${machineOf(agentAt(vantage))}`),
+    ),
+  ]
+}

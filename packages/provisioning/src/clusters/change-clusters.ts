@@ -1,0 +1,177 @@
+import { existsSync } from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { CommandFailure, ExitCode, print, printJson, printNote, readTextFile } from '@windrose/terminal'
+import { AUTHORITY, readAuthority } from '../folder/authorities.ts'
+import { extendPrivateAuthority } from '../folder/authority.ts'
+import { changeSettings } from '../folder/edits/change-settings.ts'
+import { addItem, scalar } from '../folder/edits/edit-yaml.ts'
+import { Edits, parseSettings } from '../folder/edits/edits.ts'
+import { CLUSTERS_FILE, FLEET_FOLDER } from '../folder/layout.ts'
+import { agentAt, INIT_LIMITS, type Member, machineOf, makeSecrets, secretFiles } from '../folder/member.ts'
+import { parentRecords } from '../folder/parent-records.ts'
+import { readLabel, readServers } from '../folder/read-answers.ts'
+import { asFolderServer } from '../folder/read-folder.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
+import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
+import { STORES_MAX } from '../init/design.ts'
+import { placeSite } from '../init/place-site.ts'
+import { printSite } from '../init/print-configuration.ts'
+import { printSteps, type Step, step, stepBody } from '../steps/step.ts'
+import { agentSteps, installStep, listChanged, writeDerived } from './carry-out.ts'
+import { type Cluster, type ClusterFleet, printClusters, readClusterFolder, VALUES_FILE } from './cluster-folder.ts'
+import { type DerivedFiles, deriveClusters } from './derive-clusters.ts'
+import { clusterFiles, readClusters } from './init-clusters.ts'
+import { readValues } from './values-file.ts'
+
+/* The verbs of `windrose fleet` in the folder of `init --kubernetes`. */
+
+interface Input {
+  readonly dir: string
+  readonly json?: boolean | undefined
+}
+
+/** `windrose fleet sync`. */
+export async function syncClusters(input: Input & { readonly dryRun?: boolean | undefined }): Promise<void> {
+  const fleet = readClusterFolder(input.dir)
+  const derived = await deriveClusters(fleet, await readAuthority(fleet.dir))
+  const changed = listChanged(fleet.dir, derived.files).map(({ path }) => path)
+  if (!input.dryRun) writeDerived(fleet.dir, derived.files)
+  const headline = changed.length === 0 ? 'The files are up to date' : input.dryRun ? 'Would change' : 'Changed'
+  report(input, headline, derived, changed, stepsFor(fleet, changed))
+}
+
+/** `windrose fleet renew`. The authority keeps its key, so the clusters and agents can get their files in any order. */
+export async function renewClusters(input: Input): Promise<void> {
+  const fleet = readClusterFolder(input.dir)
+  const authority = await extendPrivateAuthority(await readAuthority(fleet.dir), new Date())
+  const derived = await deriveClusters(fleet, authority, true)
+  const changed = writeDerived(fleet.dir, [{ path: AUTHORITY.cert, text: authority.cert }, ...derived.files])
+  report(input, 'Renewed all certificates, and changed', derived, changed, stepsFor(fleet, changed))
+}
+
+interface AddInput extends Input {
+  readonly server?: readonly string[] | undefined
+  readonly store?: boolean | undefined
+  readonly agent?: string | undefined
+}
+
+/** `windrose fleet add`. */
+export async function addToClusters(input: AddInput): Promise<void> {
+  const [fleet, edits] = [readClusterFolder(input.dir), new Edits()]
+  const { dir } = fleet
+  const { grown, files, cluster } =
+    input.server === undefined
+      ? withAgent(fleet, readLabel('agent', input.agent!), edits)
+      : withCluster(fleet, input.server, input.store ?? false, edits)
+  edits.set(join(dir, CLUSTERS_FILE), printClusters(grown))
+  const authority = await readAuthority(dir)
+  const former = edits.files.map((file) => ({ path: relative(dir, file), text: readTextFile(file) }))
+  const undo = writeNewFiles(dir, files)
+  let derived: DerivedFiles
+  try {
+    edits.write()
+    derived = await deriveClusters(grown, authority)
+  } catch (error) {
+    undo()
+    writeDerived(dir, former)
+    throw error
+  }
+  const changed = [...former.map(({ path }) => path), ...writeDerived(dir, derived.files)]
+  const records = cluster && parentRecords({ zone: fleet.zone, servers: [cluster] })
+  const delegation = records ? [step(`Add these records to the parent of ${fleet.zone}:`, ...records)] : []
+  const paths = [...new Set([...changed, ...files.map(({ path }) => path)])]
+  report(input, 'Wrote', derived, paths, [...stepsFor(grown, changed, cluster), ...delegation])
+}
+
+interface Growth {
+  readonly grown: ClusterFleet
+  readonly files: readonly NewFile[]
+  readonly cluster?: Cluster
+}
+
+function withAgent(fleet: ClusterFleet, vantage: string, edits: Edits): Growth {
+  const member = agentAt(vantage)
+  refuseSurplus(fleet, machineOf(member), 'agents', fleet.agents.length)
+  changeSettings(settingsOf(fleet, edits), { member, isJoining: true }, membersOf(fleet))
+  return { grown: { ...fleet, agents: [...fleet.agents, vantage] }, files: secretFiles(member, makeSecrets()) }
+}
+
+/** The new cluster gets a site, a pool in each template, and name servers in the zone. */
+function withCluster(fleet: ClusterFleet, texts: readonly string[], wantsStore: boolean, edits: Edits): Growth {
+  const { dir, clusters } = fleet
+  const [site, second] = readClusters(texts)
+  if (site === undefined || second !== undefined) throw new CommandFailure('add one cluster at a time', ExitCode.usage)
+  refuseSurplus(fleet, site.name, 'servers', clusters.length)
+  const { address } = readServers(site.addresses[0]!)[0]!
+  const owner = clusters.find(({ addresses }) => addresses[0]!.address === address.address)
+  if (owner !== undefined)
+    throw new CommandFailure(`${owner.vantage} has the address ${address.address} already: give each cluster its own`)
+  const cluster = {
+    name: `ns${Math.max(0, ...clusters.map(({ name }) => Number(/^ns(\d{1,3})$/.exec(name)?.[1] ?? 0))) + 1}`,
+    vantage: site.name,
+    addresses: [address],
+    hasStore: wantsStore || clusters.filter(({ hasStore }) => hasStore).length < STORES_MAX,
+  }
+  const move = { member: asFolderServer(cluster), isJoining: true }
+  for (const zone of changeSettings(settingsOf(fleet, edits), move, membersOf(fleet)).zonesByHand)
+    printNote(`warning: add the NS and address records of ${cluster.name} to ${zone} yourself`)
+  const file = join(dir, FLEET_FOLDER, FLEET_FILE)
+  let text = edits.files.includes(file) ? edits.textOf(file) : readTextFile(file)
+  const { sites = {}, services = {}, zones } = parseSettings(file, text)
+  if (!Object.hasOwn(sites, site.name)) {
+    const place = placeSite(site)
+    printNote(`assumed: ${place.assumption}`)
+    text = addItem(text, ['sites'], printSite({ ...site, ...place }).trim())
+  }
+  for (const name of new Set(Object.values(zones ?? {}).flatMap((zone) => Object.values(zone?.templates ?? {})))) {
+    if (!Object.hasOwn(services[name]?.pools ?? {}, site.name))
+      text = addItem(text, ['services', name, 'pools'], `${scalar(site.name)}: []`)
+  }
+  edits.set(file, text)
+  const first = join(dir, clusters[0]!.vantage, VALUES_FILE)
+  const { image } = readValues(first, readTextFile(first))
+  const files = clusterFiles(cluster, image && [image.repository, image.tag].filter(Boolean).join(':'))
+  return { grown: { ...fleet, clusters: [...clusters, cluster] }, files, cluster }
+}
+
+function refuseSurplus({ dir }: ClusterFleet, folder: string, kind: 'servers' | 'agents', count: number): void {
+  if (existsSync(join(dir, folder))) throw new CommandFailure(`${join(dir, folder)} exists: choose another name`)
+  if (count >= INIT_LIMITS[kind])
+    throw new CommandFailure(`the fleet has ${count} ${kind === 'servers' ? 'clusters' : kind}, which is the limit`)
+}
+
+function settingsOf({ dir, zone }: ClusterFleet, files: Edits): Parameters<typeof changeSettings>[0] {
+  return { files, dir: join(dir, FLEET_FOLDER), zone }
+}
+
+function membersOf({ clusters, agents }: ClusterFleet): Member[] {
+  return [...clusters.map(asFolderServer), ...agents.map(agentAt)]
+}
+
+/** A new cluster comes last, when the stores of the others let it in. */
+function stepsFor({ clusters, agents }: ClusterFleet, changed: readonly string[], added?: Cluster): Step[] {
+  const hasChanged = (folder: string): boolean => changed.some((path) => path.startsWith(`${folder}/`))
+  const due = clusters.filter((one) => one === added || hasChanged(one.vantage))
+  return [
+    ...(due.length === 0 ? [] : [installStep(due)]),
+    ...agentSteps(agents.filter((vantage) => hasChanged(machineOf(agentAt(vantage))))),
+  ]
+}
+
+function report(
+  { dir, json }: Input,
+  headline: string,
+  { warnings }: DerivedFiles,
+  paths: readonly string[],
+  steps: readonly Step[],
+): void {
+  const changed = paths.flatMap((path) => (path.endsWith('/sync.json') ? [] : join(dir, path)))
+  if (json) {
+    printJson({ changed, warnings, steps: steps.map(stepBody) })
+    return
+  }
+  for (const warning of warnings) printNote(`warning: ${warning}`)
+  print(changed.length === 0 ? headline : `${headline}:\n${changed.map((file) => `  ${file}`).join('\n')}`)
+  if (steps.length > 0)
+    print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`)
+}

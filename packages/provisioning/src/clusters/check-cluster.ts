@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { readConfiguration } from '@windrose/config'
+import { CommandFailure, reportProblems } from '@windrose/terminal'
+import { FLEET_FOLDER } from '../folder/layout.ts'
+import { VALUES_FILE } from './cluster-folder.ts'
+import type { SecretFiles } from './secret-file.ts'
+import type { Values } from './values-file.ts'
+
+/** Runs the code of `windrose check` on the files that the pods of a cluster get. Returns its warnings. Throws a CommandFailure. */
+export async function checkCluster(site: string, values: Values, secret: SecretFiles): Promise<readonly string[]> {
+  // Other Secrets and volumes exist only in the cluster, where the chart checks the files before an upgrade.
+  const texts = [values.configuration, ...Object.values(values.zones)]
+  if (texts.some((text) => /\/etc\/windrose-(secrets|dnssec)|\/var\/lib\/windrose/.test(text))) return []
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-'))
+  try {
+    const files = { ...secret, ...values.zones, 'windrose.yaml': values.configuration }
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content, { mode: 0o600 })
+    const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
+    if (configuration !== undefined) return problems.map(({ message, hint }) => [message, hint ?? []].flat().join('; '))
+    const inFolder = (problem: (typeof problems)[number]): typeof problem => {
+      const name = basename(problem.position.file)
+      const file = name === 'windrose.yaml' ? `"configuration" in ${site}/${VALUES_FILE}` : `${FLEET_FOLDER}/${name}`
+      return { ...problem, position: { ...problem.position, file } }
+    }
+    reportProblems(problems.map(inFolder))
+    throw new CommandFailure(`the configuration of ${site} is not valid; nothing has changed`)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}

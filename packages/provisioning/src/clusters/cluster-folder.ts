@@ -1,0 +1,53 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { CLUSTERS_FILE } from '../folder/layout.ts'
+import type { Member } from '../folder/member.ts'
+import { printMembers, type RecordedServer, readMembers } from '../folder/members-file.ts'
+
+/*
+ * The folder of `init --kubernetes` has gslb/, shared/, operator/ and the agents' folders, as that of machines has. In place of a
+ * server's folder, each cluster has a Secret and the values of the chart. `derive-clusters.ts` keeps them up to date.
+ */
+
+/** Paths in a cluster's folder. */
+export const SECRET_FILE = 'secret.yaml'
+export const VALUES_FILE = 'values.yaml'
+/** The name of the Secret, and the start of the names of the chart's objects. Certificates have the names of its Services. */
+export const OBJECT_NAME = 'gslb-windrose'
+
+/** A cluster. Its vantage is also its site and the name of its folder, and `name` is that of its name servers in the zone. */
+export type Cluster = RecordedServer
+
+export interface ClusterFleet {
+  readonly dir: string
+  readonly zone: string
+  readonly clusters: readonly Cluster[]
+  /** The vantage of each agent. */
+  readonly agents: readonly string[]
+}
+
+export function isClusterFolder(dir: string): boolean {
+  return existsSync(join(dir, CLUSTERS_FILE))
+}
+
+/** Throws a CommandFailure. */
+export function readClusterFolder(dir: string): ClusterFleet {
+  const file = join(dir, CLUSTERS_FILE)
+  const { zone, servers: clusters, agents } = readMembers(file, readTextFile(file))
+  if (zone === undefined || !clusters.some(({ hasStore }) => hasStore))
+    throw new CommandFailure(
+      `${file}: expected "zone", and a server with a store. Correct it first; nothing has changed`,
+    )
+  return { dir, zone, clusters, agents }
+}
+
+export function printClusters({ zone, clusters, agents }: ClusterFleet): string {
+  const header = '# The clusters and agents of the fleet. "windrose fleet add" rewrites this file.'
+  return printMembers({ zone, servers: clusters, agents }).replace(/^#.*/, header)
+}
+
+/** The replicas of a cluster share one key and one Redis user. */
+export function replicasOf({ vantage }: Cluster): Member {
+  return { kind: 'server', vantage, name: '*' }
+}

@@ -1,0 +1,245 @@
+import { createHash, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { isIP } from 'node:net'
+import { join } from 'node:path'
+import { hashToken, type KeptToken } from '@windrose/config'
+import { writerKey } from '@windrose/system'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { STORE_PORT } from '../folder/addresses.ts'
+import { AGENT_FILE, agentOptions, printAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
+import type { PrivateAuthority } from '../folder/authority.ts'
+import { idOfReceiver, readReceivers } from '../folder/derived/derive-receivers.ts'
+import { printTokenList, readTokenList } from '../folder/derived/token-list.ts'
+import {
+  CA_FILE,
+  FLEET_FOLDER,
+  INSTALLED,
+  KEY_FILE,
+  RECEIVERS_FILE,
+  SHARED_FOLDER,
+  TOKENS_FILE,
+} from '../folder/layout.ts'
+import { agentAt, hashPassword, type Member, machineOf, printKeyFile } from '../folder/member.ts'
+import { printStore } from '../folder/own-values.ts'
+import { withPort } from '../folder/read-answers.ts'
+import { printRedis, printUser } from '../folder/store-files.ts'
+import type { NewFile } from '../folder/write-new-files.ts'
+import { checkCluster } from './check-cluster.ts'
+import { type Cluster, type ClusterFleet, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
+import { readCommonFiles } from './common-files.ts'
+import { type OwnSecrets, printSecret, readSecret, type SecretFiles } from './secret-file.ts'
+import { CONTROL_HOST, readValues, STORE_HOST, type Values, withDerived } from './values-file.ts'
+
+/** The files that follow from gslb/, shared/ and the keys of the members, and the warnings of `windrose check`. */
+export interface DerivedFiles {
+  readonly files: readonly NewFile[]
+  readonly warnings: readonly string[]
+}
+
+interface ReadCluster extends Cluster {
+  readonly secret: OwnSecrets
+  readonly text: string
+  readonly values: Values
+}
+
+/** Works out the Secret and the values of each cluster, and the files of each agent. It writes nothing. Throws a CommandFailure. */
+export async function deriveClusters(
+  fleet: ClusterFleet,
+  authority: PrivateAuthority,
+  renewsCertificates = false,
+): Promise<DerivedFiles> {
+  const { dir } = fleet
+  const clusters = fleet.clusters.map((one) => readCluster(dir, one))
+  const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
+  const keys = printKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
+  const { settings, shared } = readCommonFiles(dir)
+  const receivers = readReceivers(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
+  if (receivers === undefined) throw missing(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
+  const common = { 'ca.crt': authority.cert, 'fleet.yaml': keys, [TOKENS_FILE]: printTokens(dir, clusters) }
+  const redis = printRedis(
+    '* -::*',
+    logins.map(({ user }) => user),
+  )
+  const stores = clusters.filter(({ hasStore }) => hasStore)
+  const files = fleet.agents.flatMap((vantage) => agentFiles(dir, vantage, stores.map(storeUrlOf), common))
+  const warnings = new Set<string>()
+  for (const cluster of clusters) {
+    const { vantage: site, hasStore, secret: before } = cluster
+    const certify = (stem: string, names: readonly string[]) =>
+      certificateFiles(authority, renewsCertificates ? {} : before, stem, names)
+    const secret = {
+      ...shared,
+      ...asOctets({ ...common, ...(hasStore && { 'redis.conf': redis }) }),
+      ...(await certify('api', [CONTROL_HOST])),
+      ...(hasStore && (await certify('store', [STORE_HOST, storeAddressOf(cluster)]))),
+      'fleet.key': before['fleet.key'],
+      'redis.password': before['redis.password'],
+      token: before.token,
+    }
+    const [secretText, file] = [printSecret(site, secret), join(dir, site, VALUES_FILE)]
+    const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
+    const last = readRecord(dir, cluster, settings)
+    const text = withDerived(file, cluster.text, {
+      checksum: digestOf(secretText),
+      files: settings,
+      stores: urls.map((url) => printStore(url, site)),
+      receivers,
+      formerReceivers: last.receivers,
+    })
+    const values = readValues(file, text)
+    for (const warning of await checkCluster(site, values, secret)) warnings.add(warning)
+    const record = { files: digestOfFiles(values.zones), receivers: receivers.map(idOfReceiver) }
+    files.push(
+      { path: `${site}/${SECRET_FILE}`, text: secretText, isSecret: true },
+      { path: `${site}/${VALUES_FILE}`, text },
+      { path: `${site}/${RECORD_FILE}`, text: `${JSON.stringify(record)}\n` },
+    )
+  }
+  return { files, warnings: [...warnings] }
+}
+
+function readCluster(dir: string, cluster: Cluster): ReadCluster {
+  const file = join(dir, cluster.vantage, VALUES_FILE)
+  const [secret, text] = [readSecret(join(dir, cluster.vantage, SECRET_FILE)), readTextFile(file)]
+  return { ...cluster, secret, text, values: readValues(file, text) }
+}
+
+/** How the others know a member. */
+interface Login {
+  readonly member: Member
+  readonly publicKey: KeyObject
+  /** Its line in redis.conf. */
+  readonly user: string
+}
+
+function loginOfCluster(cluster: ReadCluster): Login {
+  const { vantage, secret } = cluster
+  return {
+    member: replicasOf(cluster),
+    publicKey: publicKeyOf(`fleet.key in ${vantage}/${SECRET_FILE}`, secret['fleet.key']),
+    user: printUser({ kind: 'server', vantage, name: vantage }, hashPassword(String(secret['redis.password']).trim())),
+  }
+}
+
+function loginOfAgent(dir: string, vantage: string): Login {
+  const member = agentAt(vantage)
+  const [key, password] = ['fleet.key', 'redis.password'].map((name) => join(dir, machineOf(member), 'windrose', name))
+  return {
+    member,
+    publicKey: publicKeyOf(key!, readTextFile(key!)),
+    user: printUser(member, hashPassword(readTextFile(password!).trim())),
+  }
+}
+
+function publicKeyOf(name: string, pem: string | Buffer): KeyObject {
+  try {
+    return createPublicKey(pem)
+  } catch {
+    throw new CommandFailure(`${name} is not a private key. Restore it; nothing has changed`)
+  }
+}
+
+/** Each controller may only list endpoints at its own site. */
+function printTokens(dir: string, clusters: readonly ReadCluster[]): string {
+  const file = join(dir, SHARED_FOLDER, TOKENS_FILE)
+  if (!existsSync(file)) throw missing(file)
+  const controllers = clusters.map(
+    ({ vantage, secret }): KeptToken => ({
+      name: `controller-${vantage}`,
+      role: 'register',
+      sites: [vantage],
+      sha256: hashToken(String(secret.token).trim()),
+    }),
+  )
+  return printTokenList({ tokens: [...readTokenList(file).tokens, ...controllers], revoked: [] })
+}
+
+function missing(file: string): CommandFailure {
+  return new CommandFailure(`${file} is missing or empty. Restore it; nothing has changed`)
+}
+
+function storeAddressOf({ values }: ReadCluster): string {
+  return values.store.service.loadBalancerIP
+}
+
+function storeUrlOf(cluster: ReadCluster): string {
+  return `rediss://${withPort(storeAddressOf(cluster), STORE_PORT)}`
+}
+
+/** Keeps the certificate in `before` if it has these names, and is from this authority. */
+async function certificateFiles(
+  authority: PrivateAuthority,
+  before: SecretFiles,
+  stem: string,
+  names: readonly string[],
+): Promise<SecretFiles> {
+  const [cert, key] = [`${stem}.crt`, `${stem}.key`]
+  if (before[cert] && before[key] && fits(before[cert], authority, names))
+    return { [cert]: before[cert], [key]: before[key] }
+  const issued = await authority.issue(
+    names.filter((name) => !isIP(name)),
+    names.filter(isIP),
+  )
+  return asOctets({ [cert]: issued.cert, [key]: issued.key })
+}
+
+function fits(pem: Buffer, authority: PrivateAuthority, names: readonly string[]): boolean {
+  try {
+    const certificate = new X509Certificate(pem)
+    const hasNames = names.every((name) => (isIP(name) ? certificate.checkIP(name) : certificate.checkHost(name)))
+    return hasNames && certificate.verify(new X509Certificate(authority.cert).publicKey)
+  } catch {
+    return false
+  }
+}
+
+/** An agent keeps the options that were added to its file. */
+function agentFiles(
+  dir: string,
+  vantage: string,
+  stores: readonly string[],
+  common: Readonly<Record<'ca.crt' | 'fleet.yaml', string>>,
+): NewFile[] {
+  const folder = machineOf(agentAt(vantage))
+  const file = join(dir, folder, AGENT_FILE)
+  const { options, variables } = readAgentFile(existsSync(file) ? readTextFile(file) : '')
+  const others = withoutOption(options || agentOptions(vantage, [], INSTALLED), 'store')
+  const text = printAgentFile([others, ...stores.map((url) => `--store ${url}`)].join(' '), variables)
+  return [
+    { path: `${folder}/${AGENT_FILE}`, text },
+    { path: `${folder}/${CA_FILE}`, text: common['ca.crt'] },
+    { path: `${folder}/${KEY_FILE}`, text: common['fleet.yaml'] },
+  ]
+}
+
+/** In a cluster's folder: what its values have got from gslb/ and shared/. */
+const RECORD_FILE = 'sync.json'
+
+/** Throws a CommandFailure if somebody has edited the copies in the values. */
+function readRecord(
+  dir: string,
+  { vantage, values: { zones } }: ReadCluster,
+  settings: Values['zones'],
+): { readonly receivers: readonly string[] } {
+  const file = join(dir, vantage, RECORD_FILE)
+  const text = existsSync(file) ? readTextFile(file) : ''
+  const digest = digestOfFiles(zones)
+  if (Object.keys(zones).length > 0 && !text.includes(digest) && digest !== digestOfFiles(settings)) {
+    throw new CommandFailure(
+      `"zones" in ${join(dir, vantage, VALUES_FILE)} was edited, and would be replaced: make that change in ${FLEET_FOLDER}/, and delete "zones" from the values; nothing has changed`,
+    )
+  }
+  return { receivers: /"receivers":.*/s.exec(text)?.[0].match(/[\da-f]{16}/g) ?? [] }
+}
+
+function digestOfFiles(files: Values['zones']): string {
+  return digestOf(JSON.stringify(Object.entries(files).sort()))
+}
+
+function digestOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 32)
+}
+
+function asOctets(texts: Readonly<Record<string, string>>): SecretFiles {
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)]))
+}
