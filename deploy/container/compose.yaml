@@ -1,10 +1,14 @@
 # Two data centres in containers, each with a name server, a store and a web server. An agent at a third place checks them, too.
 #
-#   docker compose up --detach
+#   docker compose up --detach                                      # builds the image, if you do not have it
 #   dig @127.0.0.1 -p 5301 www.gslb.example +subnet=81.2.69.0/24    # London gets Frankfurt
 #   docker compose stop fra-ns fra-store fra-web                    # Frankfurt fails
 #   dig @127.0.0.1 -p 5302 www.gslb.example +subnet=81.2.69.0/24    # a few seconds later: Ashburn
 #   docker compose exec iad-ns windrose status
+#
+# The dashboards are at https://127.0.0.1:8441 and https://127.0.0.1:8442. Each has a certificate and a token of its own:
+#
+#   docker compose cp iad-ns:/var/lib/windrose/token iad.token
 #
 # Prometheus is at http://127.0.0.1:9090, Grafana at http://127.0.0.1:3000.
 name: windrose
@@ -12,14 +16,16 @@ name: windrose
 services:
   fra-ns: &name-server
     image: &windrose localhost/windrose:0.6.0
+    build: ../..
     restart: &restart unless-stopped
+    command: [serve, --config, /etc/windrose/windrose.yaml, --dashboard, "0.0.0.0:8443"]
     environment: { WINDROSE_VANTAGE: fra, WINDROSE_NAME: ns1 }
     configs: &configuration
       - { source: windrose.yaml, target: /etc/windrose/windrose.yaml }
       - { source: gslb.example.zone, target: /etc/windrose/gslb.example.zone }
     volumes: &fra-state ["fra-state:/var/lib/windrose"]
     networks: { default: { ipv4_address: 172.30.1.53 } }
-    ports: ["127.0.0.1:5301:53/udp", "127.0.0.1:5301:53/tcp"]
+    ports: ["127.0.0.1:5301:53/udp", "127.0.0.1:5301:53/tcp", "127.0.0.1:8441:8443"]
   # Looks for a newer geo database every week, and has the name server load it.
   fra-geo: &geo-update
     image: *windrose
@@ -45,7 +51,7 @@ services:
     environment: { WINDROSE_VANTAGE: iad, WINDROSE_NAME: ns1 }
     volumes: &iad-state ["iad-state:/var/lib/windrose"]
     networks: { default: { ipv4_address: 172.30.2.53 } }
-    ports: ["127.0.0.1:5302:53/udp", "127.0.0.1:5302:53/tcp"]
+    ports: ["127.0.0.1:5302:53/udp", "127.0.0.1:5302:53/tcp", "127.0.0.1:8442:8443"]
   iad-geo:
     <<: *geo-update
     volumes: *iad-state

@@ -15,7 +15,6 @@ const PORT_53 = Buffer.from('0100000200040000000000000000000000000000', 'hex')
 
 /**
  * Writes the image as an OCI archive, for `podman load` and `docker load`. `tree` is the folder of the Debian package.
- * Beside the image stands its rootfs.tar, for builds with deploy/container/Containerfile.
  */
 export async function writeImage(folder, out, { version, date, architecture, tree }) {
   const root = join(folder, 'rootfs')
@@ -49,13 +48,12 @@ export async function writeImage(folder, out, { version, date, architecture, tre
     ownerOf: (path) => (path === 'var/lib/windrose' || path === 'tmp' ? OWNER : 0),
     capabilitiesOf: (path) => (path === `usr/lib/windrose/${version}/node` ? PORT_53 : undefined),
   })
-  await writeFile(join(folder, 'rootfs.tar'), layer)
   const created = new Date(date * 1000).toISOString()
   const configuration = {
     created,
     architecture,
     os: 'linux',
-    config: await readContainerfile(version),
+    config: await readDockerfile(version),
     rootfs: { type: 'layers', diff_ids: [`sha256:${sha256(layer)}`] },
     history: [{ created, created_by: 'npm run release' }],
   }
@@ -65,8 +63,8 @@ export async function writeImage(folder, out, { version, date, architecture, tre
 }
 
 /** A published port does not reach the loopback address of a container, so here the example listens on all addresses. */
-async function placeExample(example, folder) {
-  await cp(example, folder, { recursive: true })
+export async function placeExample(example, folder) {
+  for (const name of ['windrose.yaml', 'gslb.example.zone']) await cp(join(example, name), join(folder, name))
   const file = join(folder, 'windrose.yaml')
   await writeFile(file, (await readFile(file, 'utf8')).replace(/^listen: .*$/m, 'listen: ["0.0.0.0:53", "[::]:53"]'))
 }
@@ -112,9 +110,9 @@ async function writeArchive(folder, file, { version, date, configuration, layer 
   await writeFile(file, await tarFolder(folder, { date }))
 }
 
-/** What the image runs, as the Containerfile says: a build with it gives the same image. */
-async function readContainerfile(version) {
-  const text = await readFile(join(ROOT, 'deploy/container/Containerfile'), 'utf8')
+/** What the image runs, as the Dockerfile says. */
+async function readDockerfile(version) {
+  const text = await readFile(join(ROOT, 'Dockerfile'), 'utf8')
   const valuesOf = (instruction) =>
     [...text.matchAll(new RegExp(`^${instruction} (.*)$`, 'gm'))].map(([, value]) => value)
   const [user] = valuesOf('USER')

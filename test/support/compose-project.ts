@@ -21,11 +21,11 @@ interface Compose {
   readonly configs: Readonly<Record<string, { readonly content?: string; readonly file?: string }>>
 }
 
-const containerfile = readFileSync(join(ROOT, 'deploy/container/Containerfile'), 'utf8')
+const dockerfile = readFileSync(join(ROOT, 'Dockerfile'), 'utf8')
 
 /** The program of each image, by the beginning of its name, with arguments for services that have none. */
 const IMAGES: Readonly<Record<string, readonly [program: readonly string[], args: readonly string[]]>> = {
-  'localhost/windrose': [[process.execPath, WINDROSE], JSON.parse(/^CMD (.*)$/m.exec(containerfile)![1]!)],
+  'localhost/windrose': [[process.execPath, WINDROSE], JSON.parse(/^CMD (.*)$/m.exec(dockerfile)![1]!)],
   redis: [[], []],
   busybox: [[], []],
   'prom/prometheus': [

@@ -6,6 +6,7 @@
  * other folders have the verbs.
  */
 
+export { createPrivateAuthority } from './folder/authority.ts'
 export { isFleetFolder, withFolderTokens } from './folder/derived/folder-tokens.ts'
 export { printTokenList, readTokenList, type TokenList, withoutToken } from './folder/derived/token-list.ts'
 export { SHARED_FOLDER } from './folder/layout.ts'

@@ -18,7 +18,7 @@ export function readSteps(name: string): Step[] {
   const page = readFileSync(join(ROOT, `docs/how-to/${name}.md`), 'utf8')
   return [...page.matchAll(/^( *)```(.*)\n([\s\S]*?)^\1```$/gm)].flatMap(([, indent, info, body]): Step[] => {
     const text = body.replace(new RegExp(`^${indent}`, 'gm'), '')
-    if (/^\w+ (output|not-run=(apt|npm|systemd|registrar|containers|outside))$/.test(info)) return []
+    if (/^\w+ (output|run=clusters|not-run=(apt|npm|systemd|registrar|containers|outside))$/.test(info)) return []
     if (info === 'zone parent') return [{ text, run: (lab) => lab.addToParent(text).then(() => '') }]
     if (info === 'console') {
       return readTranscript(text).map(({ machine, command, shown }) => ({

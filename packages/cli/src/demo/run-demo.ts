@@ -1,10 +1,12 @@
-import { rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readConfiguration } from '@windrose/config'
 import { STATE_FILE } from '@windrose/server'
 import { CommandFailure, ExitCode, print, printNote } from '@windrose/terminal'
 import { serve } from '../serve/serve-verb.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { DEMO } from '../verbs/start.ts'
 import { chooseStateDir, demoFile, readDownSites, writeDownSites } from './demo-files.ts'
 import { startDemoTraffic } from './demo-traffic.ts'
 import { Origins, planOrigins } from './origins.ts'
@@ -13,7 +15,7 @@ import { Origins, planOrigins } from './origins.ts'
  * `windrose demo`: runs the origins of four data centres on ports of 127.0.0.1, and a real server that probes them and steers
  * clients of the whole Internet to them, with made-up traffic. Runs until it is stopped, or until an origin cannot listen.
  */
-export async function runDemo(): Promise<void> {
+export async function runDemo({ dashboard }: InputOf<typeof DEMO>): Promise<void> {
   chooseStateDir()
   const file = demoFile('windrose.yaml')
   const { configuration } = await readConfiguration(file)
@@ -26,13 +28,21 @@ export async function runDemo(): Promise<void> {
   // Each run starts without stopped sites and without drains of the last run.
   writeDownSites(stateDir, new Set())
   rmSync(join(stateDir, STATE_FILE), { force: true })
-  await serve({ config: file, transport: 'auto' })
+  await serve({ config: file, transport: 'auto', ...(dashboard !== undefined && { dashboard }) })
   startDemoTraffic(configuration.listen[0]!.port)
   followDownSites(origins, stateDir).catch(({ message }: Error) => {
     printNote(`windrose: ${message}`)
     process.exit(ExitCode.unreachable)
   })
-  print(WELCOME)
+  print(printWelcome(dashboard === undefined ? 'http://127.0.0.1:8053' : describeDashboard(dashboard, stateDir)))
+}
+
+/** The demo has nothing to protect, so it prints its token. A server never does. */
+function describeDashboard(address: string, stateDir: string): string {
+  if (/^(127\.|\[::1\])/.test(address)) return `http://${address}`
+  const token = readFileSync(join(stateDir, 'token'), 'utf8').trim()
+  return `https://${address.replace(/^(0\.0\.0\.0|\[::\])/, 'localhost')}
+Accept its certificate, and sign in with the token ${token}`
 }
 
 /** Carries out `demo kill` and `demo heal`. It does not keep the process alive. */
@@ -47,9 +57,9 @@ async function followDownSites(origins: Origins, stateDir: string): Promise<neve
 
 const FOLLOW_MS = 200
 
-const WELCOME = `
+const printWelcome = (dashboard: string): string => `
 windrose answers for gslb.example on 127.0.0.1:5300 and [::1]:5300 (UDP and TCP).
-Dashboard: http://127.0.0.1:8053
+Dashboard: ${dashboard}
 The demo sends itself 200 queries a second, from simulated clients all over the world.
 
 In another terminal:

@@ -26,7 +26,11 @@ export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
   process.on('SIGHUP', noteChange)
   try {
     const program = new URL('.', import.meta.url)
-    const options = { configFile, transport, takeover, log, program, ...(listen && { listen }) }
+    const dashboard =
+      input.dashboard === undefined
+        ? undefined
+        : await (await import('./read-dashboard.ts')).readDashboard(input.dashboard)
+    const options = { configFile, transport, takeover, log, program, dashboard, ...(listen && { listen }) }
     server = await startServer(process.argv[2] === 'serve' ? { ...options, args } : options)
     handleSignals(server, await log)
     process.off('SIGHUP', noteChange)

@@ -32,9 +32,15 @@ export const DEMO_HEAL = defineVerb({
   ...OF_DEMO_SITE,
 })
 
+const DASHBOARD_OPTION = {
+  '--dashboard <address:port>':
+    'also serve the dashboard and the control API here, with TLS and a token; without control.cert_file, makes a certificate',
+}
+
 export const DEMO = defineVerb({
   name: 'demo',
   description: 'try windrose with example data centres on this machine',
+  options: DASHBOARD_OPTION,
   examples: [''],
   progress: false,
 })
@@ -129,6 +135,7 @@ export const SERVE = defineVerb({
   options: {
     ...CONFIG_OPTION,
     '--listen <address:port...>': 'listen on these addresses instead of those in the configuration',
+    ...DASHBOARD_OPTION,
     '--transport <name>': {
       help: 'UDP transport: mmsg handles packets in batches (Linux), dgram one by one',
       choices: ['auto', 'mmsg', 'dgram'],

@@ -9,6 +9,7 @@ import type { ServerRun } from '../../core/server-run.ts'
 import { changedSince } from '../hand-over/changed-since.ts'
 import { offerHandOver } from '../hand-over/offer.ts'
 import type { Predecessor } from '../hand-over/take-over.ts'
+import type { DashboardOption } from '../http/add-dashboard.ts'
 import type { Control } from '../http/open-control.ts'
 import { keepOwnProgram } from '../state-dir/own-program.ts'
 import { passLock, takePassedLock } from '../state-dir/state-lock.ts'
@@ -19,6 +20,7 @@ export interface StartOptions {
   readonly configFile: string
   /** `ADDRESS:PORT`, instead of the addresses in the configuration. */
   readonly listen?: readonly string[]
+  readonly dashboard?: DashboardOption | undefined
   readonly log: Logger
   /** The UDP transport. Default: the fastest one that works on this machine. */
   readonly transport?: TransportChoice

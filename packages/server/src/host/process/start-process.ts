@@ -11,6 +11,7 @@ import { startFeatures } from '../../features.ts'
 import { compileFirst, withSavedState } from '../../first-load.ts'
 import { BUILD, MAP_BUILD } from '../../version.ts'
 import { findBeginning, refuseSecond } from '../hand-over/begin.ts'
+import { addDashboard } from '../http/add-dashboard.ts'
 import { createControl } from '../http/open-control.ts'
 import { KERNEL_METRICS } from '../metrics/kernel-metrics.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
@@ -46,8 +47,9 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     mayStartAgain: options.args !== undefined,
   })
   const compiled = await withSavedState(first, loading)
-  const { stateDir, proxyProtocol, control: wanted, health, revision } = compiled.configuration
+  const { stateDir, proxyProtocol, control: configured, health, revision } = compiled.configuration
   makeStateDir(stateDir)
+  const wanted = options.dashboard ? await addDashboard(configured, stateDir, options.dashboard) : configured
   const forQueries = [...compiled.configuration.listen, ...(proxyProtocol?.listen ?? [])]
   const addresses = [...forQueries, ...wanted.listen, ...(wanted.metrics ? [wanted.metrics] : [])]
   const { predecessor, held, patienceMs } = await findBeginning(stateDir, takeover, addresses, sockets)
