@@ -1,8 +1,21 @@
 # Every value of the chart.
 image: { repository: registry.example.com/windrose, tag: "1.10", pullPolicy: Always }
 imagePullSecrets: [{ name: registry-login }]
+fullnameOverride: gslb-windrose
 replicas: 3
+checkBeforeUpgrade: true
+fleet: { secret: "2029", checksum: "1e3" }
+store:
+  enabled: true
+  image: registry.example.com/redis:7
+  resources: { limits: { memory: 600Mi } }
+  service:
+    annotations: { example.com/shared: gslb }
+    loadBalancerIP: 192.0.2.54
+    loadBalancerClass: service.k8s.aws/nlb
+    loadBalancerSourceRanges: [198.51.100.0/24]
 configuration: |
+  health: { stores: [redis://store] }
   zones: { other.example: { records: other.example.zone } }
 zones:
   other.example.zone: |

@@ -25,7 +25,7 @@ afterAll(() => cluster?.stop())
 const template = (values: object, ...more: string[]) =>
   cluster.run(
     'helm',
-    ['template', 'gslb', CHART, '--kube-version=1.30.0', '--values=-', ...more],
+    ['template', 'gslb', CHART, '--kube-version=1.30.0', '--no-hooks', '--values=-', ...more],
     JSON.stringify(values),
   )
 
@@ -68,13 +68,13 @@ test('the schema, the default values and the values of this test have the same k
   const keysOf = (values: object) => Object.keys(values).sort()
   for (const values of [DEFAULTS, ALL]) {
     expect(keysOf(values)).toEqual(keysOf(schema))
-    for (const part of ['image', 'servers', 'controller', 'service', 'storage', 'geoUpdate'])
+    for (const part of ['image', 'servers', 'controller', 'fleet', 'store', 'service', 'storage', 'geoUpdate'])
       expect(keysOf(values[part])).toEqual(keysOf(schema[part].properties))
   }
 })
 
 test('Kubernetes accepts all values at once, and each one reaches its object', async () => {
-  const { servers, pod, services, files } = await apply(ALL)
+  const { servers, pod, services, files } = await apply({ ...ALL, store: { enabled: false } })
   const { annotations, separateTCP: _, ...spec } = ALL.service
   const service = { metadata: { annotations }, spec: { ...spec, selector: LABELS } }
   expect(services).toMatchObject([service, service])
@@ -88,10 +88,14 @@ test('Kubernetes accepts all values at once, and each one reaches its object', a
   expect(servers.spec.selector).toEqual({ matchLabels: LABELS })
   expect(pod.metadata).toMatchObject({
     labels: { ...LABELS, ...ALL.podLabels },
-    annotations: { 'checksum/configuration': expect.any(String), ...ALL.podAnnotations },
+    annotations: { 'checksum/configuration': expect.any(String), 'checksum/secret': '1e3', ...ALL.podAnnotations },
   })
   const { imagePullSecrets, nodeSelector, tolerations, affinity, priorityClassName } = ALL
   expect(pod.spec).toMatchObject({ imagePullSecrets, nodeSelector, tolerations, affinity, priorityClassName })
+  expect(pod.spec.volumes[0].projected.sources).toEqual([
+    { configMap: { name: 'gslb-windrose' } },
+    { secret: { name: '2029' } },
+  ])
   expect(pod.spec.volumes.flatMap(({ secret }) => secret?.secretName ?? [])).toEqual([ALL.secret, ALL.dnssecSecret])
   const both = {
     image: 'registry.example.com/windrose:1.10',
@@ -142,6 +146,72 @@ test('the controller gets each of its values, and the Service of the servers doe
     'Role default',
     'Role kube-public',
   ])
+})
+
+/** The pod of a Deployment or a Job, as the API server has accepted it. */
+async function podOf({ spec: { template } }) {
+  const pod = { metadata: { ...template.metadata, name: 'pod' }, spec: template.spec }
+  return dryRun(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...pod }))
+}
+
+test('the store gets its values and only its own files, in a restricted pod that only its Service selects', async () => {
+  const { items } = await dryRun(await template(ALL))
+  const [service, deployment] = items.filter(({ metadata }) => metadata.name === 'gslb-windrose-store')
+  const { annotations, ...spec } = ALL.store.service
+  const labels = { ...LABELS, 'app.kubernetes.io/name': 'windrose-store' }
+  expect(service).toMatchObject({
+    metadata: { annotations },
+    spec: { ...spec, selector: labels, ports: [{ port: 6380 }] },
+  })
+  const pod = await podOf(deployment)
+  expect(pod).toMatchObject({
+    metadata: { labels, annotations: { 'checksum/secret': '1e3' } },
+    spec: { containers: [{ image: ALL.store.image, resources: ALL.store.resources }] },
+  })
+  expect(pod.spec.volumes[0].secret.items.map(({ key }) => key)).toEqual(['redis.conf', 'store.crt', 'store.key'])
+})
+
+test('before an upgrade, a restricted pod checks the new files with the variables and Secrets of the servers', async () => {
+  const hooks = (values) => template(values, '--no-hooks=false', '--show-only=templates/check.yaml')
+  const [files, job] = (await dryRun(await hooks(ALL))).items
+  const [{ metadata, spec }, servers] = [await podOf(job), await apply(ALL)]
+  expect([files, job].map((one) => one.metadata.annotations['helm.sh/hook'])).toEqual(['pre-upgrade', 'pre-upgrade'])
+  expect(files.data).toEqual(servers.files)
+  expect(metadata.labels['app.kubernetes.io/name']).toBe('windrose-check')
+  const { image, env, envFrom, volumeMounts } = servers.pod.spec.containers[0]
+  expect(spec.containers).toMatchObject([
+    { image, env, envFrom, volumeMounts, args: ['check', '/etc/windrose/windrose.yaml'] },
+  ])
+  expect(spec.volumes[0].projected.sources[0].configMap.name).toBe(files.metadata.name)
+  await expect(hooks({ checkBeforeUpgrade: false })).rejects.toThrow('could not find template')
+})
+
+test('replicas without a store keep their controller in an upgrade, and get no Redis', async () => {
+  const manifests = await template({ controller: ALL.controller }, '--is-upgrade')
+  expect(manifests).toContain('replicas: 2')
+  expect(manifests).not.toContain('redis')
+})
+
+test('the files of init --kubernetes give the same objects twice, which Kubernetes accepts', async () => {
+  const dir = join(cluster.folder, 'fleet')
+  await windrose(
+    'init',
+    '--kubernetes',
+    '--zone=gslb.example.com',
+    '--servers=fra=192.0.2.53,no@Oslo=2001:db8::53',
+    `--dir=${dir}`,
+  )
+  for (const site of ['fra', 'no']) {
+    const render = () =>
+      cluster.run('helm', ['template', 'other', CHART, '--kube-version=1.30.0', `--values=${dir}/${site}/values.yaml`])
+    const manifests = await render()
+    expect(await render()).toBe(manifests)
+    expect(manifests).toContain(`--site=${site}`)
+    const secret = readFileSync(join(dir, site, 'secret.yaml'), 'utf8')
+    const { items } = await dryRun(`${secret}${manifests}`)
+    const names = items.flatMap(({ kind, metadata }) => (kind === 'Service' ? metadata.name : []))
+    expect(names.sort()).toEqual(['gslb-windrose', 'gslb-windrose-control', 'gslb-windrose-store'])
+  }
 })
 
 test('the values in docs/how-to/kubernetes.md install the controller alone', async () => {
@@ -214,10 +284,13 @@ test('the ConfigMap keeps the lines of a file, however it is indented and saved'
 
 test.each([
   [{ nodeSelectors: {} }, /nodeSelectors/],
+  [{ store: { enabled: true } }, /store\.enabled needs fleet\.secret/],
+  [{ controller: ALL.controller }, /the replicas have no store.*set "replicas" to 1/],
+  [{ fullnameOverride: 'GSLB' }, /fullnameOverride/],
   [{ configuration: 'control: { listen: 0.0.0.0 }' }, /control\.listen in configuration: .* has no valid port/],
-  [{ controller: { ...ALL.controller, site: '' } }, /controller\.site is missing/],
-  [{ controller: { ...ALL.controller, api: [] } }, /controller\.api is missing/],
-  [{ controller: { ...ALL.controller, secret: '' } }, /controller\.secret is missing/],
+  [{ replicas: 1, controller: { ...ALL.controller, site: '' } }, /controller\.site is missing/],
+  [{ replicas: 1, controller: { ...ALL.controller, api: [] } }, /controller\.api is missing/],
+  [{ replicas: 1, controller: { ...ALL.controller, secret: '' } }, /controller\.secret is missing/],
   [{ controller: { ...ALL.controller, namespaces: [''] } }, /namespaces/],
   [{ service: { loadBalancerIp: '192.0.2.53' } }, /loadBalancerIp/],
   [{ service: { ipFamilyPolicy: 'DualStack' } }, /ipFamilyPolicy.*RequireDualStack/],
@@ -273,6 +346,6 @@ test('a pod has the keys of a signed zone from the Secret that docs/how-to/insta
 
 test('the ports of the containers follow the values, and a value without a port is refused', async () => {
   const manifests = await template({ ...ALL, listen: '[::]:5353 0.0.0.0:5353', metrics: '0.0.0.0:9200' })
-  expect(manifests.match(/(?<=containerPort: )\d+/g).sort()).toEqual(['5353', '5353', '9200', '9200'])
+  expect(manifests.match(/(?<=containerPort: )\d+/g).sort()).toEqual(['5353', '5353', '6380', '9200', '9200'])
   await expect(template({ metrics: '0.0.0.0' })).rejects.toThrow('metrics: "0.0.0.0" has no valid port')
 })

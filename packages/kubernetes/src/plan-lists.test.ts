@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { readObject } from './objects.ts'
+import { planLists } from './plan-lists.ts'
 import { gateway, ingress, patched, route, service } from './testing/manifests.ts'
 import { plan } from './testing/plan.ts'
 
@@ -113,3 +114,30 @@ test.each(['', `${A}, 192.0.2.300`, Array(101).fill(A).join()])(
     })
   },
 )
+
+test('a NodePort Service is published only with an address of its own', () => {
+  const withType = (name, type, annotations) =>
+    patched(service(name, `${name}.example`, [], annotations), { spec: { type } })
+  const given = { 'windrose/address': A }
+  const { lists, events } = plan({
+    Service: [withType('a', 'NodePort', given), withType('b', 'NodePort'), withType('c', 'ClusterIP', given)],
+  })
+  expect(lists).toEqual({ 'a.example': [A] })
+  expect(events.map((one) => one.split(':')[0])).toEqual(['Published', 'Invalid', 'Invalid'])
+})
+
+test('a host whose objects have no address is listed as lacking one', () => {
+  const all = [service('a', 'a.example,b.example', []), service('b', 'b.example', [B])].map((one) =>
+    readObject('Service', one),
+  )
+  expect(
+    planLists(
+      all,
+      () => ({}),
+      () => false,
+    ).lists,
+  ).toEqual([
+    { host: 'a.example', endpoints: [], lacksAddress: true },
+    { host: 'b.example', endpoints: [B] },
+  ])
+})

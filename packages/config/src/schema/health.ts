@@ -50,7 +50,7 @@ export const healthSchema = z
     keys: pathSchema
       .optional()
       .describe(
-        'The path of `fleet.yaml`, which contains the public keys of all servers and agents. `windrose keys fleet` writes this file. If you set `keys`, the server accepts data from the stores only if the data has a valid signature. You must then also set `signing_key`. Default: none.',
+        'The path of `fleet.yaml`, which contains the public keys of all servers and agents. `windrose keys fleet` writes this file. The entry `VANTAGE/*` lists a key that all replicas of a server share. If you set `keys`, the server accepts data from the stores only if the data has a valid signature. You must then also set `signing_key`. Default: none.',
       ),
     signing_key: pathSchema
       .optional()

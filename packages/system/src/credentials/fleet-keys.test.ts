@@ -30,7 +30,8 @@ test('fleet.yaml is read as it is printed', () => {
 test.each([
   ['servers: [', /./],
   ['hosts: {}', /^unknown key "hosts": expected servers, agents$/],
-  ['servers: { ns1: [x] }', /^invalid member "ns1": expected VANTAGE\/NAME$/],
+  ['servers: { ns1: [x] }', /^invalid member "ns1": expected VANTAGE\/NAME, or VANTAGE\/\* for replicas/],
+  ['agents: { sin/*: [x] }', /^invalid member "sin\/\*"/],
   ['servers: { ams/ns1: [x] }', /^invalid keys of ams\/ns1/],
   ['servers: { ams/ns1: [] }', /^invalid keys of ams\/ns1/],
   ['servers: 7', /^invalid "servers"/],

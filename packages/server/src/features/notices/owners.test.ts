@@ -63,7 +63,12 @@ const OWNERS = [
   [MACHINE, 'pager platform', 'mail shop', 'cut_off'],
   [MACHINE, 'platform', 'mail shop', 'fleet_not_heard'],
   [MACHINE, 'platform', '', 'server_lacks_endpoints checks_not_running clock_wrong stores_lost store_refuses'],
-  [MACHINE, 'platform', '', 'witness_lost name_in_use servers_differ revision_not_served revision_not_saved'],
+  [
+    MACHINE,
+    'platform',
+    '',
+    'witness_lost name_in_use own_key_not_trusted file_overruled servers_differ revision_not_served revision_not_saved',
+  ],
   [MACHINE, 'platform', '', 'state_not_saved sources_not_saved tokens_unusable heartbeat_failing migration_failed'],
   [MACHINE, 'platform', '', 'name_server_unreachable address_missing xdp_unused unexpected_error'],
   [MACHINE, '', '', 'nothing_to_probe geo_database_old'],

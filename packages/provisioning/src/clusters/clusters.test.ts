@@ -1,0 +1,251 @@
+import { X509Certificate } from 'node:crypto'
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import { CommandFailure, withSurroundings } from '@windrose/terminal'
+import fc from 'fast-check'
+import { parse } from 'yaml'
+import { withFolderTokens } from '../folder/derived/folder-tokens.ts'
+import { printTokenList } from '../folder/derived/token-list.ts'
+import { init } from '../init/init-verb.ts'
+import { addMachine } from '../members/add-verb.ts'
+import { removeMachine } from '../members/remove-verb.ts'
+import { renew } from '../members/renew-verb.ts'
+import { sync } from '../sync/sync-verb.ts'
+import { readClusters } from './init-clusters.ts'
+import { parseSecret } from './secret-file.ts'
+import { readValues } from './values-file.ts'
+
+const ANSWERS = {
+  kubernetes: true,
+  zone: 'gslb.example.com',
+  servers: ['fra=192.0.2.53,iad=198.51.100.53'],
+  notify: 'slack=https://hooks.example.com/secret',
+  image: 'registry.example.com:5000/windrose:1.10',
+}
+
+const quietly = (verb) =>
+  withSurroundings({ stdout: new PassThrough().resume(), stderr: new PassThrough().resume() }, verb)
+
+let dir: string
+beforeEach(async () => {
+  dir = mkdtempSync(join(tmpdir(), 'windrose-clusters-'))
+  await quietly(() => init({ ...ANSWERS, dir }))
+})
+afterEach(() => rmSync(dir, { recursive: true }))
+
+const read = (path) => readFileSync(join(dir, path), 'utf8')
+const edit = (path, from, to) => writeFileSync(join(dir, path), read(path).replace(from, to))
+const valuesOf = (site) => parse(read(`${site}/values.yaml`), { version: '1.1' })
+const ownFileOf = (site) => parse(valuesOf(site).configuration)
+const storesOf = (site) => ownFileOf(site).health.stores.map(({ url }) => url)
+const secretOf = (site) =>
+  Object.fromEntries(Object.entries(parseSecret(read(`${site}/secret.yaml`))).map(([name, one]) => [name, `${one}`]))
+const synced = (more = {}) => quietly(() => sync({ dir, ...more }))
+const add = (more) => quietly(() => addMachine({ dir, ...more }))
+const everything = () =>
+  readdirSync(dir, { recursive: true, withFileTypes: true }).flatMap((one) =>
+    one.isFile() ? [[one.name, readFileSync(join(one.parentPath, one.name), 'utf8')]] : [],
+  )
+
+function put(path, content) {
+  mkdirSync(dirname(join(dir, path)), { recursive: true })
+  writeFileSync(join(dir, path), content)
+}
+
+test("each cluster has its own keys, the others' public ones, and values without any secret", () => {
+  const [fra, iad] = [secretOf('fra'), secretOf('iad')]
+  const own = ['fleet.key', 'redis.password', 'token', 'api.key', 'store.key']
+  for (const name of own) expect(fra[name]).not.toBe(iad[name])
+  for (const name of ['fleet.yaml', 'tokens.yaml', 'redis.conf', 'ca.crt']) expect(fra[name]).toBe(iad[name])
+  for (const name of [...own, 'notify.url']) expect(read('fra/values.yaml')).not.toContain(fra[name].trim())
+  expect(Object.keys(parse(fra['fleet.yaml']).servers)).toEqual(['fra/*', 'iad/*'])
+  expect(fra['tokens.yaml']).toMatch(/controller-iad.*register.*iad/s)
+  expect(storesOf('fra')).toEqual(['rediss://gslb-windrose-store:6380', 'rediss://198.51.100.53:6380'])
+  expect(valuesOf('iad')).toMatchObject({
+    image: { repository: 'registry.example.com:5000/windrose', tag: '1.10' },
+    resources: { requests: { cpu: '250m' } },
+    zones: { 'gslb.yaml': read('gslb/gslb.yaml') },
+  })
+  expect(ownFileOf('iad')).toMatchObject({ server: { udp_threads: 1 }, notify: [{ url_file: 'notify.url' }] })
+  expect(parse(read('gslb/gslb.yaml'))).toMatchObject({
+    checks: { app: { type: 'https', expect: { status: '200-499' }, tls: { verify: 'off' } } },
+    zones: { 'gslb.example.com': { templates: { '*': 'nearest', '*.failover': 'failover' } } },
+  })
+  expect(read('.gitignore')).toContain('/*/secret.yaml')
+})
+
+test('sync changes nothing in a new folder, carries later edits to all clusters, and keeps what is their own', async () => {
+  const before = everything()
+  await synced()
+  expect(everything()).toEqual(before)
+  const { checksum } = valuesOf('fra').fleet
+  edit('fra/values.yaml', 'replicas: 2', 'replicas: 3 # ours')
+  edit('fra/values.yaml', 'udp_threads: 1', 'udp_threads: 2')
+  appendFileSync(join(dir, 'gslb/gslb.example.com.zone'), '  ; indented\r\nnew IN TXT "ü # x"\r\n')
+  put('shared/receivers.yaml', 'notify: [{ url_file: notify.url, format: json }]')
+  const tokens = [{ name: 'ci', role: 'read', sha256: 'c'.repeat(64) }]
+  withFolderTokens(dir, (file) => writeFileSync(file, printTokenList({ tokens, revoked: [] })))
+  const edited = everything()
+  await synced({ dryRun: true })
+  expect(everything()).toEqual(edited)
+  await synced()
+  for (const site of ['fra', 'iad']) {
+    expect(valuesOf(site).zones['gslb.example.com.zone']).toContain('  ; indented\nnew IN TXT "ü # x"\n')
+    expect(ownFileOf(site).notify).toEqual([{ url_file: 'notify.url', format: 'json' }])
+    expect(secretOf(site)['tokens.yaml']).toContain('c'.repeat(64))
+  }
+  expect(read('fra/values.yaml')).toMatch(/replicas: 3 # ours.*udp_threads: 2/s)
+  expect(valuesOf('fra').fleet.checksum).not.toBe(checksum)
+})
+
+test('a store that gets another address gets a certificate for it, and the others follow', async () => {
+  edit('fra/values.yaml', /(?<=^store:.*)192\.0\.2\.53/m, '192.0.2.54')
+  await synced()
+  expect(storesOf('iad')).toContain('rediss://192.0.2.54:6380')
+  expect(new X509Certificate(secretOf('fra')['store.crt']).checkIP('192.0.2.54')).toBeDefined()
+})
+
+test('a new cluster gets a site, pools and a name server, and only the first three have a store', async () => {
+  const { 'fleet.key': key } = secretOf('fra')
+  await add({ agent: 'syd' })
+  edit('agent-syd/windrose-agent', 'OPTIONS="', 'OPTIONS="--max-running 9 ')
+  await add({ server: ['sin=203.0.113.53'] })
+  await add({ server: ['no@Oslo=2001:db8::53'] })
+  const { services, sites, health } = parse(valuesOf('fra').zones['gslb.yaml'])
+  for (const part of [sites, services.nearest.pools, services.failover.pools])
+    expect(Object.keys(part)).toEqual(['fra', 'iad', 'sin', 'no'])
+  expect(Object.keys(health.vantages)).toEqual(['fra', 'iad', 'syd', 'sin', 'no'])
+  expect(valuesOf('iad').zones['gslb.example.com.zone']).toMatch(/ns4\S* 3600 IN AAAA 2001:db8::53/)
+  expect(valuesOf('no')).toMatchObject({
+    store: { enabled: false },
+    controller: { site: 'no' },
+    image: { tag: '1.10' },
+  })
+  expect(storesOf('no')).toEqual(['192.0.2.53', '198.51.100.53', '203.0.113.53'].map((one) => `rediss://${one}:6380`))
+  expect(secretOf('fra')['redis.conf'].match(/(?<=^user windrose-)\S+/gm)).toEqual([
+    'fra',
+    'iad',
+    'sin',
+    'no',
+    'agent-syd',
+  ])
+  expect(read('agent-syd/windrose/fleet.yaml')).toBe(secretOf('no')['fleet.yaml'])
+  expect(read('agent-syd/windrose-agent')).toMatch(/--max-running 9 .*--store rediss:..203.0.113.53:6380"/)
+  expect(secretOf('fra')['fleet.key']).toBe(key)
+})
+
+test('after a renewal, the old and the new authority verify the old and the new certificates', async () => {
+  const before = secretOf('fra')
+  await quietly(() => renew({ dir }))
+  const after = secretOf('fra')
+  for (const name of ['ca.crt', 'api.crt', 'store.crt']) expect(after[name]).not.toBe(before[name])
+  for (const authority of [before, after].map((one) => new X509Certificate(one['ca.crt'])))
+    for (const leaf of [before, after].map((one) => new X509Certificate(one['store.crt'])))
+      expect([leaf.checkIssued(authority), leaf.verify(authority.publicKey)]).toEqual([true, true])
+  expect(after['ca.crt']).toBe(read('operator/ca.crt'))
+})
+
+test.each([
+  ['a typo', () => edit('gslb/gslb.yaml', 'policy: nearest', 'policy: nearst'), /configuration of fra is not valid/],
+  ['an edit of the copies', () => edit('iad/values.yaml', 'interval: 5s', 'interval: 9s'), /"zones" in .* was edited/],
+  ['a lost Secret', () => rmSync(join(dir, 'iad/secret.yaml')), /only copy of the cluster's keys/],
+  ['a damaged key', () => edit('iad/secret.yaml', /(?<="fleet.key": ").*(?=")/, 'AAAA'), /is not a private key/],
+  ['values that are not YAML', () => put('iad/values.yaml', 'a: ['), /values.yaml: .*Correct it first/],
+  ['values without the store', () => edit('iad/values.yaml', /^store:.*/m, ''), /invalid store/],
+  ['very large values', () => put('iad/values.yaml', '#'.repeat(5_000_000)), /more than 4000 KiB/],
+  ['a folder in gslb/', () => put('gslb/more/a.zone', ''), /Kubernetes allows no folders/],
+  ['a name that the pods have', () => put('shared/token', 'x'), /another file of this name/],
+  ['a name in both folders', () => put('gslb/notify.url', 'x'), /another file of this name/],
+  ['a binary file in gslb/', () => put('gslb/geo.mmdb', Buffer.from([255, 0, 200, 1])), /only hold text/],
+  ['too much in gslb/', () => put('gslb/large.zone', ';'.repeat(1_030_000)), /more than 1000 KiB/],
+  ['too much in shared/', () => put('shared/large', 'x'.repeat(200_000)), /more than 250 KiB/],
+  ['lost tokens', () => rmSync(join(dir, 'shared/tokens.yaml')), /tokens.yaml is missing/],
+  ['lost receivers', () => put('shared/receivers.yaml', ''), /receivers.yaml is missing or empty/],
+  ['a list without a store', () => edit('operator/clusters.yaml', /true/g, 'false'), /a server with a store/],
+])('sync and add refuse %s, and change nothing', async (_, damage, message) => {
+  damage()
+  const before = everything()
+  await expect(synced()).rejects.toThrow(message)
+  await expect(add({ server: ['sin=203.0.113.53'] })).rejects.toThrow(CommandFailure)
+  expect(everything()).toEqual(before)
+})
+
+test.each([
+  [{ server: ['fra=192.0.2.54'] }, /fra exists/],
+  [{ server: ['sin=192.0.2.53'] }, /fra has the address/],
+  [{ server: ['sin=192.0.2.1,syd=192.0.2.2'] }, /one cluster at a time/],
+])('add refuses %j', async (input, message) => {
+  await expect(add(input)).rejects.toThrow(message)
+})
+
+test('add refuses more clusters than a zone should have name servers', async () => {
+  const more = Array.from(
+    { length: 11 },
+    (_, i) => `  x${i}: { vantage: x${i}, addresses: [10.0.0.${i}:53], store: false }\n`,
+  )
+  edit('operator/clusters.yaml', 'agents:', `${more.join('')}agents:`)
+  await expect(add({ server: ['sin=203.0.113.53'] })).rejects.toThrow('13 clusters, which is the limit')
+})
+
+test('the verbs for machines say how to remove a cluster', async () => {
+  await expect(async () => removeMachine({ dir, machine: 'fra' })).rejects.toThrow(
+    'delete it from operator/clusters.yaml',
+  )
+})
+
+test.each([
+  [{ servers: undefined }, /needs --zone and --servers/],
+  [{ kubernetes: false }, /--image needs --kubernetes/],
+  [{ image: 'a b' }, /invalid image/],
+  [{ servers: ['192.0.2.53'] }, /invalid cluster/],
+  [{ servers: ['fra=192.0.2.53/10.0.0.5'] }, /invalid cluster/],
+  [{ servers: ['fra=127.0.0.1'] }, /invalid cluster/],
+  [{ servers: ['fra=192.0.2.53,fra=192.0.2.54'] }, /a site of its own/],
+  [{ servers: ['shared@Oslo=192.0.2.53'] }, /reserved/],
+])('init refuses %j', async (answers, message) => {
+  await expect(init({ ...ANSWERS, ...answers, dir: join(dir, 'new') })).rejects.toThrow(message)
+  expect(existsSync(join(dir, 'new'))).toBe(false)
+})
+
+test.each([
+  ['http://any.example:8080/healthz', { app: { type: 'http', port: 8080, path: '/healthz' } }],
+  ['none', undefined],
+])('with --check %s, the checks are %j', async (check, checks) => {
+  await quietly(() => init({ ...ANSWERS, check, servers: ['dc1@50.11,8.68=192.0.2.53'], dir: join(dir, 'new') }))
+  expect(parse(read('new/gslb/gslb.yaml')).checks).toEqual(checks)
+})
+
+test('a damaged Secret, file of values or list of clusters is read or refused, and never crashes the command', () => {
+  const readers = [
+    [read('fra/secret.yaml'), parseSecret],
+    [read('fra/values.yaml'), (text) => readValues('file', text)],
+    ['fra=192.0.2.53,dc1@50.1,8.6=2001:db8::53', (text) => readClusters([text])],
+  ]
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...readers),
+      fc.nat(),
+      fc.nat(20),
+      fc.string(),
+      ([text, reader], place, length, inserted) => {
+        const at = place % text.length
+        try {
+          reader(text.slice(0, at) + inserted + text.slice(at + length))
+        } catch (error) {
+          expect(error).toBeInstanceOf(CommandFailure)
+        }
+      },
+    ),
+  )
+})
