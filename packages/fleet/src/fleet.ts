@@ -63,7 +63,7 @@ export class Fleet {
   readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
   readonly outages: ExpectedOutages = new ExpectedOutages(() => this.overrides.inForce)
-  readonly #serviceProblems = new ServiceProblems(() => this.outages.deletedHosts())
+  readonly #serviceProblems = new ServiceProblems(() => this.outages.idleHosts())
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
   readonly #onCaughtUp: (() => void)[] = []

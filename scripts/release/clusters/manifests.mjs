@@ -11,7 +11,9 @@ export function printIngressController(address) {
     ...['--entrypoints.https.address=:8443', '--entrypoints.https.http.tls=true'],
     '--providers.kubernetesingress.ingressendpoint.publishedservice=default/traefik',
   ]
-  const container = { image: 'docker.io/library/traefik:3', command: ['traefik', ...args] }
+  // Without a request, it would miss its probes while other pods start.
+  const resources = { requests: { cpu: '250m' } }
+  const container = { image: 'docker.io/library/traefik:3', command: ['traefik', ...args], resources }
   return printList([
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'traefik' } },
     {

@@ -1,16 +1,16 @@
 import { announcedOutages, type Override } from '@windrose/health'
 
-/** The services that may fail without a page: somebody has announced their outage, or their owners have deleted them. */
+/** The services that may fail without a page: somebody has announced their outage, or their owners do not expect them to work. */
 export class ExpectedOutages {
   readonly #overrides: () => readonly Override[]
-  /** The hosts of templates that all their sources have dropped. The sources set this, because only they know the lists. */
-  deletedHosts: () => ReadonlySet<string> = () => new Set()
+  /** The hosts of templates that are being deleted, or are still starting. The sources set this, because only they know the lists. */
+  idleHosts: () => ReadonlySet<string> = () => new Set()
 
   constructor(overrides: () => readonly Override[]) {
     this.#overrides = overrides
   }
 
   get all(): ReadonlySet<string> {
-    return new Set([...announcedOutages(this.#overrides()), ...this.deletedHosts()])
+    return new Set([...announcedOutages(this.#overrides()), ...this.idleHosts()])
   }
 }

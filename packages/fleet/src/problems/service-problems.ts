@@ -42,11 +42,11 @@ export class ServiceProblems {
   #before: { readonly endpointIndex: EndpointIndex; readonly epochs: Int32Array; readonly isCut: boolean } | undefined
   /** By the index of a service that has any. */
   readonly #found = new Map<number, Followed>()
-  readonly #deletedHosts: () => ReadonlySet<string>
+  readonly #idleHosts: () => ReadonlySet<string>
 
-  /** A host that its owner has deleted is expected to fail while its last addresses stay. */
-  constructor(deletedHosts: () => ReadonlySet<string> = () => new Set()) {
-    this.#deletedHosts = deletedHosts
+  /** A host that is being deleted, or is still starting, is expected to fail. */
+  constructor(idleHosts: () => ReadonlySet<string> = () => new Set()) {
+    this.#idleHosts = idleHosts
   }
 
   /** Call it after the epochs have moved. Returns whether `all` may have changed. */
@@ -80,7 +80,7 @@ export class ServiceProblems {
   }
 
   get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-    const isWanted = ({ about }: FoundProblem): boolean => !about.services?.some((one) => this.#deletedHosts().has(one))
+    const isWanted = ({ about }: FoundProblem): boolean => !about.services?.some((one) => this.#idleHosts().has(one))
     const all = [...this.#found.values()]
     return new Map(KINDS.map((kind) => [kind, all.flatMap((found) => found[kind]).filter(isWanted)]))
   }

@@ -1,3 +1,4 @@
+import { templateOf } from '@windrose/config'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
 import { findOtherOwner, isLeftBehind, isOwnList, listsAtSite } from './list-owners.ts'
@@ -246,6 +247,14 @@ export class SourceWriter {
     return this.registry.usage.findOveruse(listing, growth)
   }
 
+  /** Whether these are the first endpoints of a host at a site, and none of them has been ready. */
+  #isStarting(key: string, service: string, endpoints: readonly ListedEndpoint[]): boolean {
+    if (endpoints.length === 0 || endpoints.some(({ ready }) => ready !== false)) return false
+    const known = this.registry.get(key)
+    const isNew = known?.isStarting || (this.registry.endpointsOf(key).length === 0 && !known?.lacksAddress)
+    return isNew && templateOf(this.#server.served.configured.configuration.templates, service) !== undefined
+  }
+
   /** The next version of a list; undefined if the stores need not know. */
   #next(listing: Listing, service: string, all: readonly ListedEndpoint[], timeMs: number): SourceList | undefined {
     const [endpoints, standby] = [withoutStandby(all), all.filter((one) => one.standby)]
@@ -290,6 +299,7 @@ export class SourceWriter {
       ...(isLeasedOnly && { isLeasedOnly }),
       ...(isOfSite && { isWhole: true }),
       ...(lacksAddress && { lacksAddress }),
+      ...(this.#isStarting(key, service, endpoints) && { isStarting: true }),
       ...(forcedAt !== undefined && { forcedAt }),
       ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.watermarks.floor) }),
     }

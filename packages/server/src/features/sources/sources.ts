@@ -3,7 +3,7 @@ import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { followDeclaredSources } from './declared/declared-sources.ts'
-import { followDeletedHosts } from './deleted-hosts.ts'
+import { followIdleHosts } from './idle-hosts.ts'
 import { GAP_MS, PeerSync } from './lists/peer-sync.ts'
 import { SourceJournal } from './lists/source-journal.ts'
 import { type ListChange, SourceRegistry } from './lists/source-registry.ts'
@@ -33,7 +33,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
     hasCaughtUp: () => fleet.hasCaughtUp,
     graceMs: () => served.current.compiled.configuration.sources.graceMs,
   }
-  fleet.outages.deletedHosts = followDeletedHosts(registry, served)
+  fleet.outages.idleHosts = followIdleHosts(registry, served)
   shareSources(registry, fleet, server.id)
   passTime(withSources)
   server.catchUp.include(() => journal.flush())

@@ -98,9 +98,12 @@ export function endpointsOf(
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
   const endpoints = [...listed, ...answeredOf(state)].map((one): AddedEndpoint => {
-    const { address, weight = 1, ready } = one
+    const { address, weight = 1 } = one
+    // An application that is still starting has not failed, and no client has left it. So it is on standby, and not down.
+    const ready = list.isStarting ? undefined : one.ready
     // A dropped machine that is down was probably shut down on purpose. On standby it does not count against `panic`.
-    const standby = ('hold' in one && isGrace(one.hold) && one.failedAt !== undefined) || one.standby
+    const isShutDown = 'hold' in one && isGrace(one.hold) && one.failedAt !== undefined
+    const standby = isShutDown || one.standby || list.isStarting
     const same = before.get(address)
     const since =
       standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)

@@ -49,6 +49,8 @@ export interface SourceList {
   readonly isWhole?: true
   /** It lists nothing, but its source still has the host, and has only lost its address. Version 0.6.0 ignores this. */
   readonly lacksAddress?: true
+  /** It is that of a host, and none of its endpoints has been ready yet. Version 0.6.0 ignores this. */
+  readonly isStarting?: true
   /** The `at` of the last version that removed endpoints by name or with `force`. */
   readonly forcedAt?: number
   /** Only if it is changed address by address. */
@@ -193,6 +195,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     isLeasedOnly: FLAG,
     isWhole: FLAG,
     lacksAddress: FLAG,
+    isStarting: FLAG,
     forcedAt: TIME.optional(),
     edits: z
       .object({

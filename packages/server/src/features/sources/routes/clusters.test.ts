@@ -11,12 +11,12 @@ const GRACE_S = 240
 let [fleet, server, sent, results] = []
 afterEach(() => fleet.close())
 
-async function open(checks = '[app]') {
+async function open(checks = '[app]', receiver = '') {
   const config = `listen: 127.0.0.1:5300
 state_dir: state
 health: { control: [] }
 sources: { grace: ${GRACE_S}s }
-notify: [{ url: "http://127.0.0.1:1/", problems: ticket }]
+notify: [{ url: "http://127.0.0.1:1/", problems: ticket${receiver} }]
 sites: { fra: { country: DE }, iad: { country: US } }
 checks: { app: { type: http, path: /healthz, interval: 3s, timeout: 1s } }
 services: { app: { policy: failover, checks: ${checks}, pools: { fra: [], iad: [] } } }
@@ -128,6 +128,35 @@ test.each([
     expect([answered('old').length, problems()]).toEqual([1, []])
     await pass(GRACE_S / 2)
     expect([answered('old'), told()]).toEqual([undefined, []])
+  },
+  SLOW_MS,
+)
+
+test.each([
+  ['pass', {}],
+  ['fail', NOT_FOUND],
+])(
+  'a new application whose checks %s resolves at once, and pages only if it fails after it has been ready',
+  async (_, result) => {
+    // The first probes after it is ready take a moment, which the receiver of "init" waits for.
+    await open('[app]', ', page_after: 15s')
+    const starting = { name: 'new', ready: false }
+    fail('new', result)
+    await publishBoth('a', starting)
+    await pass(120)
+    expect([answered('new'), problems()]).toEqual([[FRA], []])
+    fail('new', {}, [IAD])
+    await publish('iad', 'a', 'new')
+    await pass(120)
+    expect(answered('new')).toEqual([IAD])
+    fail('new', {})
+    await publish('fra', 'a', 'new')
+    await pass(120)
+    expect([answered('new'), told()]).toEqual([[FRA], []])
+    await publishBoth('a', starting)
+    fail('new', NOT_FOUND)
+    await pass(40)
+    expect(told()).toContain('site_down page down')
   },
   SLOW_MS,
 )
