@@ -3,6 +3,7 @@ image: { repository: registry.example.com/windrose, tag: "1.10", pullPolicy: Alw
 imagePullSecrets: [{ name: registry-login }]
 fullnameOverride: gslb-windrose
 replicas: 3
+allowReplicasWithoutStore: false
 checkBeforeUpgrade: true
 fleet: { secret: "2029", checksum: "1e3" }
 store:

@@ -183,13 +183,19 @@ test('before an upgrade, a restricted pod checks the new files with the variable
     { image, env, envFrom, volumeMounts, args: ['check', '/etc/windrose/windrose.yaml'] },
   ])
   expect(spec.volumes[0].projected.sources[0].configMap.name).toBe(files.metadata.name)
-  await expect(hooks({ checkBeforeUpgrade: false })).rejects.toThrow('could not find template')
+  for (const values of [
+    { checkBeforeUpgrade: false },
+    { configuration: 'geo: { databases: [/var/lib/windrose/city.mmdb] }' },
+  ])
+    await expect(hooks(values)).rejects.toThrow('could not find template')
+  expect(await hooks({ configuration: 'state_dir: /var/lib/windrose/state\ninclude: a.yaml' })).toContain('kind: Job')
 })
 
 test('replicas without a store keep their controller in an upgrade, and get no Redis', async () => {
   const manifests = await template({ controller: ALL.controller }, '--is-upgrade')
   expect(manifests).toContain('replicas: 2')
   expect(manifests).not.toContain('redis')
+  expect(await template({ controller: ALL.controller, allowReplicasWithoutStore: true })).toBe(manifests)
 })
 
 test('the files of init --kubernetes give the same objects twice, which Kubernetes accepts', async () => {

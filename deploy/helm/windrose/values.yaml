@@ -58,6 +58,8 @@ store:
 
 # Run the chart at two sites or more: one cluster may be lost. Several replicas need "health.stores" in the configuration.
 replicas: 2
+# With the controller, a new install refuses them without a store. Argo CD renders every release as a new one.
+allowReplicasWithoutStore: false
 
 # The text of windrose.yaml. A change restarts the pods one after another. The chart sets "listen", "state_dir" and
 # "control.metrics" itself. If "control.listen" has an address beyond loopback, the Service NAME-control leads to it.

@@ -46,6 +46,8 @@ export class Controller {
   readonly #sender: Sender
   readonly #recorder: EventRecorder
   readonly #ended: Promise<unknown>
+  /** The names that each object last published, by uid. */
+  #formerHosts: ReadonlyMap<string, readonly string[]> = new Map()
   #hasChanged = false
   #wake = (): void => undefined
   /** The lists that the servers have, as JSON. */
@@ -132,7 +134,10 @@ export class Controller {
     const slices = this.#informers.filter(({ kind, lack }) => kind === 'EndpointSlice' && lack === undefined)
     const watched = new Set(slices.map(({ namespace }) => namespace))
     const seesSlices = (namespace: string): boolean => watched.has(undefined) || watched.has(namespace)
-    const { lists, objects } = this.#names.follow((resolved) => planLists(all, resolved, seesSlices))
+    const { lists, objects } = this.#names.follow((resolved) => planLists(all, resolved, seesSlices, this.#formerHosts))
+    this.#formerHosts = new Map(
+      objects.map(({ object: { uid }, hosts }) => [uid, hosts.length > 0 ? hosts : (this.#formerHosts.get(uid) ?? [])]),
+    )
     const text = JSON.stringify(lists)
     const isRepeated = text === this.#sent
     const mustSend = isDue || !isRepeated || this.#sender.problem !== undefined

@@ -141,3 +141,21 @@ test('a host whose objects have no address is listed as lacking one', () => {
     { host: 'b.example', endpoints: [B] },
   ])
 })
+
+test('a route whose Gateway is gone still asks for the names that it had from there, unless it is switched off', () => {
+  const orphan = route('a', undefined, { name: 'gone' })
+  const off = patched(route('b', undefined, { name: 'gone' }), {
+    metadata: { annotations: { 'windrose/publish': 'false' } },
+  })
+  const before = readObject('HTTPRoute', orphan)
+  const all = [before, readObject('HTTPRoute', off, before)]
+  const former = new Map(['a', 'b'].map((uid) => [uid, [`${uid}.example`]]))
+  expect(
+    planLists(
+      all,
+      () => ({}),
+      () => false,
+      former,
+    ).lists,
+  ).toEqual([{ host: 'a.example', endpoints: [], lacksAddress: true }])
+})

@@ -45,11 +45,15 @@ export interface ClusterPlan {
   readonly objects: readonly ObjectPlan[]
 }
 
-/** Objects with the same host add up. If they share an address, the highest weight counts, and one ready object is enough. */
+/**
+ * Objects with the same host add up. If they share an address, the highest weight counts, and one ready object is enough.
+ * `formerHosts` has the names that objects last published, by uid: a route may get them only from its Gateway.
+ */
 export function planLists(
   all: readonly ClusterObject[],
   resolved: (name: string) => ResolvedName,
   seesSlices: (namespace: string) => boolean,
+  formerHosts: ReadonlyMap<string, readonly string[]> = new Map(),
 ): ClusterPlan {
   const attach = attachRoutes(all)
   const readinessOf = readReadiness(all, seesSlices)
@@ -88,8 +92,9 @@ export function planLists(
         hosts.add(host)
       }
     }
-    if (object.publication.state === 'wanted' && hosts.size === 0)
-      for (const host of object.publication.hosts) list(object, host, [])
+    const { state, hosts: named } = object.publication
+    if (hosts.size === 0 && (state === 'wanted' || state === 'invalid'))
+      for (const host of [...named, ...(formerHosts.get(object.uid) ?? [])]) list(object, host, [])
     const unready = [...hosts].filter((host) => readinessOf(object, host) === false)
     return {
       object,

@@ -19,6 +19,11 @@
 {{- if and (include "windrose.hasServers" .) (gt (int .Values.replicas) 1) (not $health.stores) }}true{{ end }}
 {{- end }}
 
+{{/* Empty unless the configuration names a file on the volume of a pod, which no other pod can read. */}}
+{{- define "windrose.readsVolume" -}}
+{{ if regexMatch "/var/lib/windrose/[^\\s\\\\]+\\.[a-z]" (list .Values.configuration .Values.zones | toJson) }}true{{ end }}
+{{- end }}
+
 {{/* The annotations of a pod. A new checksum restarts it. */}}
 {{- define "windrose.podAnnotations" -}}
 {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}

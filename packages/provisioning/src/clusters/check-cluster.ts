@@ -10,9 +10,9 @@ import type { Values } from './values-file.ts'
 
 /** Runs the code of `windrose check` on the files that the pods of a cluster get. Returns its warnings. Throws a CommandFailure. */
 export async function checkCluster(site: string, values: Values, secret: SecretFiles): Promise<readonly string[]> {
-  // Other Secrets and volumes exist only in the cluster, where the chart checks the files before an upgrade.
   const texts = [values.configuration, ...Object.values(values.zones)]
-  if (texts.some((text) => /\/etc\/windrose-(secrets|dnssec)|\/var\/lib\/windrose/.test(text))) return []
+  const [foreign] = /\/etc\/windrose-(?:secrets|dnssec)|\/var\/lib\/windrose/.exec(texts.join()) ?? []
+  if (foreign !== undefined) return [`the configuration is not checked here, because only the pods have ${foreign}`]
   const folder = mkdtempSync(join(tmpdir(), 'windrose-'))
   try {
     const files = { ...secret, ...values.zones, 'windrose.yaml': values.configuration }

@@ -123,7 +123,8 @@ function firstSteps(designed: Design, clusters: readonly Cluster[]): Step[] {
   const stores = clusters.flatMap(({ hasStore, addresses }) => (hasStore ? addresses[0]!.address : []))
   return [
     step(
-      `Open UDP and TCP port 53 of all addresses to everybody, and TCP port ${STORE_PORT} of ${printList(stores, Infinity)} to the other clusters and to agents.`,
+      `Open UDP and TCP port 53 of all addresses to everybody, and TCP port ${STORE_PORT} of ${printList(stores, Infinity)} to the other clusters and to agents.\n` +
+        `The store shares its address with the name servers. If your load balancer cannot do that, edit store.service in each ${VALUES_FILE}, and run "windrose fleet sync".`,
     ),
     installStep(clusters),
     ...agentSteps(designed.agents),

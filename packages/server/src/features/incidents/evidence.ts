@@ -1,5 +1,5 @@
 import { areMostWitnesses, type Fleet } from '@windrose/fleet'
-import { isUpState, TargetState } from '@windrose/health'
+import { isUnready, isUpState, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
@@ -16,12 +16,13 @@ export interface Evidence {
 export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undefined {
   const { endpointIndex, votes, verdicts } = fleet
   const down = endpointsOf(fleet, incident).filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down)
-  // A verdict outlasts its votes: after a start or a cut, or when its only witness is lost. Pushes are no votes.
+  // A verdict outlasts its votes: after a start or a cut, or when its only witness is lost. Pushes are no votes, and neither
+  // is the report of a source.
   const isUnfounded = ({ index }: { index: number }): boolean => {
-    const { counting } = endpointIndex.endpoints[index]!
+    const { counting, rule } = endpointIndex.endpoints[index]!
     const isSpared = (position: number): boolean =>
       endpointIndex.targets[position]!.check.type !== 'push' && votes.global[position] !== TargetState.down
-    return counting.length > 0 && counting.every(isSpared)
+    return !isUnready(rule) && counting.length > 0 && counting.every(isSpared)
   }
   if (down.every(isUnfounded)) return undefined
   const places = [...votes.vantages]

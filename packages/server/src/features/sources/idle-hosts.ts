@@ -23,13 +23,18 @@ export function followIdleHosts(registry: SourceRegistry, served: Served): () =>
 function findIdle(registry: SourceRegistry, served: Served): ReadonlySet<string> {
   const { templates } = served.configured.configuration
   const states = templates.length === 0 ? [] : registry.inForce
-  // The owner of a lease that has ended has not deleted anything.
-  const isIdle = ({ list, listed, lease }: ListState): boolean =>
-    list.isStarting ?? (listed.length === 0 && !list.lacksAddress && lease.phase === 'none')
   const hosts = new Set(
     states.filter(isIdle).flatMap(({ list }) => (templateOf(templates, list.service) ? list.service : [])),
   )
   if (hosts.size === 0) return hosts
   for (const state of [...states, ...registry.addressless]) if (!isIdle(state)) hosts.delete(state.list.service)
   return hosts
+}
+
+/** The owner of a lease that has ended has not deleted anything, and a source that drops most of its hosts at once may be broken. */
+function isIdle({ list, listed, held, lease }: ListState): boolean {
+  if (list.isStarting) return true
+  return (
+    listed.length === 0 && !list.lacksAddress && lease.phase === 'none' && held.every(({ hold }) => hold !== 'sudden')
+  )
 }

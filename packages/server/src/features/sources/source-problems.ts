@@ -63,7 +63,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   return new Map([
     ['source_failing', failing],
     ['lapsed_endpoints_answered', [...lapsed].map(([service, states]) => describeLastResort(service, states))],
-    ['dropped_endpoints_answered', [...findEndingGrace(server, now), ...findLostHosts(server, now)]],
+    ['dropped_endpoints_answered', [...findEndingGrace(server, now), ...findLostHosts(server)]],
     ['server_lacks_endpoints', findLacking(server)],
   ])
 }
@@ -129,11 +129,10 @@ function findEndingGrace(server: WithSources, now: number): readonly FoundProble
 }
 
 /** The page goes on when a host that its source still has leaves the zone, because no service is left that could fail. */
-function findLostHosts({ sources: { registry }, served }: WithSources, now: number): readonly FoundProblem[] {
-  const { sources, templates, services } = served.current.compiled.configuration
+function findLostHosts({ sources: { registry }, served }: WithSources): readonly FoundProblem[] {
+  const { templates, services } = served.current.compiled.configuration
   const lost = registry.addressless.filter(
-    ({ list: { service }, seenAt }) =>
-      now - seenAt >= sources.graceMs / 2 && templateOf(templates, service) && !indexServices(services).has(service),
+    ({ list: { service } }) => templateOf(templates, service) && !indexServices(services).has(service),
   )
   return [...groupBy(lost, ({ list }) => list.service)].slice(0, LISTED_MAX).map(([subject, [first]]) => {
     const message = `${subject} no longer resolves: ${printSource(listKey(first!.list))} still has this host, but no address for it`

@@ -162,14 +162,33 @@ test.each([
 )
 
 test(
-  'a source that suddenly drops several hosts is a ticket',
+  'sources that suddenly drop several hosts are a ticket, and a page if these fail',
   async () => {
     await open()
     await publishBoth('a', 'b')
     await pass(30)
-    await publish('fra')
+    await publishBoth()
     await pass(90)
-    expect(told()).toEqual(['source_failing ticket down'])
+    expect(new Set(told())).toEqual(new Set(['source_failing ticket down']))
+    fail('a', NOT_FOUND)
+    await pass(20)
+    expect(told()).toContain('site_down page down')
+  },
+  SLOW_MS,
+)
+
+test(
+  'an application without a ready pod pages at once, although its check passes, and stays a problem when it loses its address too',
+  async () => {
+    await open()
+    await publishBoth('a', 'b', 'shop')
+    await pass(30)
+    await publishBoth('a', 'b', { name: 'shop', ready: false })
+    await pass(15)
+    expect(told()).toContain('site_down page down')
+    await publishBoth('a', 'b', { name: 'shop', lacksAddress: true })
+    await pass(5)
+    expect(told()).toContain('dropped_endpoints_answered page down')
   },
   SLOW_MS,
 )

@@ -78,13 +78,13 @@ function nameOf({ service, host }: Entry): Pick<Entry, 'service' | 'host'> {
   return service === undefined ? { host: host! } : { service }
 }
 
-/** Such an entry changes nothing, so it is not refused either. */
+/** A host that has not served yet loses nothing with its address. Such an entry is left out, so it is not refused either. */
 function awaitsFirstAddress(server: WithSources, { site, source }: SiteSource, entry: Entry): boolean {
   if (!entry.lacksAddress || entry.endpoints.length > 0) return false
   const found = entry.service === undefined ? serviceOfHost(server, entry.host!) : { service: entry.service }
   if ('problem' in found) return true
   const state = server.sources.registry.stateOf(listKey({ service: found.service, site, source }))
-  return state === undefined || !(hasEndpoints(state) || state.list.lacksAddress)
+  return state === undefined || state.list.isStarting || !(hasEndpoints(state) || state.list.lacksAddress)
 }
 
 type RefusedAddresses = NonNullable<ListingBody['refusedAddresses']>
