@@ -191,6 +191,15 @@ test.each(readdirSync(join(ROOT, 'docs/how-to')))(
   'the how-to %s has a test, and each block is run or marked',
   (file) => {
     const name = basename(file, '.md')
+    if (name === 'clusters' || name === 'docker') {
+      // These need a container engine, so "npm run test:clusters" runs them.
+      const scenario = `scripts/release/clusters/${name === 'docker' ? name : 'kubernetes'}.mjs`
+      expect([readSteps(name), readFileSync(join(ROOT, scenario), 'utf8')]).toEqual([
+        [],
+        expect.stringContaining(`new Page('${name}'`),
+      ])
+      return
+    }
     expect(readSteps(name)).not.toEqual([])
     expect(readFileSync(join(ROOT, `test/manual/${name}.test.ts`), 'utf8')).toMatch(
       new RegExp(`testHowTo\\(\\s*'${name}'`),

@@ -248,8 +248,7 @@ export class Fleet {
     const moment = { now, timeMs, compared: this.verdicts.unreliable.compared }
     const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, moment)
     const found = findProblems(this, this.#options, body)
-    this.problems.setAll(found)
-    this.problems.set('own_key_not_trusted', this.#announcer.trust.findProblems(peers))
+    this.problems.setAll(new Map([...found, ['own_key_not_trusted', this.#announcer.trust.findProblems(peers)]]))
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
   }
 

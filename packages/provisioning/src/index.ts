@@ -2,7 +2,7 @@
  * `windrose init`, `setup` and `fleet`: the operator's folder, and the machines that are made from it.
  *
  * Read `folder/layout.ts` first. `folder/` is the model of that folder, and imports none of the others. `steps/` turns a difference
- * between it and the machines into steps, and `remote/` reaches a machine. `clusters/` is the variant for Kubernetes. The
+ * between it and the machines into steps, and `remote/` reaches a machine. `clusters/` is the model of a folder for Kubernetes. The
  * other folders have the verbs.
  */
 

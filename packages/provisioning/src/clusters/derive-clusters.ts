@@ -26,7 +26,7 @@ import { printRedis, printUser } from '../folder/store-files.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
 import { checkCluster } from './check-cluster.ts'
 import { type Cluster, type ClusterFleet, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
-import { readCommonFiles } from './common-files.ts'
+import { readFleetFiles } from './read-fleet-files.ts'
 import { type OwnSecrets, printSecret, readSecret, type SecretFiles } from './secret-file.ts'
 import { CONTROL_HOST, readValues, STORE_HOST, type Values, withDerived } from './values-file.ts'
 
@@ -52,7 +52,7 @@ export async function deriveClusters(
   const clusters = fleet.clusters.map((one) => readCluster(dir, one))
   const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
   const keys = printKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
-  const { settings, shared } = readCommonFiles(dir)
+  const { settings, shared } = readFleetFiles(dir)
   const receivers = readReceivers(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
   if (receivers === undefined) throw missing(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
   const common = { 'ca.crt': authority.cert, 'fleet.yaml': keys, [TOKENS_FILE]: printTokens(dir, clusters) }

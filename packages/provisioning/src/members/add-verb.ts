@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { isLoopback } from '@windrose/config'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { printList } from '@windrose/text'
-import { addToClusters } from '../clusters/change-clusters.ts'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { AGENT_FILE } from '../folder/agent-file.ts'
@@ -31,6 +30,7 @@ import { listSteps } from '../steps/list-steps.ts'
 import { report } from '../steps/report.ts'
 import { printSteps, type Step, step } from '../steps/step.ts'
 import { NO_WORK } from '../steps/work.ts'
+import { addToClusters } from './change-clusters.ts'
 
 interface AddInput {
   readonly dir: string

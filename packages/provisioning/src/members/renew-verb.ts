@@ -2,12 +2,12 @@ import { existsSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
-import { renewClusters } from '../clusters/change-clusters.ts'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { AUTHORITY, beginRenewal, isOurs, readCertificates } from '../folder/authorities.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { report } from '../steps/report.ts'
 import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
+import { renewClusters } from './change-clusters.ts'
 
 interface RenewInput {
   readonly dir: string

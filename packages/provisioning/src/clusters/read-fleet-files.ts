@@ -18,7 +18,7 @@ const TAKEN = [
 ]
 
 /** The files of gslb/ and of shared/, by name. Throws a CommandFailure. */
-export function readCommonFiles(dir: string): { settings: Record<string, string>; shared: SecretFiles } {
+export function readFleetFiles(dir: string): { settings: Record<string, string>; shared: SecretFiles } {
   const taken = new Set(TAKEN)
   const admit = (path: string): string => {
     const name = path.slice(path.indexOf('/') + 1)

@@ -1,6 +1,16 @@
 import { existsSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { CommandFailure, ExitCode, print, printJson, printNote, readTextFile } from '@windrose/terminal'
+import { agentSteps, installStep, listChanged, writeDerived } from '../clusters/carry-out.ts'
+import {
+  type Cluster,
+  type ClusterFleet,
+  printClusters,
+  readClusterFolder,
+  VALUES_FILE,
+} from '../clusters/cluster-folder.ts'
+import { type DerivedFiles, deriveClusters } from '../clusters/derive-clusters.ts'
+import { readValues } from '../clusters/values-file.ts'
 import { AUTHORITY, readAuthority } from '../folder/authorities.ts'
 import { extendPrivateAuthority } from '../folder/authority.ts'
 import { changeSettings } from '../folder/edits/change-settings.ts'
@@ -14,14 +24,10 @@ import { asFolderServer } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { STORES_MAX } from '../init/design.ts'
+import { clusterFiles, readClusters } from '../init/init-clusters.ts'
 import { placeSite } from '../init/place-site.ts'
 import { printSite } from '../init/print-configuration.ts'
 import { printSteps, type Step, step, stepBody } from '../steps/step.ts'
-import { agentSteps, installStep, listChanged, writeDerived } from './carry-out.ts'
-import { type Cluster, type ClusterFleet, printClusters, readClusterFolder, VALUES_FILE } from './cluster-folder.ts'
-import { type DerivedFiles, deriveClusters } from './derive-clusters.ts'
-import { clusterFiles, readClusters } from './init-clusters.ts'
-import { readValues } from './values-file.ts'
 
 /* The verbs of `windrose fleet` in the folder of `init --kubernetes`. */
 
