@@ -97,15 +97,15 @@ export class Queries {
   }
 
   /**
-   * Prints how long after `fault` has returned a server gave this address for the last time. It is a figure, and no claim: the
+   * Prints how long after the start of `fault` a server gave this address for the last time. It is a figure, and no claim: the
    * machine may be busy.
    * @param {string} what
    * @param {string} address
    * @param {() => Promise<unknown>} fault
    */
   async measureLeaving(what, address, fault) {
-    await fault()
     const from = Date.now()
+    await fault()
     const lastAt = () =>
       Math.max(from, ...this.since(from).flatMap(({ at, outcome }) => (outcome === address ? at : [])))
     const hasLeft = () => this.since(lastAt() + 5000).some(({ outcome = '' }) => /^\d/.test(outcome))
