@@ -149,6 +149,6 @@ async function grow(page) {
 async function loseCluster() {
   writeFileSync(NOTICES, '')
   await queries.measureLeaving('the whole cluster has died', FRA, () => lab('down', MACHINES.fra))
-  await until(() => readFileSync(NOTICES, 'utf8'), /^page site_down down fra/m)
+  await until(() => readFileSync(NOTICES, 'utf8'), /^page site_down down Frankfurt/m)
   claim('somebody is paged for it', true)
 }
