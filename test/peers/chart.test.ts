@@ -220,6 +220,22 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
   }
 })
 
+test("an install is refused if the cluster has another cluster's Secret", async () => {
+  const dir = join(cluster.folder, 'mixed')
+  await windrose(
+    'init',
+    '--kubernetes',
+    '--zone=gslb.example.com',
+    '--servers=fra=192.0.2.53,iad=198.51.100.53',
+    `--dir=${dir}`,
+  )
+  await cluster.run('kubectl', ['apply', `--filename=${dir}/fra/secret.yaml`])
+  const install = (site) =>
+    cluster.run('helm', ['install', 'gslb', CHART, '--dry-run=server', `--values=${dir}/${site}/values.yaml`])
+  await install('fra')
+  await expect(install('iad')).rejects.toThrow('the Secret gslb-windrose does not belong to these values')
+})
+
 test('the values in docs/how-to/kubernetes.md install the controller alone', async () => {
   const page = readFileSync(join(ROOT, 'docs/how-to/kubernetes.md'), 'utf8')
   const { items } = await dryRun(await template(parse(/ file=values\.yaml\n(.*?)^```/ms.exec(page)![1]!)))

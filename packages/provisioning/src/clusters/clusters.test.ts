@@ -160,6 +160,12 @@ test.each([
   ['a typo', () => edit('gslb/gslb.yaml', 'policy: nearest', 'policy: nearst'), /configuration of fra is not valid/],
   ['an edit of the copies', () => edit('iad/values.yaml', 'interval: 5s', 'interval: 9s'), /"zones" in .* was edited/],
   ['a lost Secret', () => rmSync(join(dir, 'iad/secret.yaml')), /only copy of the cluster's keys/],
+  ["another cluster's Secret", () => put('iad/secret.yaml', read('fra/secret.yaml')), /have the same keys/],
+  [
+    "another cluster's values",
+    () => put('iad/values.yaml', read('fra/values.yaml')),
+    /controller.site "fra": expected iad/,
+  ],
   ['a damaged key', () => edit('iad/secret.yaml', /(?<="fleet.key": ").*(?=")/, 'AAAA'), /is not a private key/],
   ['values that are not YAML', () => put('iad/values.yaml', 'a: ['), /values.yaml: .*Correct it first/],
   ['values without the store', () => edit('iad/values.yaml', /^store:.*/m, ''), /invalid store/],

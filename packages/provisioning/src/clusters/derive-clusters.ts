@@ -50,6 +50,7 @@ export async function deriveClusters(
 ): Promise<DerivedFiles> {
   const { dir } = fleet
   const clusters = fleet.clusters.map((one) => readCluster(dir, one))
+  refuseCopies(clusters)
   const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
   const keys = printKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const { settings, shared } = readFleetFiles(dir)
@@ -76,11 +77,16 @@ export async function deriveClusters(
       'redis.password': before['redis.password'],
       token: before.token,
     }
-    const [secretText, file] = [printSecret(site, secret), join(dir, site, VALUES_FILE)]
+    // The chart compares it with that in the values, to catch a Secret that was forgotten or is another cluster's.
+    const checksum = digestOf(printSecret(site, secret))
+    const [secretText, file] = [
+      printSecret(site, { ...secret, ...asOctets({ checksum }) }),
+      join(dir, site, VALUES_FILE),
+    ]
     const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
     const last = readRecord(dir, cluster, settings)
     const text = withDerived(file, cluster.text, {
-      checksum: digestOf(secretText),
+      checksum,
       files: settings,
       stores: urls.map((url) => printStore(url, site)),
       receivers,
@@ -102,6 +108,21 @@ function readCluster(dir: string, cluster: Cluster): ReadCluster {
   const file = join(dir, cluster.vantage, VALUES_FILE)
   const [secret, text] = [readSecret(join(dir, cluster.vantage, SECRET_FILE)), readTextFile(file)]
   return { ...cluster, secret, text, values: readValues(file, text) }
+}
+
+/** Throws a CommandFailure if a cluster has the files of another. */
+function refuseCopies(clusters: readonly ReadCluster[]): void {
+  for (const { vantage: site, secret, values } of clusters) {
+    const twin = clusters.find((other) => other.vantage !== site && other.secret.token.equals(secret.token))
+    if (twin !== undefined)
+      throw new CommandFailure(
+        `${site} and ${twin.vantage} have the same keys in their ${SECRET_FILE}: restore the one that was replaced; nothing has changed`,
+      )
+    if (values.controller.site !== site)
+      throw new CommandFailure(
+        `${site}/${VALUES_FILE} has controller.site ${JSON.stringify(values.controller.site.slice(0, 63))}: expected ${site}; nothing has changed`,
+      )
+  }
 }
 
 /** How the others know a member. */

@@ -14,7 +14,7 @@ import { FILES_KIB_MAX } from './values-file.ts'
 /** The files in /etc/windrose that do not come from gslb/ or shared/. */
 const TAKEN = [
   ...['windrose.yaml', 'fleet.yaml', 'fleet.key', 'redis.password', 'token', 'tokens.yaml', 'ca.crt'],
-  ...['api.crt', 'api.key', 'store.crt', 'store.key', 'redis.conf'],
+  ...['api.crt', 'api.key', 'store.crt', 'store.key', 'redis.conf', 'checksum'],
 ]
 
 /** The files of gslb/ and of shared/, by name. Throws a CommandFailure. */

@@ -67,6 +67,7 @@ const VALUES = z.object({
   configuration: z.string(),
   zones: z.record(z.string(), z.string()).default({}),
   image: z.object({ repository: z.string(), tag: z.string().default('') }).optional(),
+  controller: z.object({ site: z.string() }),
   store: z.object({ service: z.object({ loadBalancerIP: z.string().refine(isIP, 'expected an IP address') }) }),
 })
 
