@@ -157,6 +157,8 @@ export interface ConfiguredEndpoint {
   readonly probes?: readonly ProbeTarget[]
   /** A source has added it while this server ran, so `health.ramp` warms it up. */
   readonly isNew?: true
+  /** Its source has never reported it as ready. */
+  readonly isStarting?: true
   /** What these checks must report for the endpoint to be up. */
   readonly rule: CheckRule
 }

@@ -157,7 +157,7 @@ function bySeniority({ added: a }: Placement, { added: b }: Placement): number {
 
 function compileAdded(
   configuration: Configuration,
-  { service: name, site: siteName, address, weight = 1, source, standby, ready, isNew }: AddedEndpoint,
+  { service: name, site: siteName, address, weight = 1, source, standby, ready, isStarting, isNew }: AddedEndpoint,
   id: string,
 ): CompiledEndpoint {
   const { joinRules, checks, sites, services } = configuration
@@ -187,7 +187,16 @@ function compileAdded(
     return { ...leaf, target: probe.id }
   })
   return withRule(
-    { ...ofService, endpoint, site, rule, targets: [], probes, ...(isNew && { isNew }) },
+    {
+      ...ofService,
+      endpoint,
+      site,
+      rule,
+      targets: [],
+      probes,
+      ...(isStarting && { isStarting }),
+      ...(isNew && { isNew }),
+    },
     ready === false ? markUnready(own, `source ${source} reports it as not ready`) : own,
   )
 }

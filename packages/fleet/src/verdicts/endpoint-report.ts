@@ -171,6 +171,8 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
         return []
       return `; observed check ${check} fails: ${detailAt(position)?.reason ?? NO_RESULT}`
     })
+    const { isStarting } = endpointIndex.configuration.endpoints[endpoint.index]!
+    if (isStarting) observed.push('; on standby, because its source has not reported it as ready yet')
     const isKept = published !== verdictOfState(memory.verdict) && endpoint.counting.length > 0
     return {
       id: endpoint.id,

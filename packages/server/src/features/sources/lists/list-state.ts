@@ -124,6 +124,7 @@ export function endpointsOf(
       ...(names !== undefined && { names }),
       ...(standby && { standby }),
       ...(ready === false && { ready }),
+      ...(list.isStarting && { isStarting: true }),
       ...(isNew && { isNew }),
     }
   })

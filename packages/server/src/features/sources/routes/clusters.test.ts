@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { createReporter } from '@windrose/fleet'
 import { decide, UNPLACED } from '@windrose/steering'
 import { NO_ANSWER, ProbingFleet } from '../../../testing/probing-fleet.ts'
 import { replaceSite } from './replace-site.ts'
@@ -145,6 +146,10 @@ test.each([
     await publishBoth('a', starting)
     await pass(120)
     expect([answered('new'), problems()]).toEqual([[FRA], []])
+    const row = server.fleet.endpointIndex.endpoints.find(({ id }) => id.startsWith('new.'))
+    expect(createReporter(server.fleet)(row).reason).toContain(
+      'on standby, because its source has not reported it as ready',
+    )
     fail('new', {}, [IAD])
     await publish('iad', 'a', 'new')
     await pass(120)
