@@ -12,7 +12,12 @@ let dir: string
 const started: Running[] = []
 const read = (path) => readFileSync(join(dir, path), 'utf8')
 const edit = (path, from, to) => writeFileSync(join(dir, path), read(path).replace(from, to))
-const fleet = (verb, ...args) => windrose('fleet', verb, '--dir', dir, ...args)
+/** The output ends with the steps that the verb has left in a file. */
+async function fleet(verb, ...args) {
+  const result = await windrose('fleet', verb, '--dir', dir, ...args)
+  const [steps] = /(?<=follow )\S+\/NEXT-STEPS.txt/.exec(result.output) ?? []
+  return steps === undefined ? result : { ...result, output: result.output + read(steps) }
+}
 const init = (servers = 'fra=192.0.2.53,iad=198.51.100.53') =>
   windrose('init', '--dir', dir, ...SITES, '--servers', servers, '--agent', 'sin')
 const readAll = () =>
@@ -65,7 +70,9 @@ test.each([
     'vantages: { fra: {}, iad: {}, sin: {} }',
     'vantages:\n    fra: {} # mine\n    iad: {}\n    sin: {}',
   )
-  const before = readAll()
+  await fleet('sync', '--folder-only')
+  // These files remember the earlier copies.
+  const before = Object.fromEntries(Object.entries(readAll()).filter(([path]) => !path.endsWith('sync.json')))
   for (const kept of [`${name}.removed`, `${name}.removed-2`]) {
     expect(await fleet('add', ...args)).toMatchObject({ code: 0 })
     expect(read('agent-sin/windrose/fleet.yaml')).toBe(read(`${name}/windrose/fleet.yaml`))

@@ -55,6 +55,8 @@ export async function addMachine(input: AddInput): Promise<void> {
     joins: { publicKey: secrets.publicKey, passwordHash: hashPassword(secrets.password) },
     store: server?.store,
   }
+  // This only works out the edits, so that a refusal comes before the first change.
+  changeFolder(fleet, change, member)
   // A new server gets the copies of the first one, so these must be up to date.
   for (const error of derive(fleet).errors) printNote(`warning: ${error}`)
   const changed = changeFolder(fleet, change, member)

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
+import { derive } from '../folder/derived/derive.ts'
 import { changeFolder } from '../folder/edits/change-folder.ts'
 import { STEPS_FILE } from '../folder/layout.ts'
 import { type Filed, readLeavers, recordLeaver } from '../folder/leavers.ts'
@@ -53,6 +54,7 @@ export function removeMachine({ machine, dir, lost = false, json }: RemoveInput)
   recordLeaver({ member, folder }, fleet.zone, lost)
   replaceFileSync(join(folder, STEPS_FILE), `${printSteps(steps)}\n`)
   renameSync(folder, kept)
+  derive(others)
   const filed = { file: `${basename(kept)}/${STEPS_FILE}`, hints }
   const headline = kept === folder ? `Recorded ${name} as lost` : `Renamed ${name}/ to ${basename(kept)}/`
   report(fleet, json, { headline, written: [join(kept, STEPS_FILE)], changed: changed.files, steps, filed })
