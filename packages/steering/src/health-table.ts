@@ -74,7 +74,7 @@ const PARTIAL_SHIFT = 25
 export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
 /** Of a dead endpoint without an override: its pool has manual failback, and loses no clients to a later tier yet. */
 export const KEEPS_CLIENTS: number = 0x7e << PARTIAL_SHIFT
-/** Of a dead endpoint without an override: its source reports it as not ready, while a ready one fails its checks but responds. */
+/** Of a dead endpoint: its source reports it as not ready, while a ready one fails its checks but responds. */
 export const UNREADY: number = 0x7d << PARTIAL_SHIFT
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */

@@ -1,9 +1,10 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readConfiguration } from '@windrose/config'
+import { isLoopback, readConfiguration } from '@windrose/config'
 import { STATE_FILE } from '@windrose/server'
 import { CommandFailure, ExitCode, print, printNote } from '@windrose/terminal'
+import { readDashboard } from '../serve/read-dashboard.ts'
 import { serve } from '../serve/serve-verb.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DEMO } from '../verbs/start.ts'
@@ -34,12 +35,12 @@ export async function runDemo({ dashboard }: InputOf<typeof DEMO>): Promise<void
     printNote(`windrose: ${message}`)
     process.exit(ExitCode.unreachable)
   })
-  print(printWelcome(dashboard === undefined ? 'http://127.0.0.1:8053' : describeDashboard(dashboard, stateDir)))
+  print(printWelcome(dashboard === undefined ? 'http://127.0.0.1:8053' : await describeDashboard(dashboard, stateDir)))
 }
 
 /** The demo has nothing to protect, so it prints its token. A server never does. */
-function describeDashboard(address: string, stateDir: string): string {
-  if (/^(127\.|\[::1\])/.test(address)) return `http://${address}`
+async function describeDashboard(address: string, stateDir: string): Promise<string> {
+  if (isLoopback((await readDashboard(address)).address)) return `http://${address}`
   const token = readFileSync(join(stateDir, 'token'), 'utf8').trim()
   return `https://${address.replace(/^(0\.0\.0\.0|\[::\])/, 'localhost')}
 Accept its certificate, and sign in with the token ${token}`

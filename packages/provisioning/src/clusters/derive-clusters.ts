@@ -1,15 +1,17 @@
-import { createHash, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto'
+import { createPublicKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join } from 'node:path'
 import { hashToken, type KeptToken } from '@windrose/config'
-import { writerKey } from '@windrose/system'
+import { reasonOf, writerKey } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
+import * as z from 'zod'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { AGENT_FILE, agentOptions, printAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { idOfReceiver, readReceivers } from '../folder/derived/derive-receivers.ts'
 import { printTokenList, readTokenList } from '../folder/derived/token-list.ts'
+import { hashOctets } from '../folder/file-content.ts'
 import {
   CA_FILE,
   FLEET_FOLDER,
@@ -85,7 +87,7 @@ export async function deriveClusters(
     ]
     const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
     const last = readRecord(dir, cluster, settings)
-    const text = withDerived(file, cluster.text, {
+    const text = withDerived(file, cluster, {
       checksum,
       files: settings,
       stores: urls.map((url) => printStore(url, site)),
@@ -235,6 +237,7 @@ function agentFiles(
 
 /** In a cluster's folder: what its values have got from gslb/ and shared/. */
 const RECORD_FILE = 'sync.json'
+const RECORD = z.object({ files: z.string().optional(), receivers: z.array(z.string()).default([]) })
 
 /** Throws a CommandFailure if somebody has edited the copies in the values. */
 function readRecord(
@@ -242,15 +245,23 @@ function readRecord(
   { vantage, values: { zones } }: ReadCluster,
   settings: Values['zones'],
 ): { readonly receivers: readonly string[] } {
-  const file = join(dir, vantage, RECORD_FILE)
-  const text = existsSync(file) ? readTextFile(file) : ''
+  const record = parseRecord(join(dir, vantage, RECORD_FILE))
   const digest = digestOfFiles(zones)
-  if (Object.keys(zones).length > 0 && !text.includes(digest) && digest !== digestOfFiles(settings)) {
+  if (Object.keys(zones).length > 0 && digest !== record.files && digest !== digestOfFiles(settings)) {
     throw new CommandFailure(
       `"zones" in ${join(dir, vantage, VALUES_FILE)} was edited, and would be replaced: make that change in ${FLEET_FOLDER}/, and delete "zones" from the values; nothing has changed`,
     )
   }
-  return { receivers: /"receivers":.*/s.exec(text)?.[0].match(/[\da-f]{16}/g) ?? [] }
+  return record
+}
+
+function parseRecord(file: string): z.infer<typeof RECORD> {
+  try {
+    return RECORD.parse(JSON.parse(existsSync(file) ? readTextFile(file) : '{}'))
+  } catch (error) {
+    const reason = error instanceof z.ZodError ? 'unknown format' : reasonOf(error)
+    throw new CommandFailure(`cannot read ${file} (${reason}): restore it, or delete it; nothing has changed`)
+  }
 }
 
 function digestOfFiles(files: Values['zones']): string {
@@ -258,7 +269,7 @@ function digestOfFiles(files: Values['zones']): string {
 }
 
 function digestOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 32)
+  return hashOctets(Buffer.from(text)).slice(0, 32)
 }
 
 function asOctets(texts: Readonly<Record<string, string>>): SecretFiles {

@@ -108,12 +108,16 @@ export interface Derived {
 }
 
 /** Keeps all other values, and their comments. */
-export function withDerived(file: string, text: string, derived: Derived): string {
+export function withDerived(
+  file: string,
+  { text, values }: { text: string; values: Values },
+  derived: Derived,
+): string {
   const { checksum, files, stores, receivers, formerReceivers } = derived
   const document = documentOf(text)
   const block = (value: string): Scalar => Object.assign(new Scalar(value), { type: Scalar.BLOCK_LITERAL })
   const list = `[${stores.map((one) => `\n    ${one}`).join(',')}]`
-  const own = replaceValue(readValues(file, text).configuration, ['health', 'stores'], list)
+  const own = replaceValue(values.configuration, ['health', 'stores'], list)
   document.setIn(['fleet', 'checksum'], Object.assign(new Scalar(checksum), { type: Scalar.QUOTE_DOUBLE }))
   document.set('configuration', block(followReceivers(file, own, formerReceivers, receivers)))
   const zones = new YAMLMap<string, Scalar>()

@@ -40,8 +40,9 @@ interface Input {
 export async function syncClusters(input: Input & { readonly dryRun?: boolean | undefined }): Promise<void> {
   const fleet = readClusterFolder(input.dir)
   const derived = await deriveClusters(fleet, await readAuthority(fleet.dir))
-  const changed = listChanged(fleet.dir, derived.files).map(({ path }) => path)
-  if (!input.dryRun) writeDerived(fleet.dir, derived.files)
+  const changed = input.dryRun
+    ? listChanged(fleet.dir, derived.files).map(({ path }) => path)
+    : writeDerived(fleet.dir, derived.files)
   const headline = changed.length === 0 ? 'The files are up to date' : input.dryRun ? 'Would change' : 'Changed'
   report(input, headline, derived, changed, stepsFor(fleet, changed))
 }

@@ -40,6 +40,12 @@ interface ApplyOptions
   readonly aroundSwitch?: (serve: () => ReloadOutcome) => Promise<ReloadOutcome>
 }
 
+/** The `editHashOf` the server's own file, and whether its settings are the ones that are served. */
+interface OwnFile {
+  readonly hash: string
+  readonly isServed: boolean
+}
+
 /** Judges what a reload would serve by what no file tells. An error among the problems refuses it. */
 type ReloadGuard = (next: Compiled) => Promise<readonly Problem[]>
 
@@ -144,27 +150,14 @@ export class Reloader {
       this.#earlier = before.contents
       // People name a new key in the own file, and apply a revision that uses it.
       if (revision !== undefined && hasChanged(before.contents, files.current.contents))
-        this.#editHash = await this.#hashOwnFile()
+        this.#editHash = (await this.#readOwnFile())?.hash
       return outcome
     })
   }
 
-  /** The `editHashOf` the own file as it is on the disk; undefined if it has errors. */
-  hashOwnFile(): Promise<string | undefined> {
-    return this.#context.queue.alone(() => this.#hashOwnFile())
-  }
-
-  /** The `editHashOf` the own file as it is on the disk, and whether its settings are served. Undefined if it has errors. */
-  compareOwnFile(): Promise<{ readonly hash: string; readonly isServed: boolean } | undefined> {
-    return this.#context.queue.alone(async () => {
-      const own = await this.#prepareOwnFile()
-      if ('refusal' in own) return undefined
-      const [{ configuration }, served] = [own.compiled, this.#context.files.current.configuration]
-      return {
-        hash: editHashOf(configuration),
-        isServed: hasSameSettings(configuration, served.platformHashes ?? served),
-      }
-    })
+  /** Compiles the own file as it is on the disk, and changes nothing. Undefined if it has errors. */
+  readOwnFile(): Promise<OwnFile | undefined> {
+    return this.#context.queue.alone(() => this.#readOwnFile())
   }
 
   /** Compiles a revision as `apply` would, and changes nothing. Of one that `isSent`, the result has what may be stored. */
@@ -205,9 +198,9 @@ export class Reloader {
     return this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true })
   }
 
-  async #hashOwnFile(): Promise<string | undefined> {
+  async #readOwnFile(): Promise<OwnFile | undefined> {
     const own = await this.#prepareOwnFile()
-    return 'refusal' in own ? undefined : editHashOf(own.compiled.configuration)
+    return 'refusal' in own ? undefined : compareOwnFile(own, this.#context.files.current.configuration)
   }
 
   /** The files on the disk, except those `kept`, and the pending zones that are not there yet. */
@@ -243,12 +236,9 @@ export class Reloader {
     const own = await this.#prepareOwnFile()
     if ('refusal' in own)
       return { ...own, refusal: `the server cannot start again with its local configuration: ${own.refusal}` }
-    const { configuration } = own.compiled
-    if (
-      editHashOf(configuration) === this.#editHash ||
-      hasSameSettings(configuration, served.platformHashes ?? served)
-    ) {
-      this.#editHash = editHashOf(configuration)
+    const { hash, isServed } = compareOwnFile(own, served)
+    if (hash === this.#editHash || isServed) {
+      this.#editHash = hash
       return prepared
     }
     const refusal = 'fleet settings of the local configuration were edited, and the applied revision hides them'
@@ -302,6 +292,10 @@ export class Reloader {
     logProblems(log, problems)
     return { reloaded: false, failure }
   }
+}
+
+function compareOwnFile({ compiled: { configuration } }: Prepared, served: Configuration): OwnFile {
+  return { hash: editHashOf(configuration), isServed: hasSameSettings(configuration, served.platformHashes ?? served) }
 }
 
 /** What the hash of a revision does not cover: machine settings by their keys, and the files of secrets by their names. */

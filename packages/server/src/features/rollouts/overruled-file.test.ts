@@ -30,7 +30,7 @@ afterEach(async () => {
 /** Lets the server finish what it has begun to compile. */
 async function settle() {
   await clock.advance(3000)
-  await server.loader.reloader.compareOwnFile()
+  await server.loader.reloader.readOwnFile()
   await clock.advance(1000)
 }
 

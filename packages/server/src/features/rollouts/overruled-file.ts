@@ -27,7 +27,7 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
   }
   const look = async (isRolledOut: boolean): Promise<void> => {
     isLooking = true
-    const own = await loader.reloader.compareOwnFile().finally(() => {
+    const own = await loader.reloader.readOwnFile().finally(() => {
       isLooking = false
     })
     if (own === undefined) return

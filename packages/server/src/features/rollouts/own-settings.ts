@@ -42,7 +42,7 @@ export class OwnSettings {
     const { applied } = loader.reloader
     if (applied !== undefined && !applied.isOwn) return
     const revision = applied ?? ownRevisionOf(served.configured)
-    const hides = await loader.reloader.hashOwnFile()
+    const hides = (await loader.reloader.readOwnFile())?.hash
     this.#kept = revision && { revision, generation, hides }
     this.#mayBeSaved = true
     // With a full disk the way back lasts as long as this process. The driver reports that disk.

@@ -1,11 +1,11 @@
 import { templateOf } from '@windrose/config'
 import type { Served } from '@windrose/snapshot'
-import type { ListState } from './lists/list-state.ts'
+import { isEmptied, type ListState } from './lists/list-state.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
 
 /**
  * Returns a function that gives the hosts of templates that nobody expects to work: all their sources have dropped them, or their
- * application has not been ready yet. An empty list is how an owner deletes a host, so its last addresses may fail while they stay.
+ * application has not been ready yet. The last addresses of a deleted host may fail while they stay.
  */
 export function followIdleHosts(registry: SourceRegistry, served: Served): () => ReadonlySet<string> {
   let hosts: ReadonlySet<string> | undefined
@@ -32,9 +32,8 @@ function findIdle(registry: SourceRegistry, served: Served): ReadonlySet<string>
 }
 
 /** The owner of a lease that has ended has not deleted anything, and a source that drops most of its hosts at once may be broken. */
-function isIdle({ list, listed, held, lease }: ListState): boolean {
+function isIdle(state: ListState): boolean {
+  const { list, held, lease } = state
   if (list.isStarting) return true
-  return (
-    listed.length === 0 && !list.lacksAddress && lease.phase === 'none' && held.every(({ hold }) => hold !== 'sudden')
-  )
+  return isEmptied(state) && lease.phase === 'none' && held.every(({ hold }) => hold !== 'sudden')
 }

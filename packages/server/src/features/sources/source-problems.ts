@@ -6,7 +6,7 @@ import { findOverflow, groupBy, teamOfAuthor } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
-import { answeredOf, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
+import { answeredOf, isEmptied, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
 import { GAP_MS } from './lists/peer-sync.ts'
 import { isSiteReport, latestReport, reportKey } from './lists/site-report.ts'
 import { listKey } from './lists/source-list.ts'
@@ -85,10 +85,10 @@ export function findNetworkProblems({ unprobed }: Served): readonly FoundProblem
   })
 }
 
-/** An empty list is how the owner of a host deletes it. */
-function isDeletion({ served }: WithSources, { list, listed }: ListState): boolean {
+/** Only the hosts of templates can be deleted by their sources. */
+function isDeletion({ served }: WithSources, state: ListState): boolean {
   const { templates } = served.current.compiled.configuration
-  return listed.length === 0 && !list.lacksAddress && templateOf(templates, list.service) !== undefined
+  return isEmptied(state) && templateOf(templates, state.list.service) !== undefined
 }
 
 /** Why endpoints stay that the source has not asked for. */

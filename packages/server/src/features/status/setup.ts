@@ -9,12 +9,12 @@ import { listGaps } from './fleet.ts'
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
 export function addSetupRoute(server: Server, dashboards: Dashboards, readEnds: ReadEnds): void {
   // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
-  let hashing: Promise<string | undefined> | undefined
+  let reading: Promise<unknown> | undefined
   server.routes.add('GET /api/v1/setup', async () => {
-    hashing ??= server.loader.reloader.hashOwnFile().finally(() => {
-      hashing = undefined
+    reading ??= server.loader.reloader.readOwnFile().finally(() => {
+      reading = undefined
     })
-    const body = await setupBody(server, readEnds, (await hashing) !== undefined)
+    const body = await setupBody(server, readEnds, (await reading) !== undefined)
     return { ...body, siteLosses: listSiteLosses(server), nameServers: listNameServers(server, dashboards) }
   })
 }

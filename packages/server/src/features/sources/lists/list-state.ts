@@ -47,6 +47,11 @@ type Lapsed =
   /** It is answered, because nothing else is healthy. */
   | 'lastResort'
 
+/** Whether the source lists nothing on purpose, which is how the owner of a host deletes it. */
+export function isEmptied({ list, listed }: ListState): boolean {
+  return listed.length === 0 && !list.lacksAddress
+}
+
 export function isGrace(hold: HeldEndpoint['hold']): hold is Grace {
   return hold === 'sudden' || hold === 'replaced'
 }
