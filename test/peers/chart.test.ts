@@ -194,6 +194,7 @@ test('before an upgrade, a restricted pod checks the new files with the variable
 test('replicas without a store keep their controller in an upgrade, and get no Redis', async () => {
   const manifests = await template({ controller: ALL.controller }, '--is-upgrade')
   expect(manifests).toContain('replicas: 2')
+  expect(manifests).toContain('preStop')
   expect(manifests).not.toContain('redis')
   expect(await template({ controller: ALL.controller, allowReplicasWithoutStore: true })).toBe(manifests)
 })
@@ -213,6 +214,12 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
     const manifests = await render()
     expect(await render()).toBe(manifests)
     expect(manifests).toContain(`--site=${site}`)
+    // A pod that only sleeps before it stops stays ready, and loses the queries of known UDP flows when it ends.
+    const [, delay] = /stop_delay: (\d+)s/.exec(manifests)
+    const [, period, failures] = /readyz.*periodSeconds: (\d+).*failureThreshold: (\d+)/.exec(manifests)
+    expect(Number(delay)).toBeGreaterThan(period * failures + 5)
+    expect(Number(delay)).toBeLessThan(Number(/terminationGracePeriodSeconds: (\d+)/.exec(manifests)[1]))
+    expect(manifests).not.toContain('preStop')
     const secret = readFileSync(join(dir, site, 'secret.yaml'), 'utf8')
     const { items } = await dryRun(`${secret}${manifests}`)
     const names = items.flatMap(({ kind, metadata }) => (kind === 'Service' ? metadata.name : []))

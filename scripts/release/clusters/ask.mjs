@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * Asks each name server in the arguments for a name 20 times a second, from a new port each time as resolvers do. Prints a line for
- * each query: when it was sent, the server, and the first address, the response code or "lost".
+ * Asks each name server in the arguments for a name 100 times a second, from a random port each time as resolvers do. At this rate
+ * ports recur while kube-proxy still knows their flows. Prints a line for each query: when it was sent, the server, and the first
+ * address, the response code or "lost".
  */
 import { createSocket } from 'node:dgram'
 
@@ -28,4 +29,4 @@ setInterval(() => {
     })
     socket.on('error', () => undefined).send(QUERY, 53, server)
   }
-}, 50)
+}, 10)

@@ -63,8 +63,10 @@ spec:
           startupProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 300 }
           readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 6 }
           livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 12 }
-          # It answers on while Kubernetes takes its address out of the service.
+          {{- if not (and .Values.fleet.secret (include "windrose.section" (list . "server") | fromJson).stop_delay) }}
+          # It answers on while Kubernetes takes its address out of the service. The values of "init" use server.stop_delay instead.
           lifecycle: { preStop: { sleep: { seconds: 10 } } }
+          {{- end }}
           resources: {{ toYaml .Values.resources | nindent 12 }}
         {{- if .Values.geoUpdate.enabled }}
         - name: geo-update

@@ -44,6 +44,8 @@ configuration: |
   server:
     # One thread uses the CPU that the pod requests. The default is one for each core of the node.
     udp_threads: 1
+    # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s. Keep this below 30 s.
+    stop_delay: 20s
     # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
     check_ds: 5m
     # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
