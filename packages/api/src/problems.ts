@@ -18,6 +18,8 @@ export interface KindRules {
   readonly isFoundLate: boolean
   /** The platform repairs it, but it is in the status of each team that uses the site, zone or server. */
   readonly isShownToTeams?: boolean
+  /** For the manual's tables of notes, and of what every receiver gets. */
+  readonly meaning?: string
 }
 
 const PAGE: KindRules = {
@@ -50,10 +52,12 @@ export const PROBLEMS = {
   /** The alarm has waited already. */
   answers_failing: {
     ...PAGE,
+    meaning: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
     remedy: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
   },
   requests_failing: {
     ...PAGE,
+    meaning: 'The error rate of a service stays high for some clients.',
     remedy: 'Repair or drain the named endpoints, or end the override that keeps clients on them.',
   },
   service_unresolved: {
@@ -64,15 +68,23 @@ export const PROBLEMS = {
   service_drained: { ...TICKET, remedy: 'Undrain the site or add endpoints elsewhere before you shut it down.' },
   pool_too_small: { ...TICKET, remedy: 'Add or repair endpoints of the pool, or lower its min_healthy.' },
   /** Its clients often leave a moment later, when the scores of the other pools have arrived. */
-  pool_unreliable: { ...PAGE, delayMs: 15_000, remedy: 'Look for packet loss, errors or overload at the site.' },
+  pool_unreliable: {
+    ...PAGE,
+    meaning:
+      'A pool fails a steady share of its probes, and its clients cannot move. Or pools keep overloading each other.',
+    delayMs: 15_000,
+    remedy: 'Look for packet loss, errors or overload at the site.',
+  },
   alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
   lapsed_endpoints_answered: {
     ...PAGE,
+    meaning: 'Some clients have only endpoints whose lease has expired.',
     rule: 'ticket',
     remedy: 'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
   },
   dropped_endpoints_answered: {
     ...PAGE,
+    meaning: 'A source has dropped the last healthy endpoints of some clients, and half of the grace period is over.',
     rule: 'ticket',
     remedy: 'Let the source list healthy endpoints before the grace period ends.',
   },
@@ -82,6 +94,7 @@ export const PROBLEMS = {
   server_lacks_endpoints: { ...TICKET, remedy: 'Upgrade that server.' },
   endpoints_unconfirmed: {
     ...PAGE,
+    meaning: 'No server or agent can check the endpoints of a site.',
     groupBy: 'subject',
     isShownToTeams: true,
     remedy: 'Fix the check, or let a server or agent in another location reach the endpoints.',
@@ -97,6 +110,7 @@ export const PROBLEMS = {
   clock_wrong: { ...TICKET, remedy: 'Fix NTP on that machine. Scheduled drains depend on its clock.' },
   cut_off: {
     ...PAGE,
+    meaning: 'The server that sends the message fails its connectivity test.',
     message: 'ticket',
     rule: 'ticket',
     groupBy: 'subject',
@@ -179,6 +193,7 @@ export const PROBLEMS = {
   },
   zone_unresolvable: {
     ...PAGE,
+    meaning: 'The delegation of a zone is gone, or its chain of trust is broken.',
     isFoundLate: true,
     isShownToTeams: true,
     remedy: 'Restore the NS or DS records in the parent zone. Details: windrose check FILE --live ZONE',
@@ -190,6 +205,7 @@ export const PROBLEMS = {
   },
   name_servers_unreachable: {
     ...PAGE,
+    meaning: 'Most vantages can reach none of the name servers of a zone.',
     isFoundLate: true,
     isShownToTeams: true,
     remedy: 'Check the firewalls and routes for UDP port 53. Details: windrose check FILE --live ZONE',
@@ -222,29 +238,67 @@ export const PROBLEMS = {
 
 /** A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
-  unreliable: UNSENT,
-  endpoint_unreliable: TICKET,
+  unreliable: { ...UNSENT, meaning: 'A pool or an endpoint fails a steady share of its probes, or did so lately.' },
+  endpoint_unreliable: {
+    ...TICKET,
+    meaning: 'An endpoint fails a steady share of its probes, and has left the answers.',
+  },
   /** The drain has waited for its renewal already. */
-  deploy_abandoned: { ...TICKET, delayMs: 0, groupBy: 'subject' },
-  clients_shared: UNSENT,
-  failing_addresses: UNSENT,
-  credential_expires: TICKET,
-  path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
-  unreached_addresses: UNSENT,
-  receivers_differ: UNSENT,
-  tokens_differ: { ...TICKET, rule: 'none' },
-  file_overruled: { ...TICKET, rule: 'none' },
-  team_unprotected: UNSENT,
-  site_removed: UNSENT,
-  endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },
-  geo_database_old: UNSENT,
+  deploy_abandoned: {
+    ...TICKET,
+    delayMs: 0,
+    groupBy: 'subject',
+    meaning: 'A deploy has failed or was killed, and its drain is still in force.',
+  },
+  clients_shared: { ...UNSENT, meaning: 'An overloaded pool has passed a part of its clients to other pools.' },
+  failing_addresses: { ...UNSENT, meaning: 'Some answers have addresses that fail their probes.' },
+  credential_expires: { ...TICKET, meaning: 'A certificate or token of windrose is overdue for renewal.' },
+  path_broken: {
+    ...TICKET,
+    delayMs: 900_000,
+    togetherMs: 600_000,
+    meaning: 'One vantage no longer reaches an address that is in the answers.',
+  },
+  unreached_addresses: { ...UNSENT, meaning: 'Most vantages have never reached an address that is in the answers.' },
+  receivers_differ: { ...UNSENT, meaning: 'Another server has a receiver that this one lacks, or the reverse.' },
+  tokens_differ: { ...TICKET, rule: 'none', meaning: 'A token works on only some of the servers.' },
+  file_overruled: {
+    ...TICKET,
+    rule: 'none',
+    meaning: 'A server has restarted with a changed file, which an applied revision overrules.',
+  },
+  team_unprotected: {
+    ...UNSENT,
+    meaning: 'A team was overruled, so further changes of the platform may break its services.',
+  },
+  site_removed: { ...UNSENT, meaning: 'A team still has a pool at a site that the platform has removed.' },
+  endpoint_stays_down: {
+    ...TICKET,
+    delayMs: 3_600_000,
+    togetherMs: 600_000,
+    meaning: 'An endpoint that has served is down, while its pool still serves.',
+  },
+  geo_database_old: { ...UNSENT, meaning: 'A geo database is more than a year old.' },
 } satisfies Record<string, KindRules>
 
 /** What receivers get of incidents. */
 const INCIDENTS = {
-  site_down: { ...PAGE, rule: 'ticket', groupBy: 'subject' },
+  site_down: {
+    ...PAGE,
+    rule: 'ticket',
+    groupBy: 'subject',
+    meaning:
+      'A service has no healthy endpoints at a site, or too few, or its unreliable pool there has left the answers.',
+  },
   /** The other sites fail one after the other, and one page should name them all. */
-  isolated: { ...PAGE, rule: 'none', groupBy: 'subject', delayMs: 10_000 },
+  isolated: {
+    ...PAGE,
+    rule: 'none',
+    groupBy: 'subject',
+    delayMs: 10_000,
+    meaning:
+      'A server sees sites fail while it hears fewer than half of the vantages. It sends this in place of site_down.',
+  },
 } satisfies Record<string, KindRules>
 
 export type ProblemKind = keyof typeof PROBLEMS

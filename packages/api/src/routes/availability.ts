@@ -133,7 +133,7 @@ export const AVAILABILITY_ROUTES = {
     errors: [404],
   },
   'GET /api/v1/availability/minutes': {
-    summary: 'Estimate the failed share of a service in each minute of the last hour',
+    summary: 'Estimate the error rate of a service in each minute of the last hour',
     role: 'read',
     input: z.strictObject({ service: z.string().max(255).describe('the name of a service') }),
     output: AvailabilityMinutesBody,

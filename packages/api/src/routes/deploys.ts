@@ -89,7 +89,8 @@ const DEPLOY_STEP = { role: 'operate', touches: 'services', input: DRAIN_ID, err
 /** Routes for the steps of a deploy. Its drain is cleared like any override. */
 export const DEPLOY_ROUTES = {
   'POST /api/v1/deploys': {
-    summary: 'Drain a target on all servers if no client is worse off; status 409 if not, and 200 when dryRun is true',
+    summary:
+      'Drain a target on all servers for a deploy; status 409 if other pools cannot take its clients, and 200 when dryRun is true',
     role: 'operate',
     touches: 'services',
     input: OVERRIDE_FIELDS.pick({

@@ -66,7 +66,7 @@ export const MONITORING_ROUTES = {
     output: () => z.record(z.string(), z.unknown()),
   },
   'POST /api/v1/notify/test': {
-    summary: 'Send a test message and its end to the receivers of this server',
+    summary: 'Send a test alert and its resolution to the receivers of this server',
     role: 'administer',
     input: z.strictObject({
       ...TEST_FIELDS,
@@ -79,7 +79,7 @@ export const MONITORING_ROUTES = {
     errors: [404, 409],
   },
   'POST /api/v1/teams/{team}/notify/test': {
-    summary: "Send a test message and its end to a team's receivers on this server",
+    summary: "Send a test alert and its resolution to a team's receivers on this server",
     role: 'administer',
     touches: 'team',
     input: z.strictObject({ team: teamName.describe('the name of a team'), ...TEST_FIELDS }),

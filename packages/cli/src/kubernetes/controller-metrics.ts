@@ -15,6 +15,7 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
     {
       name: 'windrose_kubernetes_watch_up',
       type: 'gauge',
+      labelNames: ['kind'],
       help: '1 while the controller has the current objects of a kind. At 0 it sends nothing.',
       samples: byKind(
         (all) => Number(all.every(({ problem }) => problem === undefined)),
@@ -24,18 +25,21 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
     {
       name: 'windrose_kubernetes_watch_forbidden',
       type: 'gauge',
+      labelNames: ['kind'],
       help: '1 while the controller works without a kind, because its role may not list and watch it.',
       samples: byKind((all) => Number(all.some(({ lack }) => lack === 'forbidden'))),
     },
     {
       name: 'windrose_kubernetes_watch_failures_total',
       type: 'counter',
+      labelNames: ['kind'],
       help: 'Failed or expired lists and watches.',
       samples: byKind((all) => all.reduce((sum, { failures }) => sum + failures, 0)),
     },
     {
       name: 'windrose_kubernetes_objects',
       type: 'gauge',
+      labelNames: ['reason'],
       help: 'Annotated objects, by the reason of their last Event.',
       samples: ['Published', 'NotReady', 'NoAddress', 'Refused', 'Invalid'].map((reason) => ({
         labels: { reason },
@@ -51,7 +55,8 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
     {
       name: 'windrose_kubernetes_requests_total',
       type: 'counter',
-      help: 'Requests to the control API.',
+      labelNames: ['outcome'],
+      help: 'Requests to the control API, by outcome: success or failure.',
       samples: byOutcome(stats.requests),
     },
     {
@@ -63,7 +68,8 @@ export function controllerMetrics(stats: ControllerStats): readonly MetricFamily
     {
       name: 'windrose_kubernetes_events_total',
       type: 'counter',
-      help: 'Attempts to write a Kubernetes Event.',
+      labelNames: ['outcome'],
+      help: 'Attempts to write a Kubernetes Event, by outcome: success or failure.',
       samples: byOutcome(stats.events),
     },
   ]

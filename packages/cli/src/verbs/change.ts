@@ -14,7 +14,7 @@ const OVERRIDE_OPTIONS = {
   '--reason <text>': 'reason, shown in status and history (required, except with --dry-run)',
   ...AUTHOR_OPTION,
   '--from <time>': 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)',
-  '--for <duration>': 'duration from the start, such as 2h (default: until cleared)',
+  '--for <duration>': 'how long it stays in force after its start, such as 2h (default: until cleared)',
   '--outage <services>':
     'announce that these services may fail, such as tax,wiki, so that they page nobody; needs --for',
   '--dry-run': 'show the effect without changing anything',
@@ -25,7 +25,8 @@ const TIMEOUT_OPTION = {
 }
 
 const LINGER_OPTION = {
-  '--linger <duration>': 'how long to wait after the TTL, for programs that keep an address (default: the key linger)',
+  '--linger <duration>':
+    'how long to wait after the TTL, for programs that keep an address; at most 1h (default: the linger of the service)',
 }
 
 const OVERLOAD_OPTION = { '--allow-overload': 'deploy even if the remaining sites cannot carry the load' }
@@ -44,8 +45,8 @@ export const DRAIN = defineVerb({
   },
   options: {
     ...OVERRIDE_OPTIONS,
-    '--share <percent>': 'move only this share of the clients, such as 25%; always the same ones',
-    '--wait': 'wait until cached answers have expired',
+    '--share <percent>': 'move only this share of the clients, such as 25%; the same clients move each time',
+    '--wait': 'wait until cached answers have expired, and then for the linger of the service',
     ...LINGER_OPTION,
     ...TIMEOUT_OPTION,
     ...OVERLOAD_OPTION,
@@ -151,7 +152,7 @@ export const ENDPOINT_ADD = defineVerb({
   arguments: ENDPOINT_ARGUMENT,
   options: {
     '--weight <number>': 'weight in its pool, 0 to 65535 (default: 1)',
-    '--for <duration>': 'remove it after this time unless it is added again, such as 10m (default: never)',
+    '--for <duration>': 'remove the endpoint after this time unless it is added again, such as 10m (default: never)',
     ...JSON_AND_FLEET,
   },
   examples: ['web/fra/192.0.2.12 --weight 2 --for 10m'],
@@ -188,7 +189,10 @@ export const SOURCE_RETIRE = defineVerb({
   examples: ['fra asg'],
 })
 
-const ROLLOUT_OPTIONS = { '--reason <text>': 'why, for the history', '--yes': 'do not ask; needed without a terminal' }
+const ROLLOUT_OPTIONS = {
+  '--reason <text>': 'reason, shown in the history',
+  '--yes': 'do not ask; needed without a terminal',
+}
 
 export const APPLY = defineVerb({
   name: 'apply',
@@ -203,8 +207,7 @@ export const APPLY = defineVerb({
     ...ALLOW_BROKEN_CHAIN,
     ...TEAM_OPTION,
     ...OVERRULE_OPTION,
-    '--force':
-      "apply an outdated folder or a server's local configuration even if that undoes revisions from elsewhere",
+    '--force': 'go on even if your files are out of date, and so undo a change that somebody else has applied',
     ...JSON_AND_FLEET,
   },
   examples: ['gslb.yaml --reason "add sin"', 'gslb.yaml --yes --json', 'shop.yaml --team shop'],
@@ -215,7 +218,8 @@ export const ROLLBACK = defineVerb({
   summary: 'end a rollout, or return to an earlier revision',
   description: 'end a running rollout, or show the plan and return all servers to an earlier revision',
   options: {
-    '--to <id>': 'a rollout in "windrose history", or "files" for the local configuration (default: the one before)',
+    '--to <id>':
+      'id of a rollout in "windrose history", or "files" for the local configuration of each server (default: the previous revision)',
     ...ROLLOUT_OPTIONS,
     ...ALLOW_BROKEN_CHAIN,
     ...TEAM_OPTION,
@@ -227,7 +231,8 @@ export const ROLLBACK = defineVerb({
 
 const CONFIG_OPTIONS = {
   ...TEAM_OPTION,
-  '--rollout <id>': 'the files of this rollout, such as a lost one (default: those in force)',
+  '--rollout <id>':
+    'use the files of this rollout, such as one that was lost in a network partition (default: the files in force)',
   ...JSON_AND_FLEET,
 }
 

@@ -10,9 +10,9 @@ export const FLEET_ADD = defineVerb({
   description: 'write the folder of a new server or agent, and print the steps that bring it into the fleet',
   options: {
     '--server <site=address...>':
-      'a name server: sin=203.0.113.53 or NAME@SITE=ADDRESS, once for each address family; behind NAT, SITE=PUBLIC/PRIVATE',
-    '--store': { help: 'with --server: run a store beside it', conflicts: ['agent'] },
-    '--agent <vantage>': { help: 'an agent at this vantage', conflicts: ['server'] },
+      'add a name server, such as sin=203.0.113.53; repeat for its other address family. To name it, write NAME@SITE=ADDRESS. Behind NAT, write SITE=PUBLIC/PRIVATE',
+    '--store': { help: 'with --server: also run a store on that machine', conflicts: ['agent'] },
+    '--agent <vantage>': { help: 'add an agent at this vantage', conflicts: ['server'] },
     ...FOLDER_OPTION,
     ...JSON_OPTION,
   },
@@ -24,7 +24,7 @@ export const FLEET_REMOVE = defineVerb({
   description: 'take a server or agent out of the files, and print the steps that retire it',
   arguments: { '<machine>': 'the name of its folder' },
   options: {
-    '--lost': 'it is dead or stolen: distrust it first, and never contact it',
+    '--lost': 'the machine is dead or stolen: distrust it first, and never contact it',
     ...FOLDER_OPTION,
     ...JSON_OPTION,
   },
@@ -60,7 +60,7 @@ export const FLEET_RECOVER = defineVerb({
     '<server...>': { help: 'a running server, as ssh knows it; without stores, name each server', as: 'server' },
   },
   options: {
-    '--lost <machine...>': 'a member that is dead or stolen, as with "fleet remove --lost"',
+    '--lost <machine...>': 'a member that is dead or stolen, as with "windrose fleet remove --lost"',
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
     ...JSON_OPTION,
   },
@@ -76,7 +76,7 @@ export const FLEET_RENEW = defineVerb({
 
 const MEMBER_ARGUMENT = { '<member>': 'server:VANTAGE/NAME or agent:VANTAGE/agent' } as const
 const MACHINE_OPTIONS = {
-  '--store <url>': 'the store beside it',
+  '--store <url>': 'URL of the store on that machine, if it has one',
   '--dir <dir>': { help: 'the folder that has windrose/ and redis/ of this machine', default: '/etc' },
 } as const
 
@@ -85,8 +85,8 @@ export const FLEET_TRUST = defineVerb({
   description: 'on a machine of the fleet: add the key and the Redis user of a new one, as "fleet add" prints it',
   arguments: MEMBER_ARGUMENT,
   options: {
-    '--key <base64>': { help: 'its public key', required: true },
-    '--password-hash <hex>': { help: 'the SHA-256 hash of its Redis password', required: true },
+    '--key <base64>': { help: 'public key of the new machine', required: true },
+    '--password-hash <hex>': { help: 'SHA-256 hash of the Redis password of the new machine', required: true },
     ...MACHINE_OPTIONS,
   },
   examples: ['server:sin/ns3 --key KEY --password-hash HASH'],

@@ -22,7 +22,11 @@ export const STATUS = defineVerb({
     '--all': 'also list all servers, agents, stores and healthy endpoints',
     '--down': 'show only endpoints that are down',
     '--check': 'exit with 1 if there is a problem; with a name or --down, if a listed endpoint is not up',
-    '--follow': { help: 'print a line when user impact begins or ends', conflicts: ['all', 'check'], progress: false },
+    '--follow': {
+      help: 'keep running, and print a line whenever a failure starts or stops affecting users',
+      conflicts: ['all', 'check'],
+      progress: false,
+    },
     ...JSON_AND_FLEET,
   },
   examples: ['', 'fra', 'web --down', '--check', '--team shop'],
@@ -36,8 +40,8 @@ export const EXPLAIN = defineVerb({
     '--client <client>':
       'client address or prefix (ECS); or all clients of DE (short for country:DE), continent:EU, asn:64500, city:DE/Berlin or subdivision:US/CA',
     '--classes <count>': 'number of client classes to show, largest first (default 10)',
-    '--resolver <address>': 'address of the resolver',
-    '--at <time>': 'explain a past answer: 03:12 or 2026-03-01T03:12 in local time, 03:12Z in UTC',
+    '--resolver <address>': 'explain the answer to a query from this resolver',
+    '--at <time>': 'explain an answer of the last week: 03:12 or 2026-03-01T03:12 in local time, 03:12Z in UTC',
     '--code <code>': 'explain the answer that a user got, by the code from their whoami TXT query',
     ...CURRENT_OPTION,
     ...JSON_AND_FLEET,
@@ -138,10 +142,13 @@ export const PLAN = defineVerb({
   arguments: { '<file>': 'proposed configuration' },
   options: {
     ...CURRENT_OPTION,
-    '--against <file>': { help: 'the same as --current', conflicts: ['current'] },
+    '--against <file>': {
+      help: 'compare with this file instead of the running server; the same as --current',
+      conflicts: ['current'],
+    },
     '--markdown': { help: 'print Markdown, for a pull request', conflicts: ['json'] },
     '--fail-if-moved <share>': {
-      help: "exit with 1 if more of a service's clients move, such as 5%",
+      help: "exit with 1 if more than this share of a service's clients would move, such as 5%",
       parse: readShare,
     },
     '--fail-if-changed': 'exit with 1 if anything differs',
@@ -171,7 +178,10 @@ export const SIMULATE = defineVerb({
     '--type <type>': { help: 'record type', choices: ['A', 'AAAA'], default: 'A' },
     '--kill <site>': { help: 'site to treat as down; repeat for several', ...REPEATED },
     '--drain <site>': { help: 'site to drain, or a share of it as fra=25%; repeat for several', ...REPEATED },
-    '--set <pattern=state>': { help: 'target to set up, down or drained; repeat for several', ...REPEATED },
+    '--set <pattern=state>': {
+      help: 'treat a target as up, down or drained, as in web/fra=down; repeat for several',
+      ...REPEATED,
+    },
     ...CURRENT_OPTION,
     '--candidate <file>': CANDIDATE_HELP,
     '--queries <file>': 'query log, to also count the affected queries',
@@ -205,9 +215,9 @@ export const DIFF_ANSWERS = defineVerb({
   description: 'send the same queries to two servers over UDP and show different answers',
   options: {
     '--current <address:port>': { help: 'name server that is in use', required: true },
-    '--candidate <address:port>': { help: 'name server that is to replace it', required: true },
+    '--candidate <address:port>': { help: 'name server that is to replace the current one', required: true },
     '--queries <file>': 'queries to send: one NAME TYPE CLIENT per line, or JSON lines',
-    '--names <name...>': 'query these names instead, for each client',
+    '--names <name...>': 'query these names once for each client, instead of reading --queries',
     '--types <type...>': { help: 'types to query, with --names', default: ['A', 'AAAA'] },
     '--clients <count>': numberOption('number of random client subnets, with --names; 0 sends none', 1000),
     '--seed <number>': numberOption('seed for the random clients', 1),

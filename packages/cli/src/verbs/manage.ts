@@ -43,7 +43,10 @@ export const ACME_PRESENT = defineVerb({
     '<name>': 'name that gets the certificate, listed in "acme" of its zone',
     '<value>': 'value of the TXT record, from the ACME client',
   },
-  options: { '--for <duration>': { help: 'remove it after this time, at most 7d', default: '1h' }, ...FLEET_OPTIONS },
+  options: {
+    '--for <duration>': { help: 'remove the record after this time, at most 7d', default: '1h' },
+    ...FLEET_OPTIONS,
+  },
   examples: ['www.gslb.example.com "$CERTBOT_VALIDATION"'],
 })
 
@@ -90,7 +93,7 @@ export const GEO_UPDATE = defineVerb({
       help: 'keep running and update at this interval, such as 7d (for containers)',
       progress: false,
     },
-    '--to <file>': 'install it as this file, as named in geo.databases',
+    '--to <file>': 'install the database as this file; to use the file, list it in geo.databases',
     '--url <url>': 'URL of an .mmdb file, also gzipped or in a .tar.gz; {month} becomes YYYY-MM',
     '--reduce': 'reduce a City database to cells of 500 km, like the included one',
     '--edition <name>': 'MaxMind edition, such as GeoLite2-City; needs --account and MAXMIND_LICENSE_KEY',
@@ -134,14 +137,14 @@ export const KEYS_FLEET = defineVerb({
   options: {
     '--agent <vantage/name>': { help: 'VANTAGE/NAME of an agent; repeat for several', parse: addWords, default: [] },
     '--dir <dir>': { help: 'directory for the files; existing keys are kept', required: true },
-    '--rotate': { help: 'add a new key for members that have one', default: false },
+    '--rotate': { help: 'add a new key for each server or agent that already has one', default: false },
   },
   examples: ['fra/ns1 iad/ns2 --agent sin/probe-1 --dir fleet-keys'],
 })
 
 const TOKEN_FILE_OPTION = {
   '--file <file>':
-    'token file (default: ./tokens.yaml if it exists, else "control.tokens" of this machine, else shared/tokens.yaml of a fleet)',
+    'token file (default: ./tokens.yaml if it exists, else control.tokens of this machine, else shared/tokens.yaml of a fleet)',
 }
 
 /** A copy of the list in the configuration package, which takes a while to load. */
@@ -153,22 +156,26 @@ export const KEYS_TOKEN = defineVerb({
   arguments: { '<name>': 'name of its user, shown in the log' },
   options: {
     '--role <role>': { help: 'permissions of the token; required without --team', choices: ROLES },
-    '--team <name>': 'only the files, services and names of this team; the default role is then administer',
-    '--check <name>': 'with --role push: the only check that it may report to',
+    '--team <name>':
+      'limit the token to the files, services and names of this team; the default role is then administer',
+    '--check <name>': 'with --role push: the only check that the token may report to',
     '--site <name>': {
-      help: 'with --role register, alert or operate: only this site; may be repeated',
+      help: 'with --role register, alert or operate: limit the token to this site; may be repeated',
       parse: addValue,
     },
     '--service <name>': {
-      help: 'with --role register, alert or operate: only this service; may be repeated',
+      help: 'with --role register, alert or operate: limit the token to this service; may be repeated',
       parse: addValue,
     },
-    '--source <name>': { help: 'with --role register: only this source; may be repeated', parse: addValue },
+    '--source <name>': {
+      help: 'with --role register: limit the token to this source; may be repeated',
+      parse: addValue,
+    },
     '--network <prefix>': {
-      help: 'with --role register: only addresses in this network; may be repeated',
+      help: 'with --role register: let the token add only addresses in this network; may be repeated',
       parse: addValue,
     },
-    '--for <duration>': 'let the token expire after this time, such as 90d (default: never)',
+    '--for <duration>': 'let the token expire after this time, such as 90d; at most 3650d (default: never)',
     ...TOKEN_FILE_OPTION,
   },
   examples: [
@@ -196,7 +203,7 @@ export const KEYS_REVOKE = defineVerb({
 
 const ALGORITHMS = ['ecdsa', 'ed25519', 'ecdsa384', 'rsa'] as const
 
-const KEY_DIR_OPTION = { '--dir <dir>': { help: 'key directory, as in "dnssec.keys" of the zone', default: 'keys' } }
+const KEY_DIR_OPTION = { '--dir <dir>': { help: 'key directory, as in dnssec.keys of the zone', default: 'keys' } }
 
 export const DNSSEC_GENERATE = defineVerb({
   name: 'generate',
@@ -255,7 +262,8 @@ export const STORE_ACL = defineVerb({
   options: {
     '--agent <vantage/name>': 'print the rules for this agent instead of those for servers',
     '--user <name>': 'name of the Redis user; init names that of an agent windrose-agent-VANTAGE',
-    '--password-file <file>': 'file with the password of the user; created if it is missing (default: USER.password)',
+    '--password-file <file>':
+      'file with the password of the user; if it is missing, it is created with a random password (default: USER.password)',
     ...NAMESPACE_OPTION,
   },
   examples: ['--password-file redis.password | redis-cli', '--agent sin/probe-1 | redis-cli'],

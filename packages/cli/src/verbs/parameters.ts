@@ -55,17 +55,18 @@ export function addWords(text: string, before: readonly string[] | false = []): 
 
 /** For the verbs that work on the files of one owner. */
 export const TEAM_OPTION = {
-  '--team <name>': "the files are this team's (default: the token's team, or else the platform)",
+  '--team <name>': "work on the files of this team (default: the token's team, or else the platform)",
 } as const
 
 export const OVERRULE_OPTION = {
   '--overrule <team>': {
-    help: "go on although this team's files no longer fit, and leave out what does not; repeatable",
+    help: "go on even if the change conflicts with this team's files, whose conflicting entries are then ignored; repeat for several",
     parse: addValue,
     conflicts: ['team'],
   },
 } as const
 
 export const ALLOW_BROKEN_CHAIN = {
-  '--allow-broken-chain': "go on even if a signed zone stops matching its parent's DS record",
+  '--allow-broken-chain':
+    'go on even if the keys of a signed zone would no longer match the DS record in the parent zone',
 } as const

@@ -62,7 +62,7 @@ export const INIT = defineVerb({
       conflicts: ['site', 'store', 'zoneFile'],
     },
     '--image <name>': 'with --kubernetes: where the nodes find the image, such as registry.example.com/windrose',
-    '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
+    '--agent <vantage...>': 'with --servers: also write a folder for add an agent at this vantage',
     '--no-store': {
       help: 'with --servers: the smallest set-up, without Redis or agents. The servers then share nothing',
       as: 'store',
@@ -103,7 +103,7 @@ export const CHECK = defineVerb({
   options: {
     '--live <zone>': 'test the delegation of this zone: query its parent and all its name servers',
     '--production': {
-      help: 'ask the running fleet what it still needs before it gets real traffic',
+      help: 'test whether the running fleet is ready for real traffic, and list what is missing',
       conflicts: ['live'],
     },
     '--accept <id=reason>': {
@@ -177,10 +177,10 @@ export const AGENT = defineVerb({
     '--local-dir <dir>': 'directory with the secrets and commands that checks use',
     '--state-dir <dir>': 'directory for state that survives restarts',
     '--control <address:port>': {
-      help: 'external DNS server to probe, to detect that this agent is cut off; repeat for several',
+      help: 'external DNS server that the agent queries to test its own connectivity; repeat for several',
       parse: addWords,
     },
-    '--no-control': 'never treat this agent as cut off',
+    '--no-control': 'run no connectivity test. The agent then keeps voting even if its own network is broken',
     '--resolver <address>': {
       help: 'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',
       parse: addWords,
@@ -199,7 +199,10 @@ export const KUBERNETES = defineVerb({
   description: 'watch a Kubernetes cluster, and make its annotated Services, Ingresses and routes endpoints',
   options: {
     '--site <name>': { help: 'site of this cluster', required: true },
-    '--source <name>': { help: 'owner of the endpoints; each cluster of a site needs its own', default: 'kubernetes' },
+    '--source <name>': {
+      help: 'name of the source that lists the endpoints; each cluster at a site needs a different name',
+      default: 'kubernetes',
+    },
     '--namespace <name>': { help: 'watch only this namespace; repeat for several (default: all)', parse: addValue },
     '--kubeconfig <file>': "kubeconfig (default: KUBECONFIG, ~/.kube/config, or the pod's service account)",
     '--context <name>': 'context in the kubeconfig (default: the current one)',
@@ -243,7 +246,7 @@ export const NOTIFY_TEST = defineVerb({
   options: {
     '--receiver <name>': 'test only this receiver: its host, file or command, as the results name it',
     '--team <name>': "test only this team's receivers (default: the token's team)",
-    '--commands': 'also run the receivers that are commands',
+    '--commands': 'also test the receivers that run a command; by default they are skipped',
     '--heartbeats': 'send no message, but call each heartbeat once and print its reply',
     '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: wholeNumber, default: 0 },
     ...JSON_AND_API,

@@ -156,7 +156,8 @@ export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
   {
     name: 'windrose_agent_info',
     type: 'gauge',
-    help: 'Always 1; labelled with the name and the vantage of the agent.',
+    labelNames: ['agent', 'vantage'],
+    help: 'Always 1; labelled with the name and the vantage of the agent. Only agents have it.',
     collect: ({ name, vantage }) => [{ labels: { agent: name, vantage }, value: 1 }],
   },
   ...AGENT_METRICS.map(ofStandaloneAgent),

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { realDnsClient } from '@windrose/dns-client'
 import type { FleetProber, SavedFleet } from '@windrose/fleet'
 import { BEAT_MS, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
@@ -70,7 +70,8 @@ ns1 IN A 192.0.2.53
 static IN TXT "text"
 `
 
-const FEW_PLACES = JSON.stringify(join(__dirname, '../../../../geo-data/test.mmdb'))
+/** Tests and `npm run reference` both run in the root of the repository. */
+const FEW_PLACES = JSON.stringify(resolve('geo-data/test.mmdb'))
 
 /** Two sites, and a third one without capacity. `web` has checks, `plain` has none. */
 export const CONFIG = `
@@ -183,7 +184,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   const { server } = run
   server.readiness.done('answering')
   const { served, fleet } = server
-  const loopLag = { maxSeconds: () => 0.25 }
+  const loopLag = { maxSeconds: () => 0.25, stop: () => undefined }
   server.metrics.add([...PROCESS_METRICS, ...KERNEL_METRICS], { startedAt: 1_700_000_000_000, loopLag })
   // The process has run long enough to have heard all others.
   for (; uptimeMs <= SILENCE_MS; uptimeMs += BEAT_MS) fleet.clock.now()

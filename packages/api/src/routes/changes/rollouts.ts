@@ -186,7 +186,7 @@ export const ROLLOUT_ROUTES = {
     errors: [404, 409, 422, 503],
   },
   'POST /api/v1/rollouts/{id}/dismissal': {
-    summary: 'Accept that a split has lost a rollout, which ends its problem',
+    summary: 'Give up a rollout that was lost in a network partition, which clears revision_lost',
     role: 'administer',
     input: z.strictObject({ id: z.string().max(64).describe('the id of a lost rollout'), author }),
     output: RolloutBody,

@@ -77,7 +77,8 @@ export const END_METRICS: readonly Metric<{ readonly ends: EndList }>[] = [
   {
     name: 'windrose_credential_expiry_timestamp_seconds',
     type: 'gauge',
-    help: 'When a certificate or token of windrose expires, in seconds since 1970.',
+    labelNames: ['credential'],
+    help: 'Unix time at which a certificate or token of windrose expires; at most the 1,000 that are due first. The label shows the names of tokens.',
     collect: ({ ends }) =>
       ends.all
         .slice(0, SERIES_MAX)

@@ -153,36 +153,28 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   ],
 }
 
-/** The server cannot measure what clients' resolvers do. */
-const NOT_MEASURED = [
-  'their resolver sends no client subnet',
-  'their resolver ignores the TTL',
-  'all servers are gone',
-  'the server of `WINDROSE_API` is gone',
-]
-
 /** That is how machines leave a pool that shrinks. */
 const NO_FAULT = ['a machine stops renewing its lease']
 
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
-  'a changed check fails on healthy endpoints',
-  'some clients lose their last healthy address',
   'the first rollout of a fleet is aborted or rolled back',
   'a server refuses the revision',
   '`windrose apply` is killed',
-  'two people apply at once',
 ]
 
-test('every fault of docs/what-happens-when.md has an alert', () => {
-  const document = readFileSync(join(ROOT, 'docs/what-happens-when.md'), 'utf8')
-  const tables = document.slice(document.indexOf('| what fails |'))
-  const faults = [...tables.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
-  const rows = faults.filter((fault) => fault !== 'what fails' && fault !== 'what')
-  expect(
-    rows.filter((fault) => !(fault in FAULTS) && ![...NO_FAULT, ...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault)),
-  ).toEqual([])
-})
+test.each(['what-happens-when', 'sources', 'how-to/apply-a-change'])(
+  'every fault of docs/%s.md has an alert',
+  (page) => {
+    const document = readFileSync(join(ROOT, `docs/${page}.md`), 'utf8')
+    const tables = document.match(/^\| what fails \|.*(?:\n\|.*)+/gm).join('\n')
+    const faults = [...tables.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
+    const rows = faults.filter((fault) => fault !== 'what fails')
+    expect(rows.filter((fault) => !(fault in FAULTS) && ![...NO_FAULT, ...ENDED_BY_ROLLOUT].includes(fault))).toEqual(
+      [],
+    )
+  },
+)
 
 test('each alert fires for its fault, and none on a fresh installation', async () => {
   const fresh = await freshSeries()

@@ -10,13 +10,15 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_dns_queries_total',
     type: 'counter',
-    help: 'Received packets by transport and address family, dropped ones included.',
+    labelNames: ['transport', 'family'],
+    help: 'Received packets, including dropped ones, by transport (udp or tcp) and address family (ipv4 or ipv6).',
     collect: (server) =>
       QUERIES.map(({ cell, ...labels }) => ({ labels, value: sum(server, (thread) => thread.counters[cell]!) })),
   },
   {
     name: 'windrose_dns_responses_total',
     type: 'counter',
+    labelNames: ['rcode'],
     help: 'Responses by response code.',
     collect: (server) => responses(server),
   },
@@ -28,7 +30,8 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_dns_proxy_dropped_total',
     type: 'counter',
-    help: 'Datagrams and connections dropped on listeners for the PROXY protocol, by reason.',
+    labelNames: ['reason'],
+    help: 'Datagrams and connections dropped on listeners for the PROXY protocol, by reason: untrusted_sender, missing_header or invalid_header. They do not count as received packets.',
     collect: (server) =>
       Object.entries(PROXY_DROPS).map(([reason, cell]) => ({
         labels: { reason },
@@ -60,6 +63,7 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_zone_transfers_total',
     type: 'counter',
+    labelNames: ['result'],
     help: 'Outgoing zone transfers, by result: sent or refused.',
     collect: (server) => [
       { labels: { result: 'sent' }, value: sum(server, ({ counters }) => counters[Counter.zonesSent]!) },
@@ -70,7 +74,8 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_steered_answers_total',
     type: 'counter',
-    help: 'Steered answers by service and site; an answer with several sites is split by their share of the records.',
+    labelNames: ['service', 'site'],
+    help: 'Steered answers by service and site, except truncated and empty ones. If an answer has addresses of several sites, each site counts its share, such as 0.5 for one of two.',
     collect: (server) =>
       (server.answering.current?.load().pools ?? []).map(({ service, site, answers }) => ({
         labels: { service, site },
@@ -83,7 +88,8 @@ export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_udp_transport_info',
     type: 'gauge',
-    help: 'Always 1; labelled with the UDP transport in use and why it was chosen.',
+    labelNames: ['transport', 'reason'],
+    help: 'Always 1; labelled with the UDP transport in use (xdp, mmsg or dgram) and why it was chosen.',
     collect: (server) => {
       const transport = server.answering.current?.transport
       return transport === undefined
@@ -172,6 +178,7 @@ function perThread(name: string, help: string, value: (thread: ThreadStatus) => 
   return {
     name,
     type: 'counter',
+    labelNames: ['thread'],
     help,
     collect: (server) => threadsOf(server).map((thread) => ({ labels: { thread: thread.name }, value: value(thread) })),
   }

@@ -21,7 +21,7 @@ import { printLabels } from './print-metrics.ts'
 export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   perEndpoint(
     'windrose_endpoint_up',
-    '1 while the verdict of an endpoint is up, overrides included; 0 while it is flapping, passive or down.',
+    '1 while the verdict of an endpoint is up, overrides included; 0 while it is flapping, passive or down. No sample while it is unknown.',
     (labels, cell) =>
       cellVerdict(cell) === Verdict.unknown
         ? ''
@@ -32,21 +32,28 @@ export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   ),
   perEndpoint(
     'windrose_endpoint_override',
-    '1 for an endpoint under an override, by the action of the override.',
+    '1 for an endpoint under an override, by action: drain, down or up.',
     (labels, cell) => {
       if ((cell & (DRAINED | FORCED)) === 0) return ''
       const action = (cell & DRAINED) !== 0 ? 'drain' : VERDICT_WORDS[cellVerdict(cell)]
       return `windrose_endpoint_override{${labels},action="${action}"} 1\n`
     },
+    ['action'],
   ),
 ]
 
 /** `print` returns the lines of an endpoint from its labels and its cell. Only the bits in SHOWN may matter. */
-function perEndpoint(name: string, help: string, print: (labels: string, cell: number) => string): Metric<Server> {
+function perEndpoint(
+  name: string,
+  help: string,
+  print: (labels: string, cell: number) => string,
+  moreLabels: readonly string[] = [],
+): Metric<Server> {
   const kept = new WeakMap<EndpointIndex, Block[]>()
   return {
     name,
     type: 'gauge',
+    labelNames: ['service', 'site', 'endpoint', ...moreLabels],
     help,
     isPerEndpoint: true,
     *collect({ fleet: { endpointIndex } }) {

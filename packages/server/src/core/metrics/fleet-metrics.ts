@@ -11,6 +11,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_problems',
     type: 'gauge',
+    labelNames: ['kind'],
     help: 'Active problems by kind, as in "windrose status" and in the log.',
     collect: ({ fleet }) =>
       PROBLEM_KINDS.map((kind) => ({
@@ -22,7 +23,8 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_witnesses',
     type: 'gauge',
-    help: 'Other servers and agents, including missed ones, by vantage and state.',
+    labelNames: ['kind', 'vantage', 'state'],
+    help: 'Other servers and agents, including lost ones, by kind (server or agent), vantage and state (voting, cut off or silent).',
     collect: ({ fleet }) => {
       const samples = new Map<string, MetricSample & { value: number }>()
       for (const peer of fleet.roster.members) {
@@ -60,6 +62,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_verdict_basis',
     type: 'gauge',
+    labelNames: ['basis'],
     help: '1 for the source of verdicts: witnesses (all servers and agents), own (only this server) or nobody (the last verdicts are kept).',
     collect: ({ fleet }) =>
       (['witnesses', 'own', 'nobody'] as const).map((basis) => ({

@@ -12,12 +12,14 @@ export const HEALTH_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_service_endpoints',
     type: 'gauge',
-    help: 'Endpoints of a service by the verdict that steering uses, overrides included.',
+    labelNames: ['service', 'verdict'],
+    help: 'Endpoints of a service by verdict: up, flapping, unknown or down, overrides included. The verdict passive has a sample only while there are such endpoints.',
     collect: (server) => countByVerdict(server, 'service'),
   },
   {
     name: 'windrose_site_endpoints',
     type: 'gauge',
+    labelNames: ['site', 'verdict'],
     help: 'Endpoints at a site by the verdict that steering uses, overrides included.',
     collect: (server) => countByVerdict(server, 'site'),
   },
@@ -31,7 +33,8 @@ export const HEALTH_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_overrides',
     type: 'gauge',
-    help: 'Active overrides, by action.',
+    labelNames: ['action'],
+    help: 'Active overrides, by action: drain, down or up.',
     collect: ({ fleet }) =>
       (['drain', 'down', 'up'] as const).map((action) => ({
         labels: { action },
@@ -58,7 +61,11 @@ function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'servi
 export const CAPACITY_METRICS: readonly Metric<Server>[] = [
   perSite('windrose_site_load', 'Load of a site in the unit of its capacity.', ({ load }) => load),
   perSite('windrose_site_capacity', 'Load at which a site is full.', ({ capacity }) => capacity),
-  perSite('windrose_site_excess', 'Load of a site above its limit.', ({ excess }) => excess),
+  perSite(
+    'windrose_site_excess',
+    'Load of a site above its limit, which is its capacity times max_utilization.',
+    ({ excess }) => excess,
+  ),
   perSite(
     'windrose_site_kept_ratio',
     'Fraction of its own clients that a site keeps; below 1 while it sheds load.',
@@ -70,6 +77,7 @@ function perSite(name: string, help: string, pick: (use: SiteUse) => number | un
   return {
     name,
     type: 'gauge',
+    labelNames: ['site', 'unit'],
     help,
     collect: ({ fleet }) =>
       fleet.capacity.sites(fleet.endpointIndex).flatMap((use) => {

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
@@ -73,11 +71,6 @@ describe('the text', () => {
 })
 
 describe('every metric', () => {
-  const documented = (): Map<string, string> => {
-    const text = readFileSync(join(__dirname, '../../../../../docs/metrics.md'), 'utf8')
-    return new Map([...text.matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, name, type]) => [name!, type!]))
-  }
-
   let ofServer: readonly MetricFamily[]
   let all: readonly Omit<MetricFamily, 'samples'>[]
   beforeAll(async () => {
@@ -85,8 +78,16 @@ describe('every metric', () => {
     all = [...new Map([...ofServer, ...STANDALONE_AGENT_METRICS].map((metric) => [metric.name, metric])).values()]
   })
 
-  test('every metric is in docs/metrics.md with its type, and the page has no others', () => {
-    expect(documented()).toEqual(new Map(all.map(({ name, type }) => [name, type])))
+  test('the samples of a metric have the labels that it declares for the manual', async () => {
+    const server = await openFixture()
+    const metrics = server.metrics.collect()
+    const text = await printMetrics(metrics).finally(() => server.close())
+    const labelsOf = (name) => new RegExp(`^${name}(?:_count)?[{ ].*`, 'm').exec(text)?.[0].match(/\w+(?==")/g) ?? []
+    const sampled = metrics.filter(({ name }) => text.includes(`# TYPE ${name} `))
+    expect(sampled.length).toBeGreaterThan(40)
+    expect(sampled.map(({ name }) => [name, labelsOf(name)])).toEqual(
+      sampled.map(({ name, labelNames = [] }) => [name, labelNames]),
+    )
   })
 
   test('every metric has a name as Prometheus wants it, once', () => {

@@ -4,6 +4,8 @@ import type { Clock } from '@windrose/system'
 export interface MetricFamily {
   readonly name: string
   readonly type: 'counter' | 'gauge' | 'histogram'
+  /** The labels of its samples, without `le`. Only the manual shows them. */
+  readonly labelNames?: readonly string[]
   readonly help: string
   /**
    * The samples. If there are many, each is created only when it is read. Octets are already printed lines; they may be empty.

@@ -7,19 +7,22 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   {
     name: 'windrose_agent_targets',
     type: 'gauge',
-    help: 'Targets probed by this process, by check.',
+    labelNames: ['check'],
+    help: 'Addresses that this process probes, by check.',
     collect: ({ checks }) => checks.map(({ name, targets }) => ({ labels: { check: name }, value: targets })),
   },
   {
     name: 'windrose_agent_probes_running',
     type: 'gauge',
+    labelNames: ['check'],
     help: 'Probes in progress, by check.',
     collect: ({ checks }) => checks.map(({ name, running }) => ({ labels: { check: name }, value: running })),
   },
   {
     name: 'windrose_agent_probes_total',
     type: 'counter',
-    help: 'Finished probes, by check and outcome.',
+    labelNames: ['check', 'outcome'],
+    help: 'Finished probes, by check and outcome: success, failure or inconclusive. A probe is inconclusive if this process itself had a problem.',
     collect: ({ checks }) =>
       checks.flatMap(({ name, results }) =>
         Object.entries(results).map(([outcome, value]) => ({ labels: { check: name, outcome }, value })),
@@ -28,7 +31,8 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   {
     name: 'windrose_agent_probes_skipped_total',
     type: 'counter',
-    help: 'Scheduled probes that were skipped, by check and reason.',
+    labelNames: ['check', 'reason'],
+    help: 'Scheduled probes that were skipped, by check and reason: still_running, too_many_running, max_concurrent or max_rate.',
     collect: ({ checks }) =>
       checks.flatMap(({ name, skipped }) =>
         Object.entries(skipped).map(([reason, value]) => ({ labels: { check: name, reason }, value })),
@@ -37,6 +41,7 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   {
     name: 'windrose_agent_probe_duration_seconds',
     type: 'histogram',
+    labelNames: ['type'],
     help: 'Duration of probes that succeeded or failed, by type of check.',
     collect: ({ durations }) => durations.flatMap(({ type, ...counts }) => histogram({ type }, counts)),
   },

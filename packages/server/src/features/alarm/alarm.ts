@@ -117,7 +117,8 @@ const ALARM_METRICS: readonly Metric<Readings>[] = [
   {
     name: 'windrose_service_failing_answers_ratio',
     type: 'gauge',
-    help: 'Fraction of the answers of a service without an address passing its probes, averaged over its client classes.',
+    labelNames: ['service'],
+    help: 'Fraction of the answers of a service that have only failing addresses, or are empty because all endpoints are down. Each client class and address family counts equally.',
     collect: ({ all }) => [...all].map(([service, { failingShare }]) => ({ labels: { service }, value: failingShare })),
   },
 ]

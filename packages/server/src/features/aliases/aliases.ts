@@ -70,6 +70,7 @@ const ALIAS_METRICS: readonly Metric<AliasResolver>[] = [
   {
     name: 'windrose_alias_addresses',
     type: 'gauge',
+    labelNames: ['name'],
     help: 'Addresses of an alias at its last resolution; 0 before the first.',
     collect: (aliases) =>
       aliases.states.map(({ name, addresses }) => ({
@@ -80,6 +81,7 @@ const ALIAS_METRICS: readonly Metric<AliasResolver>[] = [
   {
     name: 'windrose_alias_resolved_timestamp_seconds',
     type: 'gauge',
+    labelNames: ['name'],
     help: 'Unix time of the last resolution of an alias; 0 before the first.',
     collect: (aliases) =>
       aliases.states.map(({ name, resolvedAt }) => ({ labels: { name }, value: resolvedAt / 1000 })),
@@ -87,6 +89,7 @@ const ALIAS_METRICS: readonly Metric<AliasResolver>[] = [
   {
     name: 'windrose_alias_failing',
     type: 'gauge',
+    labelNames: ['name'],
     help: '1 while an alias cannot be resolved. Answers use its last addresses or, if it has none, the other endpoints of the service.',
     collect: (aliases) =>
       aliases.states.map(({ name, failure }) => ({ labels: { name }, value: failure === '' ? 0 : 1 })),

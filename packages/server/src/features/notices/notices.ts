@@ -79,7 +79,8 @@ const NOTICE_METRICS: readonly Metric<Notifier>[] = [
   {
     name: 'windrose_notifications_total',
     type: 'counter',
-    help: 'Attempts to send a notification, by result.',
+    labelNames: ['result'],
+    help: 'Attempts to send a notification, by result: sent or failed. The repeats of open alerts to Alertmanager count only if they fail.',
     collect: ({ counts }) => Object.entries(counts).map(([result, value]) => ({ labels: { result }, value })),
   },
 ]

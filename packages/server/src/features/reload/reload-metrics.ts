@@ -6,13 +6,15 @@ export const RELOAD_METRICS: readonly Metric<{ readonly served: Served; readonly
   {
     name: 'windrose_config_info',
     type: 'gauge',
+    labelNames: ['revision'],
     help: 'Always 1; labelled with the configuration revision in use.',
     collect: ({ served }) => [{ labels: { revision: served.current.compiled.configuration.revision }, value: 1 }],
   },
   {
     name: 'windrose_config_reloads_total',
     type: 'counter',
-    help: 'Reloads of the configuration, by result.',
+    labelNames: ['result'],
+    help: 'Reloads of the configuration, by result: success or failure.',
     collect: ({ loadStatus }) =>
       Object.entries(loadStatus.counts.config).map(([result, value]) => ({ labels: { result }, value })),
   },
@@ -37,6 +39,7 @@ export const RELOAD_METRICS: readonly Metric<{ readonly served: Served; readonly
   {
     name: 'windrose_geo_database_build_timestamp_seconds',
     type: 'gauge',
+    labelNames: ['file', 'type'],
     help: 'Unix time at which a geo database was built.',
     collect: ({ served }) =>
       served.current.compiled.geography.databases.map(({ file, type, builtAt }) => ({
@@ -47,7 +50,8 @@ export const RELOAD_METRICS: readonly Metric<{ readonly served: Served; readonly
   {
     name: 'windrose_geo_reloads_total',
     type: 'counter',
-    help: 'Reloads of changed geo databases, by result.',
+    labelNames: ['result'],
+    help: 'Reloads of changed geo databases, by result: success or failure.',
     collect: ({ loadStatus }) =>
       Object.entries(loadStatus.counts.geo).map(([result, value]) => ({ labels: { result }, value })),
   },

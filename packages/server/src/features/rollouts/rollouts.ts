@@ -46,7 +46,7 @@ const ROLLOUT_METRICS: readonly Metric<RolloutDriver>[] = [
   {
     name: 'windrose_rollout_generation',
     type: 'gauge',
-    help: 'Generation of the last rollout that is done; 0 before the first.',
+    help: 'Number of the last completed rollout. It rises with each rollout, and is 0 before the first.',
     collect: (rollouts) => [{ labels: {}, value: headOf(rollouts.ledger)?.generation ?? 0 }],
   },
   {

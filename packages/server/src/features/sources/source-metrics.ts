@@ -8,13 +8,15 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
   {
     name: 'windrose_source_endpoints',
     type: 'gauge',
-    help: 'Endpoints that sources list, including held ones.',
+    labelNames: ['site', 'kind'],
+    help: 'Endpoints that sources list, including held ones, by site and kind of source: api, endpoint, file, srv or update.',
     collect: (server) => sumLists(server, (state) => state.listed.length + answeredOf(state).length),
   },
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
-    help: 'Healthy endpoints that their source no longer lists, kept for a grace period or as a last resort.',
+    labelNames: ['site', 'kind'],
+    help: 'Endpoints that their source no longer lists, but that stay in the answers for a while.',
     collect: (server) => sumLists(server, (state) => answeredOf(state).length),
   },
 ]

@@ -24,7 +24,11 @@ type TrafficMetric = Metric<Pick<Server, 'answering'> & { readonly answerTimes: 
 /** Queries by what they ask for, and the time to answer them. */
 export const TRAFFIC_METRICS: readonly TrafficMetric[] = [
   byLabel('zone', 'zones', 'Queries by zone; a zone appears with its first query.'),
-  byLabel('service', 'services', 'Queries by the service that steered them; a service appears with its first query.'),
+  byLabel(
+    'service',
+    'services',
+    'Queries by the first service that steered them; a service appears with its first query.',
+  ),
   byLabel('type', 'types', 'Queries by record type; types without a name count as "other".'),
   {
     name: 'windrose_dns_answer_duration_seconds',
@@ -45,6 +49,7 @@ function byLabel(label: string, list: 'zones' | 'services' | 'types', help: stri
   return {
     name: `windrose_dns_${label}_queries_total`,
     type: 'counter',
+    labelNames: [label],
     help,
     collect: ({ answering }) =>
       [...(answering.current?.questions()[list] ?? [])].map(([key, value]) => ({

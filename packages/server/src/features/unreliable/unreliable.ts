@@ -197,6 +197,7 @@ const UNRELIABLE_METRICS: readonly Metric<Fleet>[] = [
   {
     name: 'windrose_pool_unreliable_ratio',
     type: 'gauge',
+    labelNames: ['service', 'site'],
     help: 'Fraction of failed probes of an unreliable pool. Other pools have no sample.',
     collect: (fleet) =>
       listPools(fleet).flatMap(({ name, percent, isEarly }) =>

@@ -18,6 +18,7 @@ const UPDATE_METRICS: readonly Metric<Pick<Server, 'answering'> & { readonly upd
   {
     name: 'windrose_dns_updates_total',
     type: 'counter',
+    labelNames: ['result'],
     help: 'DNS UPDATE messages by result: applied, refused, or rejected unread (no valid TSIG, or too many at once).',
     collect: ({ updates, answering }) => {
       const threads = answering.current?.threads() ?? []

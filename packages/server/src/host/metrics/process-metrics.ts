@@ -15,13 +15,15 @@ export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
   {
     name: 'windrose_build_info',
     type: 'gauge',
+    labelNames: ['version', 'commit', 'node'],
     help: 'Always 1; labelled with the version and commit of windrose and the version of Node.',
     collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
   },
   {
     name: 'windrose_event_loop_lag_seconds',
     type: 'gauge',
-    help: 'Maximum event loop lag in seconds over the last 10 to 20 seconds.',
+    labelNames: ['thread'],
+    help: 'Maximum event loop lag of the main thread in seconds over the last 10 to 20 seconds. It may be up to 0.1 s too low.',
     collect: ({ loopLag }) => [{ labels: { thread: 'main' }, value: loopLag.maxSeconds() }],
   },
   {

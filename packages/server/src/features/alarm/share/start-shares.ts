@@ -33,7 +33,8 @@ const SHARE_METRICS: readonly Metric<() => Shares['recent']>[] = [
   {
     name: 'windrose_service_failed_requests_ratio',
     type: 'gauge',
-    help: 'Fraction of the requests to a service failing at their first address in the last minute, estimated for new connections from probes.',
+    labelNames: ['service'],
+    help: 'Error rate of a service in about the last minute, from 0 to 1: an estimate from probes, for new connections. A service without check results has no sample.',
     collect: (read) => read().map(([service, share]) => ({ labels: { service }, value: Number(share.toFixed(5)) })),
   },
 ]
