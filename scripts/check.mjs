@@ -5,4 +5,5 @@ import './build.mjs'
 
 runInstalled('@biomejs/biome/bin/biome', ['check', '.'])
 await installGenerator()
-for (const project of ['scripts', 'scripts/manual']) runInstalled('typescript/bin/tsc', ['-p', project])
+for (const project of ['scripts', 'scripts/manual', 'scripts/reference'])
+  runInstalled('typescript/bin/tsc', ['-p', project])

@@ -106,7 +106,7 @@ describe('plans of the configurations in the documents', () => {
   const database = composeMmdb({ databaseType: 'made', buildEpoch: 1, ipVersion: 6, recordSize: 24, entries })
   const configurations = DOCUMENTS.flatMap((document) =>
     blocksOf(document)
-      .filter(({ info, text }) => info === 'yaml' && !text.includes('\n---\n'))
+      .filter(({ info, text }) => /^yaml( not-run=outside)?$/.test(info) && !text.includes('\n---\n'))
       .filter(({ text }) => text.startsWith('# windrose.yaml') || !INCOMPLETE.test(text))
       .map(({ text }, index) => ({ document, number: index + 1, text, settings: parse(text, { merge: true }) }))
       .filter(({ settings }) => Object.keys(settings).every((key) => key in SCHEMA.properties || key.startsWith('x-'))),
@@ -200,9 +200,11 @@ test.each(readdirSync(join(ROOT, 'docs/how-to')))(
       ])
       return
     }
-    expect(readSteps(name)).not.toEqual([])
+    // That page only leads to the notes, and one of these has commands.
+    const page = name === 'upgrade-from-older-releases' ? '../upgrades/from-0.2.0' : name
+    expect(readSteps(page)).not.toEqual([])
     expect(readFileSync(join(ROOT, `test/manual/${name}.test.ts`), 'utf8')).toMatch(
-      new RegExp(`testHowTo\\(\\s*'${name}'`),
+      new RegExp(`testHowTo\\(\\s*'${page}'`),
     )
   },
 )
@@ -250,23 +252,6 @@ describe('the command', () => {
     const mentioned = [...text.matchAll(/(?<![\w-])--[a-z][a-z-]*/g)].map(([option]) => option)
     expect(mentioned).toContain('--live')
     expect(mentioned.filter((option) => option !== '--help' && !options.has(option))).toEqual([])
-  })
-
-  test('docs/cli.md has a row for every option, in the section of its verb', () => {
-    const [start = '', ...sections] = readFileSync(join(ROOT, 'docs/cli.md'), 'utf8').split(/^#{2,3} (?=windrose )/m)
-    const rowsOf = (text = ''): string[] => [...text.matchAll(/^\| `(-[^`]+)` \| ./gm)].map(([, flags]) => flags!)
-    const nameOf = (command: Command): string => (command.parent ? `${nameOf(command.parent)} ` : '') + command.name()
-    for (const command of allCommands(program).slice(1)) {
-      const verb = nameOf(command)
-      const flags = command.options.map((option) => option.flags.replaceAll('|', '\\|'))
-      const section = sections.find((text) => text.startsWith(`${verb}\n`)) ?? ''
-      // Options of many verbs have their row at the start. A section names them, except those that reach a server.
-      const named: string[] = section.match(/(?<=^Takes .*)--[a-z]+/gm) ?? []
-      if (flags.includes('--api <url>')) named.push('--api', '--token-file', '--ca-file')
-      const common = named.map((long) => rowsOf(start).find((row) => row.split(' ').includes(long)))
-      const rows = [...common, ...rowsOf(section)]
-      expect({ verb, options: rows.sort() }).toEqual({ verb, options: flags.sort() })
-    }
   })
 
   test('the command has every verb that the documents mention', () => {

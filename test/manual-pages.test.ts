@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
+import { BLOCK } from '../scripts/reference/blocks.ts'
 import { ROOT } from './source-files.ts'
 import { evaluate } from './support/scripts.ts'
 
@@ -19,11 +20,42 @@ function writeRepository(files: Record<string, string>): string {
   return root
 }
 
+/** The text files below a folder, without tests and without what is installed or built. */
+function listShipped(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
+    if (/^(node_modules|dist)$|\.test\.|\.png$/.test(entry.name)) return []
+    return entry.isDirectory() ? listShipped(join(folder, entry.name)) : join(folder, entry.name)
+  })
+}
+
 const collect = (root: string, part: 'pages' | 'errors') =>
   JSON.parse(evaluate(['manual/pages'], `[...collectPages(${JSON.stringify(root)}).${part}]`).stdout)
 
 test('every link of the manual leads to a file and a heading, and every page can be reached', () => {
   expect(collect(ROOT, 'errors')).toEqual([])
+})
+
+test('every link that a release has printed, or that the source prints now, leads to a page and its section', () => {
+  const read = (file) => readFileSync(join(ROOT, file), 'utf8')
+  const sources = ['packages', 'deploy'].flatMap((folder) => listShipped(folder)).map(read)
+  const links = new Set(
+    [read('test/releases/printed-links.txt'), ...sources].join().match(/(?<![\w/-])docs\/[\w/.-]+\.md(#[\w-]+)?/g),
+  )
+  const root = writeRepository({ 'README.md': [...links].map((link) => `[a](${link})`).join('\n') })
+  cpSync(join(ROOT, 'docs'), join(root, 'docs'), { recursive: true })
+  expect(links.size).toBeGreaterThan(60)
+  expect(collect(root, 'errors').filter((error) => error.startsWith('README.md'))).toEqual([])
+})
+
+test('the manual, its first week and the README keep to their numbers of words', () => {
+  const count = (files) =>
+    files.flatMap((file) => readFileSync(join(ROOT, file), 'utf8').replace(BLOCK, '').match(/\S+/g)).length
+  const manual = listShipped('docs').filter((file) => /^docs\/(how-to\/)?(?!architecture)[^/]+\.md$/.test(file))
+  const week = readFileSync(join(ROOT, 'docs/README.md'), 'utf8').match(/(?<=^\d+\. \[.+?\]\()[^)]+/gm)
+  expect([manual.length > 60, week.length]).toEqual([true, 10])
+  expect(count(manual)).toBeLessThanOrEqual(90_000)
+  expect(count(week.map((file) => `docs/${file}`))).toBeLessThanOrEqual(9500)
+  expect(count(['README.md'])).toBeLessThanOrEqual(900)
 })
 
 test('a broken link or an unreachable page fails the build, which names the file and the line', () => {

@@ -8,11 +8,14 @@ import { ROOT } from './source-files.ts'
 
 const GUIDE = read('docs/how-to/troubleshooting.md')
 
-/** The sections whose heading is a kind or the name of an alert. */
+/** The sections whose heading is a kind. */
 const SECTIONS = GUIDE.split(/^(?=#{1,3} )/m).flatMap((text) => {
   const name = /^### `(\w+)`\n/.exec(text)?.[1]
   return name === undefined ? [] : { name, text }
 })
+
+/** The alerts that belong to no kind have a row: the name with its anchor, what to do, and when it clears. */
+const ROWS = GUIDE.match(/(?<=^\| <a id="\w+"><\/a>`)\w+(?=` \| .+ \| .+ \|$)/gm)
 
 /** Causes have no list in the source. */
 const CAUSES = read('packages/server/src/features/status/find-causes.ts').match(/(?<=^ +kind: ')\w+/gm) ?? []
@@ -25,11 +28,11 @@ const RULES: readonly string[] = parse(read('deploy/prometheus/windrose.rules.ym
 const ALERTS = [...RULES, ...[...SENT, 'test'].map(alertnameOf)]
 
 test('the troubleshooting guide has one section for each kind of problem, page and cause, and none for other kinds', () => {
-  const names = SECTIONS.map(({ name }) => name).filter((name) => !ALERTS.includes(name))
+  const names = SECTIONS.map(({ name }) => name)
   expect(names.sort()).toEqual([...KINDS].sort())
 })
 
-test('the section of each kind or alert says what to do, and when it clears', () => {
+test('the section of each kind says what to do, and when it clears', () => {
   const lacking = SECTIONS.filter(({ text }) => !/^\*\*What to do:\*\* \S.*^It clears\s\S/ms.test(text))
   expect(lacking.map(({ name }) => name)).toEqual([])
 })
@@ -41,8 +44,8 @@ test('the section of each kind has the alertname that Alertmanager gets for it',
   expect(lacking).toEqual([])
 })
 
-test('each alert has a section of its own, or is listed in the section of its kind', () => {
-  const covered = SECTIONS.flatMap(({ name, text }) => [name, ...alertsOf(text)])
+test('each alert has a row of its own, or is listed in the section of its kind', () => {
+  const covered = [...ROWS, ...SECTIONS.flatMap(({ text }) => alertsOf(text))]
   expect(ALERTS.filter((alert) => !covered.includes(alert))).toEqual([])
 })
 

@@ -18,15 +18,16 @@ export function replaceLinks(text, replace) {
 }
 
 /**
- * The anchors of the headings. A repeated heading gets a number.
+ * The anchors of the headings. A repeated heading gets a number. An `<a id>` keeps the anchor of a former heading.
  * @param {string} text
  */
 export function anchorsOf(text) {
   const slugs = (text.replace(BLOCKS, '').match(/(?<=^#+ ).+/gm) ?? []).map(slugOf)
-  return slugs.map((slug, i) => {
+  const numbered = slugs.map((slug, i) => {
     const repeats = slugs.slice(0, i).filter((earlier) => earlier === slug).length
     return repeats === 0 ? slug : `${slug}-${repeats}`
   })
+  return [...numbered, ...(text.match(/(?<=<a id=")[\w-]+(?="><\/a>)/g) ?? [])]
 }
 
 /**

@@ -63,8 +63,10 @@ export async function writeDebianPackage(folder, out, { version, date, processor
   for (const [shell, path] of Object.entries(COMPLETIONS)) {
     await place(path, execFileSync(process.execPath, [join(program, 'bin/windrose.js'), 'completion', shell]))
   }
-  for (const { document, ...page } of PAGES) {
-    const markdown = await readFile(join(ROOT, document), 'utf8')
+  for (const { documents, ...page } of PAGES) {
+    const markdown = (await Promise.all(documents.map((name) => readFile(join(ROOT, `docs/${name}.md`), 'utf8')))).join(
+      '\n',
+    )
     const text = manPage(markdown, { ...page, version, date })
     await place(`usr/share/man/man${page.section}/${page.name}.${page.section}.gz`, gzipSync(text, { level: 9 }))
   }
@@ -119,25 +121,25 @@ const PAGES = [
   {
     name: 'windrose',
     section: 1,
-    document: 'docs/cli.md',
+    documents: ['cli'],
     summary: 'authoritative DNS server that balances load between data centres',
   },
   {
     name: 'windrose.yaml',
     section: 5,
-    document: 'docs/configuration.md',
+    documents: ['configuration', 'services', 'zones', 'sources', 'server'],
     summary: 'configuration of the windrose name server',
   },
   {
     name: 'windrose-configuration-keys',
     section: 5,
-    document: 'docs/configuration-keys.md',
+    documents: ['configuration-keys'],
     summary: 'every key in the configuration of the windrose name server',
   },
   {
     name: 'windrose-checks',
     section: 5,
-    document: 'docs/checks.md',
+    documents: ['checks'],
     summary: 'checks in the configuration of the windrose name server',
   },
 ]

@@ -3,7 +3,7 @@
 /** One page in man(7) from a document in Markdown. `date` is seconds since 1970. */
 export function manPage(markdown, { name, section, summary, version, date }) {
   const day = new Date(date * 1000).toISOString().slice(0, 10)
-  const [, ...body] = markdown.split('\n')
+  const [, ...body] = markdown.replace(/^<!--.*-->\n\n?|<a id="[\w-]+"><\/a>/gm, '').split('\n')
   return [
     `.TH ${name.toUpperCase()} ${section} ${day} "windrose ${version}"`,
     '.SH NAME',
@@ -19,7 +19,7 @@ function blocks(lines) {
   for (let i = 0; i < lines.length; i++) {
     const line = lines[i]
     const heading = /^(#+) (.*)/.exec(line)
-    if (heading !== null) out.push(`${heading[1].length === 2 ? '.SH' : '.SS'} "${text(heading[2])}"`)
+    if (heading !== null) out.push(`${heading[1].length <= 2 ? '.SH' : '.SS'} "${text(heading[2])}"`)
     else if (/^\s*```/.test(line)) {
       const end = lines.findIndex((later, at) => at > i && /^\s*```/.test(later))
       out.push('.PP', '.RS 4', '.nf', ...lines.slice(i + 1, end).map(verbatim), '.fi', '.RE', '.PP')

@@ -129,10 +129,10 @@ test('the first result answers the questions of a new operator, as keywords or a
     'troubleshooting.html#a-drain-is-stuck': ['stuck drain', "The drain won't go away"],
     'report-availability.html#report': ['uptime report', 'Where are the monthly SLA numbers?'],
     'deploy-without-errors.html#deploy-during': ['deploy with a dead server'],
-    'configuration.html#add-a-zone': ['second zone'],
-    'configuration.html#change-the-ttl': ['TTL'],
-    'configuration.html#sticky-sessions': ['persistence', 'Keep a user on the same backend'],
-    'configuration.html#when-all-endpoints-are-down': ['sorry page'],
+    'zones.html#add-a-zone': ['second zone'],
+    'services.html#change-the-ttl': ['TTL'],
+    'services.html#sticky-sessions': ['persistence', 'Keep a user on the same backend'],
+    'services.html#when-all-endpoints-are-down': ['sorry page'],
     'ports.html#ports': ['ports', 'Which ports must I open?'],
   }
   const missed = []
@@ -144,6 +144,12 @@ test('the first result answers the questions of a new operator, as keywords or a
   }
   expect(missed).toEqual([])
 }, 600_000)
+
+test('the search does not find the notes on old upgrades, and finds an alert in its table', async () => {
+  await openPlainSearch()
+  expect((await search('watchdog')).filter((link) => link.includes('/upgrades/'))).toEqual([])
+  expect((await search('WindroseThreadsCrash'))[0]).toContain('troubleshooting.html#other-alerts')
+})
 
 test('the navigation begins with the first week, and the other groups are closed', async () => {
   await open('docs/concepts.html')

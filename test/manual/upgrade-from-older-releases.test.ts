@@ -29,7 +29,7 @@ async function startEarlierFleet(lab: Lab): Promise<void> {
 }
 
 testHowTo(
-  'upgrade-from-older-releases',
+  '../upgrades/from-0.2.0',
   async (lab, page) => {
     const operator = lab.on('operator')
     await startEarlierFleet(lab)

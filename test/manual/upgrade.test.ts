@@ -45,6 +45,7 @@ async function goBack(lab: Lab, page: Reader, earlier: string): Promise<void> {
 }
 
 describe.each([
+  ['0.6.0', '749c1a34'],
   ['0.5.0', '937e9205'],
   ['0.4.0', '7faabb54'],
 ])('from %s and back', (earlier, commit) => {

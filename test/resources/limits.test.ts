@@ -44,10 +44,10 @@ const INPUTS = {
     args: ['drain', 'p', '--reason', 'x', '--api', 'http://127.0.0.1:1', '--token-file', 'token'],
     token: padded(n),
   }),
-  'octets of a name': (n) => zone(`${`${'a'.repeat(63)}.`.repeat(3)}${'a'.repeat(n - 201)} A 192.0.2.1`),
-  'octets of a label': (n) => zone(`${'a'.repeat(n)} A 192.0.2.1`),
-  'octets of one string in a TXT record': (n) => zone(`a TXT "${'a'.repeat(n)}"`),
-  'octets of the data of a record': (n) => zone(`a TXT ${list(n / 256, () => `"${'a'.repeat(255)}"`, ' ')}`),
+  'bytes of a name': (n) => zone(`${`${'a'.repeat(63)}.`.repeat(3)}${'a'.repeat(n - 201)} A 192.0.2.1`),
+  'bytes of a label': (n) => zone(`${'a'.repeat(n)} A 192.0.2.1`),
+  'bytes of one string in a TXT record': (n) => zone(`a TXT "${'a'.repeat(n)}"`),
+  'bytes of the data of a record': (n) => zone(`a TXT ${list(n / 256, () => `"${'a'.repeat(255)}"`, ' ')}`),
   'addresses in an answer': (n) => yaml(SERVICE.replace('policy', `answers: ${n}, policy`)),
   'weight of an endpoint': (n) => yaml(SERVICE.replace('192.0.2.1', `{ address: 192.0.2.1, weight: ${n} }`)),
   'services that are nested in one service': (n) =>
@@ -62,7 +62,7 @@ const INPUTS = {
   '`geo.preferred_sites`': (n) => yaml(`geo: { preferred_sites: ${n} }`),
 }
 
-const page = readFileSync(join(ROOT, 'docs/limits.md'), 'utf8').split('## A running server')[0]
+const page = readFileSync(join(ROOT, 'docs/limits.md'), 'utf8').split(/^## (?:Files|A running server)$/m)[1]
 const ROWS = [...page.matchAll(/^\| (.+) \| ([\d,]+)(?: ([KM])iB)? \|$/gm)].map(([, what, digits, unit]) => ({
   what,
   stated: Number(digits.replaceAll(',', '')),

@@ -15,7 +15,7 @@ test('the table has the share of judged samples, also during faults, and the exc
   ])
 })
 
-const promises = readFileSync('docs/promises.md', 'utf8')
+const promises = readFileSync('docs/specification/promises.md', 'utf8')
 /** A promise is a heading, and an exception is an item of a list. */
 const PROMISE = /(?<=^### )[A-Z]\d+(?=: \S)/gm
 const EXCEPTION = /(?<=^\* \*\*)E[A-Z]\d+(?=\.\*\*)/gm
@@ -30,19 +30,19 @@ const judges = readdirSync(join(__dirname, 'subjects'), { recursive: true })
   .join('\n')
 const ID = /\bE?[HCSRAT]\d+\b/g
 
-test('docs/promises.md defines each promise and exception that a judge names, exactly once', () => {
+test('docs/specification/promises.md defines each promise and exception that a judge names, exactly once', () => {
   const named = judges.match(ID)
   expect(named).toContain('S1')
   expect([...new Set(named)].filter((id) => !defined.includes(id))).toEqual([])
   expect(defined).toEqual([...new Set(defined)])
 })
 
-test('every exception in docs/promises.md stands under a promise', () => {
+test('every exception in docs/specification/promises.md stands under a promise', () => {
   const boldIds = promises.match(/(?<=\*\*)[A-Z]+\d+\b/g)
   expect(sections.flatMap(({ exceptions }) => exceptions)).toEqual(boldIds)
 })
 
-test('a link to an id in docs/promises.md leads to the section that defines it', () => {
+test('a link to an id in docs/specification/promises.md leads to the section that defines it', () => {
   const homeOf = (id) => sections.find(({ promise, exceptions }) => [promise, ...exceptions].includes(id))?.promise
   const links = [...promises.matchAll(/\[([A-Z]+\d+)\]\(#(\w+)/g)]
   expect(links).not.toEqual([])

@@ -16,7 +16,7 @@ import { printLayout } from './world/layout.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
 
-Plays the history of one seed, or searches the seeds from there on. Prints how often each promise of docs/promises.md
+Plays the history of one seed, or searches the seeds from there on. Prints how often each promise of docs/specification/promises.md
 was judged and excused. Exits with 1 if one breaks.
 
   --seed NUMBER      default: by the time of day

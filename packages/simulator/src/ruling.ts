@@ -1,6 +1,6 @@
 type Group = 'A' | 'C' | 'H' | 'R' | 'S' | 'T'
 
-/** The id of an exception in docs/promises.md. A test holds the judges to that page. */
+/** The id of an exception in docs/specification/promises.md. A test holds the judges to that page. */
 export type Exception = `E${Group}${number}`
 
 /** The id of a promise. Words may follow it, for a line of its own in the table of a search: `R2 outcome`. */

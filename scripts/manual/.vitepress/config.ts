@@ -60,7 +60,8 @@ function readSidebar(): DefaultTheme.SidebarItem[] {
 
 /** Vue would evaluate double braces and tags such as `<HOST>`, so both stay text. A block of Mermaid becomes a diagram. */
 function renderPlainMarkdown({ renderer: { rules }, utils }: MarkdownRenderer): void {
-  rules.html_inline = rules.html_block = (tokens, i) => tokens[i]!.content.replace(/<(?!br>|!--)/g, '&lt;')
+  rules.html_inline = rules.html_block = (tokens, i) =>
+    tokens[i]!.content.replace(/<(?!br>|!--|a id="[\w-]+">|\/a>)/g, '&lt;')
   for (const name of ['text', 'code_inline', 'html_block']) {
     const render = rules[name]!
     rules[name] = (...args) => render(...args).replaceAll('{{', '&#123;&#123;')

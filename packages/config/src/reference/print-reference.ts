@@ -16,28 +16,6 @@ export interface Restart {
 const LINE_MAX = 140
 const TEAM = 'team file: '
 
-const OPENING = `# Configuration keys
-
-This page lists every key of \`windrose.yaml\` and of a team's file. [Configuration](configuration.md) and [Checks](checks.md) explain
-how the keys work together, with examples.
-
-In the headings below, \`*\` stands for a name that you choose. For example, \`sites.*.at\` is the key \`at\` of any site. \`[]\` stands for
-an item of a list, so \`notify[].url\` is the key \`url\` of any item in the list \`notify\`.
-
-The page is generated from the schema. To change it, edit the schema, build, and run \`packages/config/scripts/write-json-schema.mjs\`.`
-
-const CHANGES = `## How a change takes effect
-
-A *fleet setting* is the same on all servers. A *machine setting* comes from the local configuration of each server.
-
-| a change needs | what you do |
-|---|---|
-| apply | Run [\`windrose apply\`](how-to/apply-a-change.md) once. If you do not use \`apply\`, edit the file on each server and reload. |
-| reload | Edit the local configuration of the server, and run \`windrose reload\` there. |
-| restart | Edit the local configuration of the server, and run \`systemctl restart windrose\` there. |
-
-If a changed key needs a restart, \`windrose reload\` and \`windrose status\` report that.`
-
 /** What the mappings with a title are, since no key describes them. */
 const TITLED: Readonly<Record<string, string>> = {
   step: 'One step of a [`policy`](#servicespolicy), with options. Set exactly one of the keys `geo`, `failover`, `nearest` and `latency`.',
@@ -46,46 +24,52 @@ const TITLED: Readonly<Record<string, string>> = {
     'An endpoint with options, in [a pool](#servicespools). For an endpoint without options, write only its address.',
 }
 
-/** The text of docs/configuration-keys.md. Throws if a key has no default and is not required. */
+/** The generated part of docs/configuration-keys.md. Throws if a key has no default and is not required. */
 export function printReference(restarts: readonly Restart[]): string {
   const root = jsonSchemaOf(configurationSchema)
   const keys = listKeys(root)
   const sections = [...new Set(keys.map(({ section }) => section))]
+  // A key states how a change takes effect only if that differs from the nearest key above it.
+  const changeOf = (key: ListedKey): string | undefined => {
+    const above = keys.filter(({ way }) => way.length < key.way.length && way.every((step, i) => step === key.way[i]))
+    const [own, parent] = [printChange(key, restarts), above.at(-1)]
+    return parent !== undefined && printChange(parent, restarts) === own ? undefined : own
+  }
   const blocks = [
-    OPENING,
     wrap(`Sections: ${sections.map((name) => link(name)).join(', ')}, and [a team's file](#a-teams-file).`),
     '## Types',
     'A range such as "from 1 to 100" includes both ends. If a type lists words such as `udp` or `tcp`, write one of those words.',
     table(['type', 'how it is written'], Object.entries(TYPES)),
-    CHANGES,
     ...sections.flatMap((section) => [
       ...(section in root.properties! ? [] : [`## \`${section}\``, TITLED[section]!]),
       ...keys
         .filter((key) => key.section === section)
         .flatMap((key) => [
           `${key.path === section ? '##' : '###'} \`${key.path}\``,
-          ...printKey(key, root, printChange(key, restarts)),
+          ...printKey(key, root, changeOf(key)),
           ...(key.path === 'checks' ? printCheckTypes(keys) : []),
         ]),
     ]),
     ...printTeamFile(keys),
   ]
-  return `${blocks.join('\n\n')}\n`
+  return blocks.join('\n\n')
 }
 
-function printKey(key: ListedKey, root: JsonSchema, change: string): readonly string[] {
+function printKey(key: ListedKey, root: JsonSchema, change?: string): readonly string[] {
   const { path, node, meaning, defaultText, isRequired, checkTypes, neededBy } = key
   if (!isRequired && defaultText === undefined)
     throw new Error(`${path} is optional and has no default: end its description with "Default: none." or the default`)
-  const needed = neededBy.length === 0 ? '' : `. Required for ${printWords(neededBy)}`
+  const needed = neededBy.length === 0 ? '' : `Required for ${printWords(neededBy)}`
   const facts = [
     `Type: ${printType(node, root)}`,
-    isRequired ? 'Required' : `Default: ${defaultText}${needed}`,
-    ...(checkTypes === undefined
-      ? []
-      : [`Types of check: ${isCommon(key) ? 'all but `push`' : printWords(checkTypes)}`]),
+    isRequired
+      ? 'Required'
+      : defaultText === 'none'
+        ? needed
+        : [`Default: ${defaultText}`, needed].filter(Boolean).join('. '),
+    checkTypes && `Types of check: ${isCommon(key) ? 'all but `push`' : printWords(checkTypes)}`,
     change,
-  ]
+  ].filter(Boolean)
   const linked = meaning.replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, '[$1]($1)')
   return [wrap(linked), facts.map((fact) => wrap(`* ${fact}`, '  ')).join('\n')]
 }
@@ -135,17 +119,16 @@ function printTeamFile(platform: readonly ListedKey[]): readonly string[] {
   const isShared = ({ path, node }: ListedKey): boolean =>
     JSON.stringify(platform.find((key) => key.path === path)?.node) === JSON.stringify(node)
   const shared = keys.filter((key) => key.way.length === 1 && isShared(key))
-  const change = 'Fleet setting that the team owns. A change needs: apply with `--team`'
   return [
     "## A team's file",
-    "A [team](how-to/teams.md) applies a file of its own. The file may use only what the team's [grant](#teams) allows, and must stay\nwithin the [limits of a team](limits.md#teams).",
+    "A [team](how-to/teams.md) applies a file of its own. The file may use only what the team's [grant](#teams) allows, and must stay\nwithin the [limits of a team](limits.md#teams). A change needs `windrose apply` with `--team`.",
     ...keys
       .filter((key) => shared.includes(key) || !shared.some(({ path }) => path === key.way[0]))
       .flatMap((key) => {
         const same = shared.includes(key)
           ? ` A team writes this section with the same keys as the platform: see ${link(key.path)}.`
           : ''
-        return [`### ${TEAM}\`${key.path}\``, ...printKey({ ...key, meaning: key.meaning + same }, root, change)]
+        return [`### ${TEAM}\`${key.path}\``, ...printKey({ ...key, meaning: key.meaning + same }, root)]
       }),
   ]
 }

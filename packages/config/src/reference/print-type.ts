@@ -18,7 +18,7 @@ export const TYPES: Readonly<Record<string, string>> = {
   prefix: 'an IPv4 or IPv6 network, such as `192.0.2.0/24`',
   path: 'a file or folder. A relative path starts at the folder of the configuration file in which you write the path',
   'local file':
-    'a file name without a folder, such as `internal-ca.pem`. The file must be in the folder [`health.local_dir`](configuration.md#files-of-checks)',
+    'a file name without a folder, such as `internal-ca.pem`. The file must be in the folder [`health.local_dir`](checks.md#files-of-checks)',
   coordinates: '`[latitude, longitude]` in degrees, such as `[50.11, 8.68]`. South and west are negative',
   statuses: 'HTTP statuses: a range such as `"200-299"`, or a list such as `[200, "300-308"]`',
   policy:

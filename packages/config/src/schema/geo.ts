@@ -15,7 +15,7 @@ const networkSchema = z.strictObject({
   vantage: nameSchema
     .optional()
     .describe(
-      'The vantage whose checks decide which endpoints are up for the clients in this network. See docs/configuration.md#views. Default: none.',
+      'The vantage whose checks decide which endpoints are up for the clients in this network. See docs/server.md#views. Default: none.',
     ),
   until: timeSchema
     .optional()
@@ -45,7 +45,7 @@ export const geoSchema = z
       .min(1)
       .optional()
       .describe(
-        "The MMDB files and geofeeds that locate clients. windrose searches the files in this order, and uses the first one that contains the client's address. The word `included` means the database that comes with windrose. See docs/configuration.md#geo. Default: `[included]`.",
+        "The MMDB files and geofeeds that locate clients. windrose searches the files in this order, and uses the first one that contains the client's address. The word `included` means the database that comes with windrose. See docs/services.md#geo. Default: `[included]`.",
       ),
     networks: z
       .array(

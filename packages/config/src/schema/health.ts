@@ -60,7 +60,7 @@ export const healthSchema = z
     local_dir: pathSchema
       .optional()
       .describe(
-        'The folder that holds the secrets, certificates and programs that checks use. See docs/configuration.md#files-of-checks. Default: none.',
+        'The folder that holds the secrets, certificates and programs that checks use. See docs/checks.md#files-of-checks. Default: none.',
       ),
     ramp: z
       .union([z.literal(['off', false]), durationBetween(1000, 86_400_000)], {
@@ -69,7 +69,7 @@ export const healthSchema = z
       .prefault('off')
       .transform((ramp) => (typeof ramp === 'number' ? ramp : 0))
       .describe(
-        'The length of the slow start, in which an endpoint gets more clients step by step. A slow start begins when an endpoint recovers, or when a source adds the endpoint. See docs/configuration.md#slow-start.',
+        'The length of the slow start, in which an endpoint gets more clients step by step. A slow start begins when an endpoint recovers, or when a source adds the endpoint. See docs/sources.md#slow-start.',
       ),
     vantages: z
       .record(nameSchema, vantageSchema)

@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { RESTART_RULES } from '@windrose/snapshot/reload/restart-keys'
 import * as z from 'zod'
 import { listKeys } from '../reference/list-keys.ts'
-import { printReference } from '../reference/print-reference.ts'
 import { printType } from '../reference/print-type.ts'
 import { teamFileSchema } from '../teams/team-settings.ts'
 import { listSchemaKeys } from '../testing/schema-keys.ts'
@@ -21,7 +20,7 @@ interface Node {
 }
 
 describe('the JSON Schema', () => {
-  test('the JSON Schema in the repository is current: if not, run node packages/config/scripts/write-json-schema.mjs', () => {
+  test('the JSON Schema in the repository is current: if not, run npm run reference', () => {
     const file = join(__dirname, '../../schema/windrose.schema.json')
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(configurationJsonSchema())
   })
@@ -53,10 +52,6 @@ describe('the reference of the keys', () => {
     listKeys(jsonSchemaOf(schema)).flatMap(({ path, isRequired, defaultText }) =>
       isRequired || defaultText ? [] : path,
     )
-
-  test('docs/configuration-keys.md is current: if not, build and run node packages/config/scripts/write-json-schema.mjs', () => {
-    expect(page).toBe(printReference(RESTART_RULES))
-  })
 
   test('every optional key states its default: end its description with "Default: none." or the default', () => {
     expect([...unstated(configurationSchema), ...unstated(teamFileSchema)]).toEqual([])
@@ -100,8 +95,9 @@ describe('the reference of the keys', () => {
     ['checks.*.tls.ca', 'Types of check: `https`, `tls`, `tcp`'],
     ['checks.*.interval', 'Type: duration from 100ms to 1d\n* Default: `10s`'],
     ['step.nearest.bias', 'integer from -99 to 99'],
-    ['server.query_log.one_in', 'Default: `100`\n* Machine setting. A change needs: reload'],
-    ['server.tcp.idle_timeout', 'Machine setting. A change needs: **restart**'],
+    ['server.query_log', 'Machine setting. A change needs: reload'],
+    ['server.query_log.one_in', 'Default: `100`\n\n'],
+    ['server.tcp', 'Machine setting. A change needs: **restart**'],
     ['health.vantage', 'Machine setting. A change needs: **restart**'],
     ['health.vantages', 'Fleet setting. A change needs: apply\n'],
   ])('the entry of %s says %j', (path, fact) => {

@@ -114,7 +114,7 @@ export const notifySchema = z
       page_after: durationBetween(1000, 300_000)
         .optional()
         .describe(
-          'The time for which a harm must have lasted before the receiver is paged for `site_down` or `pool_unreliable`. Clients move at once all the same. Harms that begin within this time share a page, and the failure of a pool without clients is a ticket. `windrose init` writes `15s`. Default: no wait.',
+          'The time for which a failure must have lasted before the receiver is paged for `site_down` or `pool_unreliable`. Clients still move at once. Failures that begin within this time share a page, and the failure of a pool without clients is a ticket. `windrose init` writes `15s`. Default: no wait.',
         ),
       labels: z
         .record(z.string(), textSchema)
@@ -126,5 +126,5 @@ export const notifySchema = z
   )
   .prefault([])
   .describe(
-    'The receivers of notifications. The servers notify them when a site goes down, cannot be checked, or recovers. See docs/configuration.md#notify.',
+    'The receivers of notifications. The servers notify them when a site goes down, cannot be checked, or recovers. See docs/how-to/get-notified.md.',
   )

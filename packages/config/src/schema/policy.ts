@@ -94,12 +94,12 @@ const stepOptionsSchema = z
     geo: geoStepSchema(tierSchema, areaPolicySchema)
       .optional()
       .describe(
-        'Prefers the sites that you list for the area of the client. See docs/configuration.md#geo-steps. Default: none.',
+        'Prefers the sites that you list for the area of the client. See docs/services.md#geo-steps. Default: none.',
       ),
     failover: failoverSchema
       .optional()
       .describe(
-        'Prefers sites in a fixed order. `failover: [fra, iad]` is short for `failover: { tiers: [fra, iad] }`. See docs/configuration.md#failover. Default: none.',
+        'Prefers sites in a fixed order. `failover: [fra, iad]` is short for `failover: { tiers: [fra, iad] }`. See docs/services.md#failover. Default: none.',
       ),
     nearest: z
       .strictObject({
@@ -115,7 +115,7 @@ const stepOptionsSchema = z
         tolerance: kilometresSchema('50km')
           .optional()
           .describe(
-            'Sites that are at most this far from each other, such as `50km`, count as equally near and share their clients. See docs/configuration.md#two-sites-in-one-city. Default: none, so the nearest site gets all of its clients.',
+            'Sites that are at most this far from each other, such as `50km`, count as equally near and share their clients. See docs/services.md#two-sites-in-one-city. Default: none, so the nearest site gets all of its clients.',
           ),
       })
       .optional()
@@ -123,7 +123,7 @@ const stepOptionsSchema = z
     latency: latencySchema
       .optional()
       .describe(
-        'Prefers the site with the shortest round-trip time. windrose uses the times of its own probes, not times measured at the client. `health.views` assigns each client to a vantage, and the step uses the probes from that vantage. See docs/configuration.md#views. Default: none.',
+        'Prefers the site with the shortest round-trip time. windrose uses the times of its own probes, not times measured at the client. `health.views` assigns each client to a vantage, and the step uses the probes from that vantage. See docs/server.md#views. Default: none.',
       ),
   })
   .refine((step) => Object.values(step).filter((options) => options !== undefined).length === 1, {

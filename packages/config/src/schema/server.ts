@@ -60,7 +60,7 @@ export const serverSchema = z
       })
       .optional()
       .describe(
-        'Lets the server run behind a proxy such as dnsdist. The proxy passes on the address of its client in a header of the PROXY protocol, version 2. See docs/configuration.md#proxy-protocol. Default: none.',
+        'Lets the server run behind a proxy such as dnsdist. The proxy passes on the address of its client in a header of the PROXY protocol, version 2. See docs/server.md#proxy-protocol. Default: none.',
       ),
     stop_delay: durationBetween(0, 3_600_000)
       .prefault('0s')
@@ -111,7 +111,7 @@ export const serverSchema = z
       })
       .prefault({})
       .describe(
-        'Keeps attackers from using the server for amplification attacks over UDP. A client above the limit gets truncated responses, and asks again over TCP. See docs/configuration.md#rate-limit.',
+        'Keeps attackers from using the server for amplification attacks over UDP. A client above the limit gets truncated responses, and asks again over TCP. See docs/server.md#rate-limit.',
       ),
     cookie_secrets: z
       .array(pathSchema)
@@ -130,7 +130,7 @@ export const serverSchema = z
           .describe('How large the sample is. For example, with 100, the server logs one query in 100.'),
       })
       .optional()
-      .describe('Logs a sample of the queries and their answers. See docs/configuration.md#query-log. Default: none.'),
+      .describe('Logs a sample of the queries and their answers. See docs/server.md#query-log. Default: none.'),
     ecs: z
       .union([switchSchema, z.array(prefixSchema).min(1)], {
         error:

@@ -25,7 +25,7 @@ const endpointOptionsSchema = z
     alias: domainSchema
       .optional()
       .describe(
-        'A host name that the server looks up. Clients get the addresses of that name. Unlike a CNAME, an alias also works at the apex of a zone. See docs/configuration.md#aliases. Default: none.',
+        'A host name that the server looks up. Clients get the addresses of that name. Unlike a CNAME, an alias also works at the apex of a zone. See docs/services.md#aliases. Default: none.',
       ),
     weight: integerBetween(0, 65_535)
       .prefault(1)
@@ -63,7 +63,7 @@ export type EndpointSettings = z.infer<typeof endpointSchema>
 
 const nestedSchema = z.strictObject({
   service: serviceReferenceSchema.describe(
-    'Uses another service in place of a list of endpoints, as in `fra: { service: web-fra }`. That service chooses the addresses, with its own policy and checks. Besides `service`, you may set only `weight` in this pool. See docs/configuration.md#services-in-services. Default: none.',
+    'Uses another service in place of a list of endpoints, as in `fra: { service: web-fra }`. That service chooses the addresses, with its own policy and checks. Besides `service`, you may set only `weight` in this pool. See docs/services.md#services-in-services. Default: none.',
   ),
   weight: integerBetween(0, 65_535)
     .prefault(1)
@@ -90,7 +90,7 @@ const poolOptionsSchema = z.strictObject({
   min_healthy: integerBetween(1, 10_000)
     .optional()
     .describe(
-      'How many endpoints of the pool must be up. If fewer are up, clients go to another pool that has enough endpoints up. If there is no such pool, the clients stay. IPv4 and IPv6 endpoints are counted separately. See docs/configuration.md#pools. Default: none.',
+      'How many endpoints of the pool must be up. If fewer are up, clients go to another pool that has enough endpoints up. If there is no such pool, the clients stay. IPv4 and IPv6 endpoints are counted separately. See docs/services.md#pools. Default: none.',
     ),
 })
 
@@ -103,12 +103,12 @@ export type PoolSettings = z.infer<typeof poolSchema>
 
 const serviceSchema = z.strictObject({
   policy: policySchema.describe(
-    'How the service chooses among its pools and endpoints. A policy is one step, such as `nearest`, or a list of steps. For example, `[{ failover: [[fra, iad], sin] }, nearest, weighted]` has three steps. The first prefers `fra` and `iad` to `sin`. The second takes the nearer of `fra` and `iad`. The third picks an endpoint at that site by weight. See docs/configuration.md#policy.',
+    'How the service chooses among its pools and endpoints. A policy is one step, such as `nearest`, or a list of steps. For example, `[{ failover: [[fra, iad], sin] }, nearest, weighted]` has three steps. The first prefers `fra` and `iad` to `sin`. The second takes the nearer of `fra` and `iad`. The third picks an endpoint at that site by weight. See docs/services.md#policy.',
   ),
   checks: checkRulesSchema
     .prefault([])
     .describe(
-      'The checks that every endpoint must pass. Without checks, endpoints are always up. See docs/configuration.md#checks-of-a-service.',
+      'The checks that every endpoint must pass. Without checks, endpoints are always up. See docs/services.md#checks-of-a-service.',
     ),
   answers: z
     .union([integerBetween(1, 64), z.literal('all')], { error: 'expected a number of answers\n1 to 64, or all' })

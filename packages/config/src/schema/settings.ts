@@ -61,7 +61,7 @@ export const configurationSchema = z.strictObject({
       grace: durationBetween(0, 86_400_000)
         .prefault('5m')
         .describe(
-          'Protects a pool from a broken source. If a source suddenly drops more than half of its list, the dropped endpoints that are healthy stay in the answers for this time. See docs/what-happens-when.md#sources.',
+          'Protects a pool from a broken source. If a source suddenly drops more than half of its list, the dropped endpoints that are healthy stay in the answers for this time. See docs/sources.md#when-a-source-fails.',
         ),
     })
     .prefault({})

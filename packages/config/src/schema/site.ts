@@ -123,7 +123,7 @@ export const siteSchema = z.strictObject({
   client_subnet: prefixSchema
     .optional()
     .describe(
-      'A network that contains typical clients of this site, such as `84.160.0.0/24`. This key matters for endpoints with `alias`, whose addresses the server looks up in the DNS. When the server looks up an alias of this site, it sends this network as the client subnet (ECS). A CDN can then return addresses that suit those clients. See docs/configuration.md#aliases. Default: none.',
+      'A network that contains typical clients of this site, such as `84.160.0.0/24`. This key matters for endpoints with `alias`, whose addresses the server looks up in the DNS. When the server looks up an alias of this site, it sends this network as the client subnet (ECS). A CDN can then return addresses that suit those clients. See docs/services.md#aliases. Default: none.',
     ),
   risk_groups: z
     .array(textSchema)

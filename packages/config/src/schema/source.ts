@@ -6,7 +6,7 @@ const sourceSchema = z
     file: pathSchema
       .optional()
       .describe(
-        "A file that lists the endpoints. Write one address on each line, or use Prometheus's `file_sd` format, in JSON or YAML. In each source, set either `file` or `srv`. See docs/configuration.md#files-of-endpoints. Default: none.",
+        "A file that lists the endpoints. Write one address on each line, or use Prometheus's `file_sd` format, in JSON or YAML. In each source, set either `file` or `srv`. See docs/sources.md#files-of-endpoints. Default: none.",
       ),
     labels: z
       .record(textSchema, z.string({ error: 'expected a text\nput it in quotes' }))
@@ -17,7 +17,7 @@ const sourceSchema = z
     srv: domainSchema
       .optional()
       .describe(
-        'A DNS name that has SRV records. The addresses of the SRV targets become the endpoints. See docs/configuration.md#srv-names. Default: none.',
+        'A DNS name that has SRV records. The addresses of the SRV targets become the endpoints. See docs/sources.md#srv-names. Default: none.',
       ),
     resolver: z
       .union([dnsServerSchema, z.array(dnsServerSchema).min(1)], {

@@ -80,7 +80,7 @@ export const zoneSchema = z.strictObject({
   records: z
     .union([pathSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
     .describe(
-      'The zone file (RFC 1035) with the SOA, the NS and all static records. To transfer these records from a primary name server instead, write `{ primaries: [ADDRESS] }`. See docs/configuration.md#zones-of-a-primary.',
+      'The zone file (RFC 1035) with the SOA, the NS and all static records. To transfer these records from a primary name server instead, write `{ primaries: [ADDRESS] }`. See docs/zones.md#zones-of-a-primary.',
     ),
   steer: z
     .record(textSchema, serviceReferenceSchema)
@@ -91,13 +91,13 @@ export const zoneSchema = z.strictObject({
   steer_file: pathSchema
     .optional()
     .describe(
-      'A file with more steered names. Each line has a name and its service, such as `www web`. See docs/configuration.md#long-lists-of-names. Default: none.',
+      'A file with more steered names. Each line has a name and its service, such as `www web`. See docs/zones.md#long-lists-of-names. Default: none.',
     ),
   templates: z
     .record(textSchema, nameSchema)
     .optional()
     .describe(
-      'Lets sources create host names. Each entry maps a pattern to a service, as in `{ "*.apps": app }`. When a source lists endpoints for a name such as `shop.apps`, windrose steers that name with a copy of the service `app`. See docs/configuration.md#templates. Default: none.',
+      'Lets sources create host names. Each entry maps a pattern to a service, as in `{ "*.apps": app }`. When a source lists endpoints for a name such as `shop.apps`, windrose steers that name with a copy of the service `app`. See docs/sources.md#templates. Default: none.',
     ),
   acme: z
     .array(textSchema)
@@ -109,7 +109,7 @@ export const zoneSchema = z.strictObject({
     .array(updateSchema)
     .optional()
     .describe(
-      'The TSIG keys that may change endpoints or ACME challenges with DNS UPDATE (RFC 2136). See docs/configuration.md#dns-update. Default: none.',
+      'The TSIG keys that may change endpoints or ACME challenges with DNS UPDATE (RFC 2136). See docs/how-to/dns-update.md. Default: none.',
     ),
   dnssec: z
     .strictObject({
@@ -122,7 +122,7 @@ export const zoneSchema = z.strictObject({
   secondaries: secondariesSchema
     .optional()
     .describe(
-      'Lets other name servers transfer the zone. A secondary cannot steer. For a steered name, it answers with all addresses of the service. See docs/configuration.md#secondaries. Default: none.',
+      'Lets other name servers transfer the zone. A secondary cannot steer. For a steered name, it answers with all addresses of the service. See docs/zones.md#secondaries. Default: none.',
     ),
 })
 

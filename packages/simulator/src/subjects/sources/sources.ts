@@ -9,7 +9,7 @@ import { drawUpdates } from './updates.ts'
 
 /*
  * S1 to S5 and S9, for endpoints. Each owner has a pool of its own (`pool.ts`), and says what each server must know of each address.
- * `judge.ts` holds answers and status against that. The exceptions have their numbers from docs/promises.md.
+ * `judge.ts` holds answers and status against that. The exceptions have their numbers from docs/specification/promises.md.
  */
 
 /** Machines that register themselves. */

@@ -1,0 +1,35 @@
+import { KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { printSpan } from '../../packages/text/src/index.ts'
+import { type Blocks, markCode, printTable } from './blocks.ts'
+
+/** The kinds of message that every receiver gets, the problems that are tickets, and the notes. */
+export function kindBlocks(): Blocks {
+  const all = Object.entries(KINDS).map(([kind, rules]) => ({
+    ...rules,
+    kind,
+    isNote: NOTE_KINDS.some((note) => note === kind),
+    link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
+  }))
+  const meaningOf = ({ kind, meaning }: (typeof all)[number]): string => {
+    if (meaning === undefined) throw new Error(`the kind ${kind} needs a "meaning" in packages/api/src/problems.ts`)
+    return markCode(meaning)
+  }
+  const sent = all.filter(({ message }) => message !== 'none')
+  const pages = sent.filter(({ isOptIn }) => !isOptIn)
+  const tickets = sent.filter(({ isOptIn, isNote }) => isOptIn && !isNote)
+  const notes = all.filter(({ isNote }) => isNote)
+  return {
+    pages: printTable(
+      ['`kind`', '`severity`', 'sent when'],
+      pages.map((one) => [one.link, `\`${one.message}\``, meaningOf(one)]),
+    ),
+    tickets: tickets.map(({ link }) => link).join(',\n'),
+    notes: printTable(
+      ['`kind`', 'ticket', 'meaning'],
+      notes.map((one) => {
+        const when = one.delayMs === 0 ? 'at once' : `after ${printSpan(one.delayMs)}`
+        return [...(one.message === 'none' ? [`\`${one.kind}\``, 'no'] : [one.link, when]), meaningOf(one)]
+      }),
+    ),
+  }
+}
