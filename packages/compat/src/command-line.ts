@@ -5,8 +5,7 @@ export { heldPools } from './response-fields.ts'
 
 /** Today's arguments with a warning for each change, or why there are none. */
 export type TranslatedArguments =
-  | { readonly args: readonly string[]; readonly warnings: readonly string[] }
-  | { readonly refusal: string }
+  { readonly args: readonly string[]; readonly warnings: readonly string[] } | { readonly refusal: string }
 
 /** Turns the verbs and flags of releases 8ff3baa and b7b9a8c8 into today's. `args` are the words after `windrose`. */
 export function translateArguments(args: readonly string[]): TranslatedArguments {

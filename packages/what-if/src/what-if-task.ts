@@ -62,9 +62,7 @@ interface WhatIfBodies {
 
 /** `unavailable` is a sentence that states why there is no answer. */
 export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
-  | WhatIfBodies[Task['kind']]
-  | WhatIfRefusal
-  | { readonly unavailable: string }
+  WhatIfBodies[Task['kind']] | WhatIfRefusal | { readonly unavailable: string }
 
 /** Runs such tasks. */
 export interface WhatIfRunner {

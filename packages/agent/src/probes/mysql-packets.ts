@@ -2,9 +2,7 @@
 
 /** The first message of a MySQL or MariaDB server: a greeting, or an error packet. */
 type MysqlGreeting =
-  | { readonly kind: 'greeting'; readonly version: string; readonly offersTls: boolean }
-  | MysqlError
-  | Unreadable
+  { readonly kind: 'greeting'; readonly version: string; readonly offersTls: boolean } | MysqlError | Unreadable
 
 /** A message that answers a login. `length` is its size in octets, `number` its sequence number. */
 type MysqlReply =

@@ -100,8 +100,7 @@ type CamelCase<Text> = Text extends `${infer Head}-${infer Rest}`
 
 /** An option that has a twin `--no-NAME` may also be false. */
 type ValueOf<P, Form extends keyof P> =
-  | Parsed<Form, P[Form]>
-  | (`--no-${NameOf<Form, P[Form]>}` extends keyof P ? false : never)
+  Parsed<Form, P[Form]> | (`--no-${NameOf<Form, P[Form]>}` extends keyof P ? false : never)
 
 type Parsed<Form, P> = P extends { parse: (...args: never) => infer Value }
   ? Value

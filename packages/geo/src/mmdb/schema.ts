@@ -13,15 +13,7 @@ export interface Schema {
 }
 
 export type DatabaseField =
-  | 'latitude'
-  | 'longitude'
-  | 'radius'
-  | 'country'
-  | 'continent'
-  | 'subdivision'
-  | 'city'
-  | 'asn'
-  | 'organisation'
+  'latitude' | 'longitude' | 'radius' | 'country' | 'continent' | 'subdivision' | 'city' | 'asn' | 'organisation'
 
 /**
  * Kilometres. A record with this accuracy radius or a larger one is reliable for its country at most: its clients may be nearer

@@ -40,8 +40,7 @@ export const EMPTYING = ['a service without endpoints for fed', 'dead addresses 
 export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 address behind the fence'] as const
 
 export type Change =
-  | typeof PATIENT
-  | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
+  typeof PATIENT | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
 
 /** The own files are good. */
 export function isAmong(changes: readonly Change[], edition: Edition | undefined): boolean {
