@@ -227,6 +227,14 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
   }
 })
 
+test.each([
+  ['0s', true],
+  ['5s', true],
+  ['20s', false],
+])('a pod with the stop_delay %s also sleeps before it stops: %s', async (delay, sleeps) => {
+  expect((await template({ configuration: `server: { stop_delay: ${delay} }` })).includes('preStop')).toBe(sleeps)
+})
+
 test("an install is refused if the cluster has another cluster's Secret", async () => {
   const dir = join(cluster.folder, 'mixed')
   await windrose(

@@ -260,7 +260,9 @@ function parseRecord(file: string): z.infer<typeof RECORD> {
     return RECORD.parse(JSON.parse(existsSync(file) ? readTextFile(file) : '{}'))
   } catch (error) {
     const reason = error instanceof z.ZodError ? 'unknown format' : reasonOf(error)
-    throw new CommandFailure(`cannot read ${file} (${reason}): restore it, or delete it; nothing has changed`)
+    throw new CommandFailure(
+      `cannot read ${file} (${reason}): restore it, or delete it and then check the receivers in ${VALUES_FILE}; nothing has changed`,
+    )
   }
 }
 

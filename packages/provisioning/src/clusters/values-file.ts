@@ -44,7 +44,7 @@ configuration: |
   server:
     # One thread uses the CPU that the pod requests. The default is one for each core of the node.
     udp_threads: 1
-    # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s. Keep this below 30 s.
+    # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s. Keep this from 15 s to 29 s.
     stop_delay: 20s
     # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
     check_ds: 5m
