@@ -254,6 +254,17 @@ describe('the command', () => {
     expect(mentioned.filter((option) => option !== '--help' && !options.has(option))).toEqual([])
   })
 
+  test('the options of each verb stand in the section of that verb', () => {
+    const sections = readFileSync(join(ROOT, 'docs/cli.md'), 'utf8')
+      .split(/^#{2,3} (?=windrose )/m)
+      .slice(1)
+    const pairs = sections.flatMap((text) =>
+      (text.match(/(?<=generated: ).*(?= -->)/g) ?? []).map((block) => [text.split('\n')[0], block]),
+    )
+    expect(pairs.length).toBeGreaterThan(50)
+    expect(pairs.filter(([heading, block]) => heading !== block)).toEqual([])
+  })
+
   test('the command has every verb that the documents mention', () => {
     const typed = DOCUMENTS.flatMap((document) => {
       const text = readFileSync(join(ROOT, document), 'utf8')

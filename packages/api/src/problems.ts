@@ -71,7 +71,7 @@ export const PROBLEMS = {
   pool_unreliable: {
     ...PAGE,
     meaning:
-      'A pool fails a steady share of its probes, and its clients cannot move. Or pools keep overloading each other.',
+      'With when_unreliable set to avoid, a pool fails a steady share of its probes, but its clients cannot move. Or pools keep overloading each other.',
     delayMs: 15_000,
     remedy: 'Look for packet loss, errors or overload at the site.',
   },

@@ -62,7 +62,7 @@ export const INIT = defineVerb({
       conflicts: ['site', 'store', 'zoneFile'],
     },
     '--image <name>': 'with --kubernetes: where the nodes find the image, such as registry.example.com/windrose',
-    '--agent <vantage...>': 'with --servers: also write a folder for add an agent at this vantage',
+    '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
     '--no-store': {
       help: 'with --servers: the smallest set-up, without Redis or agents. The servers then share nothing',
       as: 'store',
