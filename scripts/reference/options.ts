@@ -24,11 +24,8 @@ function printVerb(verb: Command): string {
   const own = verb.options.filter(
     ({ flags }) => !(reachesServer && flags in API_OPTIONS) && !(hasJson && flags in JSON_OPTION),
   )
-  const operands = verb.registeredArguments.map((one) => {
-    const name = one.name() + (one.variadic ? '...' : '')
-    return one.required ? `<${name}>` : `[${name}]`
-  })
-  const usage = [...pathOf(verb), ...operands, hasJson && '[--json]', reachesServer && '[--api <url>]'].filter(Boolean)
+  const operands = verb.usage().replace('[options]', '').replace('[command]', '').trim()
+  const usage = [...pathOf(verb), hasJson && '[--json]', reachesServer && '[--api <url>]', operands].filter(Boolean)
   return [`Usage: \`${usage.join(' ')}\``, ...(own.length > 0 ? [printOptions(own)] : [])].join('\n\n')
 }
 

@@ -1,12 +1,16 @@
 import { ROUTES } from '../../packages/api/src/index.ts'
 import type { Route } from '../../packages/api/src/route.ts'
-import { type Blocks, markCode, printCode, printTable } from './blocks.ts'
+import { type Blocks, markCode, printCode } from './blocks.ts'
 
-/** One row for each call of the control API, in the order of the OpenAPI document. */
+/** One item for each call of the control API, in the order of the OpenAPI document. The paths are too long for a table. */
 export function routeBlocks(): Blocks {
-  const rows = Object.entries<Route>(ROUTES).map(([call, { role, input, summary }]) => {
+  const items = Object.entries<Route>(ROUTES).map(([call, { role, input, summary }]) => {
     const fields = Object.keys(input?.shape ?? {}).filter((name) => !call.includes(`{${name}}`))
-    return [`\`${call}\``, role === undefined ? 'none' : `\`${role}\``, printCode(fields), markCode(summary)]
+    const facts = [
+      role === undefined ? 'It needs no token.' : `Role: \`${role}\`.`,
+      ...(fields.length > 0 ? [`Parameters: ${printCode(fields)}.`] : []),
+    ]
+    return `* \`${call}\`: ${markCode(summary)}. ${facts.join(' ')}`
   })
-  return { calls: printTable(['call', 'role', 'parameters', 'what it does'], rows) }
+  return { calls: items.join('\n') }
 }

@@ -130,10 +130,12 @@ export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => v
     )
     return parameter.progress === false ? option.attributeName() : []
   })
+  const needsDashes = entriesOf(verb.arguments).some(([, { afterDashes }]) => afterDashes)
+  if (needsDashes) command.usage(command.usage().replace(/\[(\S+)$/, '[-- $1'))
   const { load } = verb
   if (load === undefined) return command
   return command.action(async () => {
-    if (entriesOf(verb.arguments).some(([, { afterDashes }]) => afterDashes)) requireDashes(command)
+    if (needsDashes) requireDashes(command)
     const options = command.opts()
     const operands = Object.fromEntries(argumentNames.map((name, i) => [name, command.processedArgs[i]]))
     const input = { ...options, ...operands, ...fallbacksOf(verb, command) } as never
