@@ -86,6 +86,10 @@ function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): 
     const sites = notice.text.match(/\/\S+ is unreliable/g) ?? []
     return sites.some((site) => !told.some(({ text }) => text.includes(site)))
   }
+  // A pool that fails after the others of its site is news. The text names one of the new pools.
+  const pool = /cannot reach .+? (\(\S+: )/.exec(notice.text)?.[1]
+  const isLater = notice.at - rival.at > SILENCE_MS
+  if (pool !== undefined && isLater && !open.some(({ text }) => text.includes(pool))) return true
   return unreachedIn(notice).some((site) => {
     const told = open.findLast((one) => unreachedIn(one).includes(site))
     return told === undefined || [...world.calledUpAt].some(([id, at]) => at >= told.at && id.includes(`/${site}/`))

@@ -55,7 +55,10 @@ function judgeFailing(sample: NoticeSample): Ruling {
   if (notice.harms.length === 0) return breaks('it names no harm')
   let ruling: Ruling = KEPT
   for (const { service } of notice.harms.filter(({ isNew }) => isNew)) {
-    const own = sender.endpoints.filter((one) => one.service === ownerOf(history, service, one.site))
+    // A name that answers with one site alone is called `service/site`.
+    const own = sender.endpoints.filter(
+      (one) => one.service === ownerOf(history, service, one.site) || `${one.service}/${one.site}` === service,
+    )
     if (own.some(({ target }) => hasFailed(target))) continue
     if (!world.layout.sites.some((site) => world.outside.pools.get(`${service}/${site}`)?.hasCallers))
       return breaks(`no probe of ${service} has failed`)
