@@ -113,7 +113,11 @@ describe('for any zones, services, clients and questions', () => {
           if (answer === undefined || isWhoami(question)) continue
           const message = parse(fixture.send(composeQuery(question, parts), { ...parts, tcp: true }))
           expect(message).toMatchObject({ rcode: answer.rcode, aa: answer.authoritative, tc: false })
-          expect(sections(message)).toEqual(
+          // The addresses of the steered hosts of MX and SRV records are in no zone.
+          const additionals = message.additionals.filter(
+            (one) => !/^(a\.)?steered\.example\.org\. /i.test(printRr(one)),
+          )
+          expect(sections({ ...message, additionals })).toEqual(
             [answer.answers, answer.authorities, [...answer.glue, ...answer.additionals]].map(folded),
           )
         }

@@ -53,7 +53,10 @@ export class SimulatedAnswering implements Answering {
   /** Counts answers for a site that no spill can move. */
   burden(site: string, answers: number): void {
     const { snapshot, load } = this.runtime
-    const cell = snapshot.services.flatMap(({ pools }) => pools).findIndex(({ siteName }) => siteName === site)
+    // A site sheds nobody while all of its load belongs to services that must stay.
+    const cell = snapshot.services
+      .flatMap(({ pools, capacity }) => pools.map(({ siteName }) => capacity && siteName === site))
+      .indexOf(true)
     if (cell >= 0) load[cell]! += answers
   }
 
