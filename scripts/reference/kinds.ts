@@ -1,4 +1,4 @@
-import { KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { KINDS, MEANINGS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
 import { printSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, markCode, printTable } from './blocks.ts'
 
@@ -7,11 +7,13 @@ export function kindBlocks(): Blocks {
   const all = Object.entries(KINDS).map(([kind, rules]) => ({
     ...rules,
     kind,
+    meaning: MEANINGS[kind as keyof typeof KINDS],
     isNote: NOTE_KINDS.some((note) => note === kind),
     link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
   }))
   const meaningOf = ({ kind, meaning }: (typeof all)[number]): string => {
-    if (meaning === undefined) throw new Error(`the kind ${kind} needs a "meaning" in packages/api/src/problems.ts`)
+    if (meaning === undefined)
+      throw new Error(`the kind ${kind} needs a line in MEANINGS of packages/api/src/problems.ts`)
     return markCode(meaning)
   }
   const sent = all.filter(({ message }) => message !== 'none')

@@ -18,8 +18,6 @@ export interface KindRules {
   readonly isFoundLate: boolean
   /** The platform repairs it, but it is in the status of each team that uses the site, zone or server. */
   readonly isShownToTeams?: boolean
-  /** For the manual's tables of notes, and of what every receiver gets. */
-  readonly meaning?: string
 }
 
 const PAGE: KindRules = {
@@ -52,12 +50,10 @@ export const PROBLEMS = {
   /** The alarm has waited already. */
   answers_failing: {
     ...PAGE,
-    meaning: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
     remedy: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
   },
   requests_failing: {
     ...PAGE,
-    meaning: 'The error rate of a service stays high for some clients.',
     remedy: 'Repair or drain the named endpoints, or end the override that keeps clients on them.',
   },
   service_unresolved: {
@@ -70,21 +66,17 @@ export const PROBLEMS = {
   /** Its clients often leave a moment later, when the scores of the other pools have arrived. */
   pool_unreliable: {
     ...PAGE,
-    meaning:
-      'With when_unreliable set to avoid, a pool fails a steady share of its probes, but its clients cannot move. Or pools keep overloading each other.',
     delayMs: 15_000,
     remedy: 'Look for packet loss, errors or overload at the site.',
   },
   alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
   lapsed_endpoints_answered: {
     ...PAGE,
-    meaning: 'Some clients have only endpoints whose lease has expired.',
     rule: 'ticket',
     remedy: 'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
   },
   dropped_endpoints_answered: {
     ...PAGE,
-    meaning: 'A source has dropped the last healthy endpoints of some clients, and half of the grace period is over.',
     rule: 'ticket',
     remedy: 'Let the source list healthy endpoints before the grace period ends.',
   },
@@ -94,7 +86,6 @@ export const PROBLEMS = {
   server_lacks_endpoints: { ...TICKET, remedy: 'Upgrade that server.' },
   endpoints_unconfirmed: {
     ...PAGE,
-    meaning: 'No server or agent can check the endpoints of a site.',
     groupBy: 'subject',
     isShownToTeams: true,
     remedy: 'Fix the check, or let a server or agent in another location reach the endpoints.',
@@ -110,7 +101,6 @@ export const PROBLEMS = {
   clock_wrong: { ...TICKET, remedy: 'Fix NTP on that machine. Scheduled drains depend on its clock.' },
   cut_off: {
     ...PAGE,
-    meaning: 'The server that sends the message fails its connectivity test.',
     message: 'ticket',
     rule: 'ticket',
     groupBy: 'subject',
@@ -193,7 +183,6 @@ export const PROBLEMS = {
   },
   zone_unresolvable: {
     ...PAGE,
-    meaning: 'The delegation of a zone is gone, or its chain of trust is broken.',
     isFoundLate: true,
     isShownToTeams: true,
     remedy: 'Restore the NS or DS records in the parent zone. Details: windrose check FILE --live ZONE',
@@ -205,7 +194,6 @@ export const PROBLEMS = {
   },
   name_servers_unreachable: {
     ...PAGE,
-    meaning: 'Most vantages can reach none of the name servers of a zone.',
     isFoundLate: true,
     isShownToTeams: true,
     remedy: 'Check the firewalls and routes for UDP port 53. Details: windrose check FILE --live ZONE',
@@ -238,47 +226,41 @@ export const PROBLEMS = {
 
 /** A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
-  unreliable: { ...UNSENT, meaning: 'A pool or an endpoint fails a steady share of its probes, or did so lately.' },
+  unreliable: { ...UNSENT },
   endpoint_unreliable: {
     ...TICKET,
-    meaning: 'An endpoint fails a steady share of its probes, and has left the answers.',
   },
   /** The drain has waited for its renewal already. */
   deploy_abandoned: {
     ...TICKET,
     delayMs: 0,
     groupBy: 'subject',
-    meaning: 'A deploy has failed or was killed, and its drain is still in force.',
   },
-  clients_shared: { ...UNSENT, meaning: 'An overloaded pool has passed a part of its clients to other pools.' },
-  failing_addresses: { ...UNSENT, meaning: 'Some answers have addresses that fail their probes.' },
-  credential_expires: { ...TICKET, meaning: 'A certificate or token of windrose is overdue for renewal.' },
+  clients_shared: { ...UNSENT },
+  failing_addresses: { ...UNSENT },
+  credential_expires: { ...TICKET },
   path_broken: {
     ...TICKET,
     delayMs: 900_000,
     togetherMs: 600_000,
-    meaning: 'One vantage no longer reaches an address that is in the answers.',
   },
-  unreached_addresses: { ...UNSENT, meaning: 'Most vantages have never reached an address that is in the answers.' },
-  receivers_differ: { ...UNSENT, meaning: 'Another server has a receiver that this one lacks, or the reverse.' },
-  tokens_differ: { ...TICKET, rule: 'none', meaning: 'A token works on only some of the servers.' },
+  unreached_addresses: { ...UNSENT },
+  receivers_differ: { ...UNSENT },
+  tokens_differ: { ...TICKET, rule: 'none' },
   file_overruled: {
     ...TICKET,
     rule: 'none',
-    meaning: 'A server has restarted with a changed file, which an applied revision overrules.',
   },
   team_unprotected: {
     ...UNSENT,
-    meaning: 'A team was overruled, so further changes of the platform may break its services.',
   },
-  site_removed: { ...UNSENT, meaning: 'A team still has a pool at a site that the platform has removed.' },
+  site_removed: { ...UNSENT },
   endpoint_stays_down: {
     ...TICKET,
     delayMs: 3_600_000,
     togetherMs: 600_000,
-    meaning: 'An endpoint that has served is down, while its pool still serves.',
   },
-  geo_database_old: { ...UNSENT, meaning: 'A geo database is more than a year old.' },
+  geo_database_old: { ...UNSENT },
 } satisfies Record<string, KindRules>
 
 /** What receivers get of incidents. */
@@ -287,8 +269,6 @@ const INCIDENTS = {
     ...PAGE,
     rule: 'ticket',
     groupBy: 'subject',
-    meaning:
-      'A service has no healthy endpoints at a site, or too few, or its unreliable pool there has left the answers.',
   },
   /** The other sites fail one after the other, and one page should name them all. */
   isolated: {
@@ -296,8 +276,6 @@ const INCIDENTS = {
     rule: 'none',
     groupBy: 'subject',
     delayMs: 10_000,
-    meaning:
-      'A server sees sites fail while it hears fewer than half of the vantages. It sends this in place of site_down.',
   },
 } satisfies Record<string, KindRules>
 
@@ -324,4 +302,38 @@ export function remedyOf(kind: string): string | undefined {
 /** Names the sections of the troubleshooting guide for these kinds of problem, cause or page. A message alone does not show its kind. */
 export function seeRemedies(kinds: readonly string[]): string {
   return `see ${[...new Set(kinds)].join(', ')} in docs/how-to/troubleshooting.md`
+}
+
+/** For the manual's tables of notes, and of what every receiver gets. They stand apart, because the dashboard loads KINDS. */
+export const MEANINGS: Readonly<Partial<Record<keyof typeof KINDS, string>>> = {
+  answers_failing: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
+  requests_failing: 'The error rate of a service stays high for some clients.',
+  pool_unreliable:
+    'With when_unreliable set to avoid, a pool fails a steady share of its probes, but its clients cannot move. Or pools keep overloading each other.',
+  lapsed_endpoints_answered: 'Some clients have only endpoints whose lease has expired.',
+  dropped_endpoints_answered:
+    'A source has dropped the last healthy endpoints of some clients, and half of the grace period is over.',
+  endpoints_unconfirmed: 'No server or agent can check the endpoints of a site.',
+  cut_off: 'The server that sends the message fails its connectivity test.',
+  zone_unresolvable: 'The delegation of a zone is gone, or its chain of trust is broken.',
+  name_servers_unreachable: 'Most vantages can reach none of the name servers of a zone.',
+  unreliable: 'A pool or an endpoint fails a steady share of its probes, or did so lately.',
+  endpoint_unreliable: 'An endpoint fails a steady share of its probes, and has left the answers.',
+  deploy_abandoned: 'A deploy has failed or was killed, and its drain is still in force.',
+  clients_shared: 'An overloaded pool has passed a part of its clients to other pools.',
+  failing_addresses: 'Some answers have addresses that fail their probes.',
+  credential_expires: 'A certificate or token of windrose is overdue for renewal.',
+  path_broken: 'One vantage no longer reaches an address that is in the answers.',
+  unreached_addresses: 'Most vantages have never reached an address that is in the answers.',
+  receivers_differ: 'Another server has a receiver that this one lacks, or the reverse.',
+  tokens_differ: 'A token works on only some of the servers.',
+  file_overruled: 'A server has restarted with a changed file, which an applied revision overrules.',
+  team_unprotected: 'A team was overruled, so further changes of the platform may break its services.',
+  site_removed: 'A team still has a pool at a site that the platform has removed.',
+  endpoint_stays_down: 'An endpoint that has served is down, while its pool still serves.',
+  geo_database_old: 'A geo database is more than a year old.',
+  site_down:
+    'A service has no healthy endpoints at a site, or too few, or its unreliable pool there has left the answers.',
+  isolated:
+    'A server sees sites fail while it hears fewer than half of the vantages. It sends this in place of site_down.',
 }
