@@ -1,4 +1,4 @@
-import { KINDS, MEANINGS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { KINDS, type Kind, MEANINGS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
 import { printSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, markCode, printTable } from './blocks.ts'
 
@@ -7,7 +7,7 @@ export function kindBlocks(): Blocks {
   const all = Object.entries(KINDS).map(([kind, rules]) => ({
     ...rules,
     kind,
-    meaning: MEANINGS[kind as keyof typeof KINDS],
+    meaning: MEANINGS[kind as Kind],
     isNote: NOTE_KINDS.some((note) => note === kind),
     link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
   }))

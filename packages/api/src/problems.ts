@@ -64,11 +64,7 @@ export const PROBLEMS = {
   service_drained: { ...TICKET, remedy: 'Undrain the site or add endpoints elsewhere before you shut it down.' },
   pool_too_small: { ...TICKET, remedy: 'Add or repair endpoints of the pool, or lower its min_healthy.' },
   /** Its clients often leave a moment later, when the scores of the other pools have arrived. */
-  pool_unreliable: {
-    ...PAGE,
-    delayMs: 15_000,
-    remedy: 'Look for packet loss, errors or overload at the site.',
-  },
+  pool_unreliable: { ...PAGE, delayMs: 15_000, remedy: 'Look for packet loss, errors or overload at the site.' },
   alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
   lapsed_endpoints_answered: {
     ...PAGE,
@@ -226,57 +222,29 @@ export const PROBLEMS = {
 
 /** A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
-  unreliable: { ...UNSENT },
-  endpoint_unreliable: {
-    ...TICKET,
-  },
+  unreliable: UNSENT,
+  endpoint_unreliable: TICKET,
   /** The drain has waited for its renewal already. */
-  deploy_abandoned: {
-    ...TICKET,
-    delayMs: 0,
-    groupBy: 'subject',
-  },
-  clients_shared: { ...UNSENT },
-  failing_addresses: { ...UNSENT },
-  credential_expires: { ...TICKET },
-  path_broken: {
-    ...TICKET,
-    delayMs: 900_000,
-    togetherMs: 600_000,
-  },
-  unreached_addresses: { ...UNSENT },
-  receivers_differ: { ...UNSENT },
+  deploy_abandoned: { ...TICKET, delayMs: 0, groupBy: 'subject' },
+  clients_shared: UNSENT,
+  failing_addresses: UNSENT,
+  credential_expires: TICKET,
+  path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
+  unreached_addresses: UNSENT,
+  receivers_differ: UNSENT,
   tokens_differ: { ...TICKET, rule: 'none' },
-  file_overruled: {
-    ...TICKET,
-    rule: 'none',
-  },
-  team_unprotected: {
-    ...UNSENT,
-  },
-  site_removed: { ...UNSENT },
-  endpoint_stays_down: {
-    ...TICKET,
-    delayMs: 3_600_000,
-    togetherMs: 600_000,
-  },
-  geo_database_old: { ...UNSENT },
+  file_overruled: { ...TICKET, rule: 'none' },
+  team_unprotected: UNSENT,
+  site_removed: UNSENT,
+  endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },
+  geo_database_old: UNSENT,
 } satisfies Record<string, KindRules>
 
 /** What receivers get of incidents. */
 const INCIDENTS = {
-  site_down: {
-    ...PAGE,
-    rule: 'ticket',
-    groupBy: 'subject',
-  },
+  site_down: { ...PAGE, rule: 'ticket', groupBy: 'subject' },
   /** The other sites fail one after the other, and one page should name them all. */
-  isolated: {
-    ...PAGE,
-    rule: 'none',
-    groupBy: 'subject',
-    delayMs: 10_000,
-  },
+  isolated: { ...PAGE, rule: 'none', groupBy: 'subject', delayMs: 10_000 },
 } satisfies Record<string, KindRules>
 
 export type ProblemKind = keyof typeof PROBLEMS
@@ -305,7 +273,7 @@ export function seeRemedies(kinds: readonly string[]): string {
 }
 
 /** For the manual's tables of notes, and of what every receiver gets. They stand apart, because the dashboard loads KINDS. */
-export const MEANINGS: Readonly<Partial<Record<keyof typeof KINDS, string>>> = {
+export const MEANINGS: Readonly<Partial<Record<Kind, string>>> = {
   answers_failing: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
   requests_failing: 'The error rate of a service stays high for some clients.',
   pool_unreliable:
