@@ -56,22 +56,28 @@ export function printReference(restarts: readonly Restart[]): string {
 }
 
 function printKey(key: ListedKey, root: JsonSchema, change?: string): readonly string[] {
-  const { path, node, meaning, defaultText, isRequired, checkTypes, neededBy } = key
-  if (!isRequired && defaultText === undefined)
-    throw new Error(`${path} is optional and has no default: end its description with "Default: none." or the default`)
-  const needed = neededBy.length === 0 ? '' : `Required for ${printWords(neededBy)}`
+  const { node, meaning, checkTypes } = key
   const facts = [
     `Type: ${printType(node, root)}`,
-    isRequired
-      ? 'Required'
-      : defaultText === 'none'
-        ? needed
-        : [`Default: ${defaultText}`, needed].filter(Boolean).join('. '),
+    printDefault(key),
     checkTypes && `Types of check: ${isCommon(key) ? 'all but `push`' : printWords(checkTypes)}`,
     change,
   ].filter(Boolean)
   const linked = meaning.replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, '[$1]($1)')
   return [wrap(linked), facts.map((fact) => wrap(`* ${fact}`, '  ')).join('\n')]
+}
+
+/** What holds if the key is left out. Empty for an optional key without a default. */
+function printDefault({ path, defaultText, isRequired, neededBy }: ListedKey): string {
+  if (isRequired) return 'Required'
+  if (defaultText === undefined)
+    throw new Error(`${path} is optional and has no default: end its description with "Default: none." or the default`)
+  return [
+    defaultText !== 'none' && `Default: ${defaultText}`,
+    neededBy.length > 0 && `Required for ${printWords(neededBy)}`,
+  ]
+    .filter(Boolean)
+    .join('. ')
 }
 
 function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
