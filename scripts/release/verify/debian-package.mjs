@@ -18,15 +18,17 @@ const BACKUP = [
 ]
 
 /**
- * A clean Debian 12 with systemd, booted in namespaces of its own, does what docs/how-to/install.md says, word for word.
+ * A clean Debian 12 with systemd, booted in namespaces of its own, does what docs/how-to/install.md says of Debian, word for word.
  * It also removes the package and installs it again. `npm run test:machine` tries what needs a kernel, Redis or an earlier release.
  */
 export function verifyDebianPackage(file, root) {
   const include = '--include=systemd,systemd-sysv,dbus,iproute2,ethtool'
   execFileSync('mmdebstrap', ['--quiet', '--variant=minbase', include, 'bookworm', root])
   cpSync(file, join(root, 'root', basename(file)))
-  const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('\n## npm')[0]
-  const commands = [...page.matchAll(/^\w+# (.*)$/gm)].map(([, command]) => command)
+  const section = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8')
+    .split('\n## ')
+    .find((text) => text.startsWith('Debian and Ubuntu\n'))
+  const commands = [...section.matchAll(/^\w+# (.*)$/gm)].map(([, command]) => command)
   const [install, query] = commands
   commands.splice(commands.indexOf('apt remove windrose'), 0, ...BACKUP, 'apt remove windrose', install, query)
   // The answer must be there as soon as the package is installed; the server may need a moment.
