@@ -12,7 +12,7 @@ const seconds = (since) => (performance.now() - since) / 1000
 export async function verifyNpmPackage(file, room) {
   // The database hardly compresses, and its size does not depend on the program.
   const database = statSync(join(ROOT, 'geo-data/included.mmdb.gz')).size
-  figure('npm package without its geo database', (statSync(file).size - database) / 1e6, 5, 'MB')
+  figure('npm package without its geo database', (statSync(file).size - database) / 1e6, 6, 'MB')
   const prefix = join(room, 'npm')
   execFileSync('npm', ['install', '--global', '--offline', '--silent', '--prefix', prefix, file])
   const modules = execFileSync('npm', ['ls', '--global', '--all', '--parseable', '--prefix', prefix]).toString().trim()
