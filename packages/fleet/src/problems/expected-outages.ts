@@ -5,6 +5,8 @@ export class ExpectedOutages {
   readonly #overrides: () => readonly Override[]
   /** The hosts of templates that are being deleted, or are still starting. The sources set this, because only they know the lists. */
   idleHosts: () => ReadonlySet<string> = () => new Set()
+  /** The hosts of templates that have just been deleted at a site, as `host/site`. The sources set this too. */
+  deletedPools: () => ReadonlySet<string> = () => new Set()
 
   constructor(overrides: () => readonly Override[]) {
     this.#overrides = overrides

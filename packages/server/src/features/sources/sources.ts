@@ -3,7 +3,7 @@ import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { followDeclaredSources } from './declared/declared-sources.ts'
-import { followIdleHosts } from './idle-hosts.ts'
+import { followDeletedPools, followIdleHosts } from './idle-hosts.ts'
 import { GAP_MS, PeerSync } from './lists/peer-sync.ts'
 import { SourceJournal } from './lists/source-journal.ts'
 import { type ListChange, SourceRegistry } from './lists/source-registry.ts'
@@ -34,6 +34,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
     graceMs: () => served.current.compiled.configuration.sources.graceMs,
   }
   fleet.outages.idleHosts = followIdleHosts(registry, served)
+  fleet.outages.deletedPools = followDeletedPools(registry, served)
   shareSources(registry, fleet, server.id)
   passTime(withSources)
   server.catchUp.include(() => journal.flush())

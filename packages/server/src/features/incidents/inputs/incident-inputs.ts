@@ -72,6 +72,8 @@ export class IncidentInputsReader {
           ? 'unknown'
           : state
       }
+      // The pods of an application often go a moment before the object that publishes it, and that has begun an incident.
+      if (fleet.outages.deletedPools().has(`${service}/${site}`)) return 'emptied'
       const pools = fleet.verdicts.records
         .poolsOf(this.#read.get(service)!.service)
         .filter((pool) => pool.site === site && pool.ipv4.state === 'empty')

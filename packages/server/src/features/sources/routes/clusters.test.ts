@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createReporter } from '@windrose/fleet'
 import { decide, UNPLACED } from '@windrose/steering'
 import { NO_ANSWER, ProbingFleet } from '../../../testing/probing-fleet.ts'
+import { replacePool } from './replace-lists.ts'
 import { replaceSite } from './replace-site.ts'
 
 const [FRA, IAD] = ['192.0.2.20', '198.51.100.20']
@@ -54,7 +55,10 @@ async function publish(site, ...hosts) {
       ...(lacksAddress ? { endpoints: [], lacksAddress } : { endpoints: [{ address, ready }] }),
     }
   })
-  const taken = replaceSite(server, undefined, { site, source: 'kubernetes', lists, force: false })
+  return whenTaken(replaceSite(server, undefined, { site, source: 'kubernetes', lists, force: false }))
+}
+
+async function whenTaken(taken) {
   while ((await Promise.race([taken, sleep(2)])) === undefined) await fleet.clock.advance(10)
   return taken
 }
@@ -129,6 +133,92 @@ test.each([
     expect([answered('old').length, problems()]).toEqual([1, []])
     await pass(GRACE_S / 2)
     expect([answered('old'), told()]).toEqual([undefined, []])
+  },
+  SLOW_MS,
+)
+
+/** The pods of some applications go, and a second later their objects, as with `kubectl delete -f`. */
+async function deletePodsFirst(site, names, kept) {
+  await publish(site, ...kept, ...names.map((name) => ({ name, ready: false })))
+  for (const name of names) fail(name, NOT_FOUND, [site === 'fra' ? FRA : IAD])
+  await pass(1)
+  await publish(site, ...kept)
+}
+
+test.each([
+  ['the only application', ['old'], [], 0],
+  ['one of two applications', ['old'], ['a'], 0],
+  ['an application with two names', ['old', 'older'], ['a', 'b'], 0],
+  ['an application, in one cluster after the other,', ['old'], ['a'], 90],
+])(
+  'the deletion of %s causes no page and no ticket, although its pods go first',
+  async (_, names, kept, pauseS) => {
+    await open('[app]', ', page_after: 15s')
+    await publishBoth(...kept, ...names)
+    await pass(40)
+    await deletePodsFirst('fra', names, kept)
+    await pass(pauseS)
+    await publish('iad', ...kept)
+    await pass(90)
+    expect([answered('old'), told()]).toEqual([[IAD], []])
+  },
+  SLOW_MS,
+)
+
+test.each([
+  ['deletes most of its applications', () => deletePodsFirst('fra', ['b', 'shop'], ['a'])],
+  [
+    'deletes its applications one by one',
+    async () => {
+      await deletePodsFirst('fra', ['shop'], ['a', 'b'])
+      await deletePodsFirst('fra', ['b'], ['a'])
+    },
+  ],
+  [
+    'loses the pods of an application, and then its address',
+    async () => {
+      await publish('fra', 'a', 'b', { name: 'shop', ready: false })
+      await pass(1)
+      await publish('fra', 'a', 'b', { name: 'shop', lacksAddress: true })
+    },
+  ],
+])(
+  'a cluster that %s pages',
+  async (_, fault) => {
+    await open('[app]', ', page_after: 15s')
+    await publishBoth('a', 'b', 'shop')
+    await pass(40)
+    await fault()
+    await pass(20)
+    expect(told()).toContain('site_down page down')
+  },
+  SLOW_MS,
+)
+
+test.each([
+  ['a host from a source of that pool alone', hostOf('shop'), false],
+  ['a service that the configuration names', 'app', true],
+])(
+  'a site pages if it drops the last endpoint, which was not ready, of %s',
+  async (_, service, isWhole) => {
+    await open('[]', ', page_after: 15s')
+    const list = (site, endpoints) => {
+      const from = { site, source: 'script', author: 'script' }
+      const lists = endpoints.length === 0 ? [] : [{ service, endpoints }]
+      return whenTaken(
+        isWhole
+          ? replaceSite(server, undefined, { ...from, lists, force: false })
+          : replacePool(server, undefined, { ...from, service, endpoints }),
+      )
+    }
+    await list('fra', [{ address: FRA }])
+    await list('iad', [{ address: IAD }])
+    await pass(40)
+    await list('fra', [{ address: FRA, ready: false }])
+    await pass(1)
+    await list('fra', [])
+    await pass(20)
+    expect(told()).toContain('site_down page down')
   },
   SLOW_MS,
 )
