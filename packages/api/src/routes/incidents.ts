@@ -53,7 +53,7 @@ export const IncidentBody = named('IncidentBody', () =>
           endedAs: endedAs()
             .exactOptional()
             .describe(
-              'present if the incident ended although the service was not seen up: its pool was removed, had no endpoints for an hour, or was forced up',
+              'present if the incident ended although the service was not seen up: its pool was removed, had no endpoints for an hour or since the deletion of its application, or was forced up',
             ),
         }),
       ),

@@ -175,8 +175,29 @@ test.each([
     },
   ],
   [
-    'loses the pods of an application, and then its address',
+    'loses the pods of one application, and then drops all',
     async () => {
+      await publish('fra', 'a', 'b', { name: 'shop', ready: false })
+      await pass(1)
+      await publish('fra')
+    },
+  ],
+  [
+    'drops an application that it has reported as ready, but that does not respond,',
+    async () => {
+      fail('shop', NO_ANSWER, [FRA])
+      await pass(12)
+      await publish('fra', 'a', 'b')
+    },
+  ],
+  [
+    'loses the pods and then the address of an application that it once deleted',
+    async () => {
+      await deletePodsFirst('fra', ['shop'], ['a', 'b'])
+      fail('shop', {})
+      await publish('fra', 'a', 'b', 'shop')
+      await pass(600)
+      expect(told()).toEqual([])
       await publish('fra', 'a', 'b', { name: 'shop', ready: false })
       await pass(1)
       await publish('fra', 'a', 'b', { name: 'shop', lacksAddress: true })
