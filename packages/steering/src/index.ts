@@ -46,6 +46,7 @@ export {
   isKeptOutCell,
   isPassiveCell,
   isSameState,
+  isSharingCell,
   isSheddingCell,
   isSteppingDownCell,
   KEEPS_CLIENTS,

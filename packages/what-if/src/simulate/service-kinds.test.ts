@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { decide, outcomeOf, partlyDrained } from '@windrose/steering'
+import { decide, outcomeOf, partlyDrained, SHARING } from '@windrose/steering'
 import fc from 'fast-check'
 import { anySteps } from '../../../steering/src/testing/compositions.ts'
 import {
@@ -71,4 +71,14 @@ test('a verdict in any view, and a round trip under the policy latency, tell ser
   expect(isAlike({ roundTrips }, ...byLatency)).toBe(false)
   expect(isAlike({}, fra, sin)).toBe(false)
   expect(isAlike({ cells: Uint32Array.of(up, up, up, up, down, up) }, fra, iad)).toBe(false)
+})
+
+test('the weights of sites tell services apart only while these sites share an overload', () => {
+  const { service, health } = fixture({ fra: ['U'], iad: ['U'] })
+  const copies = [1, 7].map((weight) => copyOf({ ...service, steps: [{ kind: 'nearest' }] }, `w${weight}`, weight))
+  const countShapes = (flags) => {
+    const shapes = new Shapes({ ...health, cells: health.cells.map((cell) => cell | flags) })
+    return new Set(copies.map((copy) => shapes.of(copy))).size
+  }
+  expect([countShapes(0), countShapes(SHARING)]).toEqual([1, 2])
 })

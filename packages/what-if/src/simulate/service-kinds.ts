@@ -6,6 +6,7 @@ import {
   FEW,
   FULL_RAMP,
   type HealthTable,
+  isSharingCell,
   type Service,
   STABILITY_MAX,
 } from '@windrose/steering'
@@ -50,16 +51,19 @@ export class Shapes {
     const { cells, roundTrips, endpoints: rowLength } = this.#health
     const readsRoundTrips = allSteps(service.steps).some(({ kind }) => kind === 'latency')
     let hasCohorts = false
+    let isSharing = false
     for (const { index } of service.pools.flatMap(({ endpoints }) => endpoints)) {
       const state: number[] = []
       for (let at = index; at < cells.length; at += rowLength) {
         const cell = cells[at]!
         hasCohorts ||= cellRamp(cell) !== FULL_RAMP || cellDrainedPercent(cell) > 0
+        isSharing ||= isSharingCell(cell)
         state.push(cell & ~STABILITY, readsRoundTrips ? roundTrips[at]! : 0)
       }
       this.#states[index] = this.#number(`state ${state}`)
     }
-    if (separatesSites(service)) return this.#number(shapeOf(withoutSiteWeights(service), this.#states))
+    // Pools that share an overload join one tier, whatever the steps are.
+    if (separatesSites(service) && !isSharing) return this.#number(shapeOf(withoutSiteWeights(service), this.#states))
     return this.#number(isSampled(service, hasCohorts) ? service.name : shapeOf(service, this.#states))
   }
 
