@@ -47,7 +47,8 @@ test('a malformed move is dropped, and the others count', () => {
       receive({ good: MOVE, other: { ...MOVE, [name]: value }, value })
       expect(heard[0].good.serial).toBe(2)
       for (const { serial, from, to, at, backoffs } of Object.values(heard[0])) {
-        expect([0, 0.25, 0.5, 1]).toEqual(expect.arrayContaining([from, to]))
+        // JSON can spell -0, which Jest would not take for 0.
+        expect([from, to].filter((share) => ![0, 0.25, 0.5, 1].includes(share))).toEqual([])
         expect([serial, at, ...backoffs.map(({ until }) => until)].every(Number.isInteger)).toBe(true)
       }
     }),

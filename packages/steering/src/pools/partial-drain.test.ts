@@ -87,7 +87,8 @@ test('in every composition of policies, a cohort gets the decision of full drain
       assert.deepEqual([0, ...cohorts.map(({ end }) => end)], [...cohorts.map(({ start }) => start), BUCKETS])
       for (const { start, end, decision } of cohorts) {
         const reach = (index: number) => Math.round((percentOf(index) * BUCKETS) / 100)
-        const cells = health.cells.map((cell, i) => (reach(i) >= end ? cell | DRAINED : cell))
+        // A partial drain takes the bits of the flag UNREADY.
+        const cells = drain(health, []).cells.map((cell, i) => (reach(i) >= end ? cell | DRAINED : cell))
         assert.deepEqual(answersOf(decision), answersOf(decide(service, family, client, { ...health, cells }, shares)))
         // No drain of an answered endpoint ends in the middle of a cohort.
         const answered = decision.variants.flatMap(({ endpoints }) => endpoints)
