@@ -1,6 +1,7 @@
-import { KINDS, type Kind, MEANINGS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { KINDS, type Kind, NOTE_KINDS } from '../../packages/api/src/problems.ts'
 import { printSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, markCode, printTable } from './blocks.ts'
+import { MEANINGS } from './meanings.ts'
 
 /** The kinds of message that every receiver gets, the problems that are tickets, and the notes. */
 export function kindBlocks(): Blocks {
@@ -12,8 +13,7 @@ export function kindBlocks(): Blocks {
     link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
   }))
   const meaningOf = ({ kind, meaning }: (typeof all)[number]): string => {
-    if (meaning === undefined)
-      throw new Error(`the kind ${kind} needs a line in MEANINGS of packages/api/src/problems.ts`)
+    if (meaning === undefined) throw new Error(`the kind ${kind} needs a line in scripts/reference/meanings.ts`)
     return markCode(meaning)
   }
   const sent = all.filter(({ message }) => message !== 'none')
