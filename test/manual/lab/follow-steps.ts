@@ -31,17 +31,23 @@ export async function followSteps(lab: Lab, printed: string, skipped: readonly s
  */
 export async function syncWithKills(lab: Lab, options = ''): Promise<{ steps: string[]; output: string }> {
   const [operator, steps] = [lab.on('operator'), new Set<string>()]
+  const readLog = (): string => {
+    const output = operator.read('sync.log')
+    for (const [, title, lines] of output.matchAll(/^\[\d+\/\d+\] (.*)\n((?: +\S+: done .*\n)+)/gm))
+      for (const [name] of lines.matchAll(/\S+(?=: done)/g)) steps.add(`${name}: ${title}`)
+    return output
+  }
   for (;;) {
     await operator.run(
       `: > ~/sync.log; { setsid sh -c 'windrose fleet sync --yes ${options}; echo "exit $?"' > ~/sync.log 2>&1 & } 2> /dev/null`,
     )
     for (const known = steps.size; steps.size === known; await pause(100)) {
-      const output = operator.read('sync.log')
+      const output = readLog()
       if (/^exit 0$/m.test(output)) return { steps: [...steps], output }
       if (/^exit \d/m.test(output)) throw new Error(`after ${[...steps].join('; ')}:\n${output}`)
-      for (const [, title, lines] of output.matchAll(/^\[\d+\/\d+\] (.*)\n((?: +\S+: done .*\n)+)/gm))
-        for (const [name] of lines.matchAll(/\S+(?=: done)/g)) steps.add(`${name}: ${title}`)
     }
     await operator.shell('kill -KILL -- -$!; wait $!')
+    // A further step may have ended before the kill.
+    readLog()
   }
 }
