@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
@@ -30,6 +30,7 @@ const SERVER_LOG = '/run/lab/windrose.log'
 /** Not NODE_EXTRA_CA_CERTS: with it, Node.js 20 would parse all its authorities at the start of every command. */
 const TRUST = { NODE_OPTIONS: '--use-openssl-ca', SSL_CERT_FILE: '/run/lab/shared/web.crt' }
 const SKIP_WARM_UP = ' --require /run/lab/checkout/test/support/skip-warm-up.cjs'
+const SHOW_STATE = 'ps -eo pid,ppid,pgid,stat,etime,time,wchan:20,args; tail -n 10 /run/lab/*.log'
 
 export async function bootMachine(name: string, folder: string, warmUp = true): Promise<Machine> {
   const PATH = `/run/lab/bin:${process.env['PATH']}:/usr/sbin:/sbin`
@@ -42,9 +43,13 @@ export async function bootMachine(name: string, folder: string, warmUp = true): 
   const [said] = await Promise.race([once(first.stdout, 'data'), ended.then(() => [])])
   if (said === undefined) throw new Error(`${name} did not start`)
   const pid = Number(said)
-  const shell = shellOf(
-    spawn('nsenter', [`--target=${pid}`, ...spaces, 'bash', '--norc'], { env, stdio: ['pipe', 'pipe', 'ignore'] }),
-  )
+  const bash = [`--target=${pid}`, ...spaces, 'bash', '--norc']
+  const type = shellOf(spawn('nsenter', bash, { env, stdio: ['pipe', 'pipe', 'ignore'] }))
+  const unfinished: string[] = []
+  const shell: Shell = (command) => {
+    unfinished.push(command)
+    return type(command).finally(() => unfinished.shift())
+  }
   const pathOf = (file: string): string => `/proc/${pid}/root${resolve(HOME, file)}`
   const machine: Machine = {
     pid,
@@ -71,6 +76,11 @@ export async function bootMachine(name: string, folder: string, warmUp = true): 
       machine.write(file, document.toString({ lineWidth: 0 }))
     },
     destroy: async () => {
+      // Jest does not say where a test has run out of time, and the evidence ends with the machine.
+      if (unfinished.length > 0) {
+        const { stdout } = spawnSync('nsenter', bash, { env, input: SHOW_STATE, timeout: 30_000 })
+        console.error(`${name}# ${unfinished[0]}\nhas not ended. The machine has:\n${stdout}`)
+      }
       if (existsSync(pathOf(SERVER_LOG))) machine.read(SERVER_LOG).split('\n').forEach(noteAnswerFailure)
       first.stdin.destroy()
       await ended
