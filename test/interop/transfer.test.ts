@@ -138,6 +138,12 @@ afterAll(async () => {
 
 const ask = (label: string, name: string) => client.ask({ name: `${label}.${zoneOf(name)}`, subnet: TESTBURG })
 const changed = async (name: string) => (await ask('changed', name))?.addresses
+/** The control API answers before the DNS threads do. A query that comes before them is lost, so it is soon repeated. */
+const untilListening = () =>
+  eventually(
+    () => client.ask({ name: zoneOf(NAMES[0]) }, 500),
+    (answer) => answer !== undefined,
+  )
 /** Waits for a problem in the status of the server. */
 const hasProblem = (text: string) =>
   eventually(
@@ -156,13 +162,9 @@ const become = (address: string) =>
   })
 
 test('a zone that no primary has sent yet is refused, and the status gives the reason', async () => {
+  await untilListening()
   for (const name of NAMES) {
-    // The control API answers before the DNS threads do.
-    const answer = await eventually(
-      () => ask('changed', name),
-      (one) => one !== undefined,
-    )
-    expect(answer?.rcode).toBe(Rcode.REFUSED)
+    expect((await ask('changed', name))?.rcode).toBe(Rcode.REFUSED)
     await hasProblem(`cannot transfer ${zoneOf(name)}. from a primary, it is not served`)
   }
 })
@@ -197,11 +199,7 @@ test('followed zones are served from their copies when the primaries are gone, a
   for (const primary of Object.values(running)) await primary.stop()
   await server.halt()
   await server.start()
-  // The control API answers before the DNS threads do.
-  await eventually(
-    () => changed(NAMES[0]),
-    (found) => found !== undefined,
-  )
+  await untilListening()
   for (const name of NAMES) expect([name, await changed(name)]).toEqual([name, '192.0.2.2'])
   for (const name of NAMES)
     await hasProblem(`${zoneOf(name)}. from a primary, still serving serial 2 past its SOA expire time`)
