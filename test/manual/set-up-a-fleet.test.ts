@@ -50,7 +50,8 @@ testHowTo(
 
 async function deployOnBoth(lab: Lab) {
   const ask = `for ns in 192.0.2.53 198.51.100.53; do dig +short @$ns ${LONDON}; done`
-  const deploy = `windrose drain web/fra --reason release -- sh -c '${ask}' 2>&1; echo "exit $?"`
+  // No client here keeps an address. deploy-without-errors.test.ts waits for the linger that init writes.
+  const deploy = `windrose drain web/fra --reason release --linger 0s -- sh -c '${ask}' 2>&1; echo "exit $?"`
   expect(await lab.on('operator').run(deploy)).toMatch(/still in the answers of ns2.*exit 1/s)
   expect(await lab.on('operator').run(`WINDROSE_API_FALLBACKS=https://198.51.100.53:8053 ${deploy}`)).toMatch(
     /running sh\n198.51.100.10\n198.51.100.10\n.*exit 0/s,
