@@ -38,6 +38,8 @@ export const GATE_FILES = [...HEAVY_FILES, ...readList('test/gate-files.txt')]
 const ALONE =
   'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|switchover|two-releases)|soak/year'
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
+/** It takes as long as dozens of other heavy files. Among them it would start late, and leave a core idle at the end. */
+const LONG_MODULE = 'packages/server/src/features/lasting-faults/lasting-faults\\.'
 
 /**
  * A file belongs to the first group that matches it. The groups start in this order, so that short files fill the end of a run.
@@ -48,7 +50,7 @@ export const GROUPS = [
   { name: 'install', files: 'test/peers/install\\.', cores: 1, isSerial: true, needsRegistry: true },
   { name: 'serial', files: `test/(${ALONE})\\.`, cores: 1, isSerial: true },
   { name: 'simulated', files: SIMULATED, cores: 1, isBackground: true },
-  { name: 'busy', files: 'test/(differential|fuzz|releases|resources)/', cores: 1 },
+  { name: 'busy', files: `test/(differential|fuzz|releases|resources)/|${LONG_MODULE}`, cores: 1 },
   { name: 'processes', files: 'test/[^/]+/', cores: 0.65 },
   { name: 'modules', files: '', cores: 1, filesPerJob: 16 },
 ]
