@@ -177,6 +177,18 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     expect(writes).toEqual([ORD, ORD])
   })
 
+  test('an urgent write just after a store was emptied does not hide the loss of the parts', async () => {
+    const a = world.start(AMS)
+    a.replicator.publishPart('overrides', { drained: 'fra' })
+    await world.beats(3, a)
+    for (const memory of world.memories) memory.empty()
+    a.replicator.publish({ cut: false }, true)
+    await settled()
+    const b = world.start(ORD)
+    await world.beats(2, a, b)
+    expect(part(b, AMS, 'overrides')).toEqual({ drained: 'fra' })
+  })
+
   test('an abandoned entry disappears from the stores: servers do not copy it for ever', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     await world.beats(2, a, b)

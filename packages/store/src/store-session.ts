@@ -100,7 +100,8 @@ export class StoreSession {
   /** Writes now, and sends a hint. Does nothing until a beat has made the first write. */
   async publish(): Promise<void> {
     if (!this.#context.own.hasName || this.#place.written.incarnation === 0) return
-    await this.#write(true)
+    // Only the former entry shows whether the store has lost the parts. Commands keep their order, so the write need not wait.
+    await Promise.all([this.#poll([]), this.#write(true)])
   }
 
   /** What a store that answers has not given after SILENCE_MS, it does not have: it was evicted, is invalid or is too large. */

@@ -2,7 +2,7 @@ import type { DetailedPeerCertificate } from 'node:tls'
 
 /**
  * One Redis or Valkey as a plain key-value store. Keys are relative to the namespace, such as `server:ams/ns1`. Reads and writes
- * reject while the store is lost; it reconnects by itself.
+ * reject while the store is lost; it reconnects by itself. A write does not pass an earlier read of its key.
  */
 export interface Store {
   /** The URL without its password. */

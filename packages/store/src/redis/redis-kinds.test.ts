@@ -35,7 +35,7 @@ function open(access: StoreAccess): Store {
   return store
 }
 
-/** Two clients that are opened like this exchange entries and hints. */
+/** Two clients that are opened like this exchange entries and hints. A write does not pass an earlier read. */
 async function passes(access: StoreAccess): Promise<void> {
   const [a, b] = [open(access), open(access)]
   await until(() => a.link.up && b.link.up)
@@ -46,6 +46,8 @@ async function passes(access: StoreAccess): Promise<void> {
     [AMS, Buffer.from('beat')],
   ])
   expect(await b.read([AMS], 100)).toEqual([Uint8Array.from(Buffer.from('beat'))])
+  const [former] = await Promise.all([a.read([AMS], 100), a.write([[AMS, Buffer.from('next')]])])
+  expect(former).toEqual([Uint8Array.from(Buffer.from('beat'))])
   expect([...(await b.list())].sort()).toEqual([AMS, `${AMS}:checks`])
   await until(() => {
     a.hint(AMS)
