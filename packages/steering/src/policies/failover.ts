@@ -1,5 +1,5 @@
 import type { Step } from '../service.ts'
-import type { StepRule, Tier } from './tier.ts'
+import { byGroups, type StepRule } from './tier.ts'
 
 /**
  * Ordered failover: the first group that can serve, serves.
@@ -15,10 +15,7 @@ import type { StepRule, Tier } from './tier.ts'
 export const failover: StepRule<Extract<Step, { kind: 'failover' }>> = {
   readsClient: false,
   split(tier, step) {
-    const listed = step.tiers.map((group) => tier.filter((state) => group.includes(state.position)))
-    const rest: readonly Tier[] = tier
-      .filter((state) => !step.tiers.some((group) => group.includes(state.position)))
-      .map((state) => [state])
-    return [...listed, ...rest].filter((group) => group.length > 0)
+    const { listed, rest } = byGroups(tier, step.tiers)
+    return [...listed, ...rest.map((state) => [state])].filter((group) => group.length > 0)
   },
 }

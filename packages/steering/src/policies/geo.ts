@@ -2,7 +2,7 @@ import { type ClientClass, DEFAULT_AREA } from '../client-map.ts'
 import type { PoolState } from '../pools/pool-state.ts'
 import type { GeoArea, Step } from '../service.ts'
 import { bySites } from './nearest.ts'
-import type { StepRule, Tier } from './tier.ts'
+import { byGroups, type StepRule } from './tier.ts'
 
 type GeoStep = Extract<Step, { kind: 'geo' }>
 
@@ -23,9 +23,8 @@ export const geo: StepRule<GeoStep> = {
       const isFenced = area.isClosed ?? (area.fence && !getsNothing(area))
       return bySites(isFenced ? tier.filter(isListed) : tier, client.sites)
     }
-    const listed = area.tiers.map((group) => tier.filter((state) => group.includes(state.position)))
-    const rest: Tier = area.fence ? [] : tier.filter((state) => !isListed(state))
-    return [...listed, rest].filter((group) => group.length > 0)
+    const { listed, rest } = byGroups(tier, area.tiers)
+    return [...listed, area.fence ? [] : rest].filter((group) => group.length > 0)
   },
 }
 

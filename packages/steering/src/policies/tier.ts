@@ -17,3 +17,13 @@ export interface StepRule<S> {
   /** Whether the order of the new tiers depends on the client. */
   readonly readsClient: boolean
 }
+
+/** The pools of a tier in each group of positions, and those in none. No position is in two groups. */
+export function byGroups(tier: Tier, groups: readonly (readonly number[])[]): { listed: readonly Tier[]; rest: Tier } {
+  const listed = groups.map((): PoolState[] => [])
+  const groupAt: PoolState[][] = []
+  for (const [i, group] of groups.entries()) for (const position of group) groupAt[position] = listed[i]!
+  const rest: PoolState[] = []
+  for (const state of tier) (groupAt[state.position] ?? rest).push(state)
+  return { listed, rest }
+}
