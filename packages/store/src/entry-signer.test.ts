@@ -131,6 +131,18 @@ describe('with keys', () => {
     expect(isAlive(b, AMS)).toBe(false)
   })
 
+  test('a process that cannot verify its own entry does not repeat its parts with each urgent write', async () => {
+    const a = start(AMS, ORD)
+    a.replicator.publishPart('checks', { list: 'one' })
+    await world.beats(2, a)
+    const write = jest.spyOn(a.stores[0], 'write')
+    for (let round = 0; round < 3; round++) {
+      a.replicator.publish({ round }, true)
+      await world.pass(100)
+    }
+    expect(write.mock.calls.flat(2).map(([key]) => key)).toEqual([AMS, AMS, AMS])
+  })
+
   test('a process whose key the others do not know reports it', async () => {
     const [a] = [start(AMS, ORD)]
     await world.beats(1, a)

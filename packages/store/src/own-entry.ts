@@ -100,16 +100,16 @@ export class OwnEntry {
     this.#octets = undefined
   }
 
-  /** Checks what a store has under this name. `asked` is the version that this process had written when the read began. */
-  check(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
+  /** Checks what a store has under this name. `asked` is what this process had written when the read began. */
+  check(place: OwnPlace, asked: Pick<OwnPlace, 'written' | 'octets'>, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
-    if (octets !== undefined && place.octets?.equals(octets)) return
+    if (octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets))) return
     const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)
     const entry = typeof json === 'string' ? json : readBeat(json, [])
     const found = typeof entry === 'string' ? undefined : entry
     const isOwn = found?.start === this.#start
     // The store was emptied or restored, or another process wrote to it: the parts may be lost too.
-    if (!isOwn || isNewer(asked, found)) place.parts.clear()
+    if (!isOwn || isNewer(asked.written, found)) place.parts.clear()
     if (found === undefined || isOwn) return
     const isAbove = isNewer(found, { incarnation: this.#incarnation, beat: this.#beat })
     if (isAbove) this.#riseAbove(found.incarnation)

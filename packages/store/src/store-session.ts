@@ -136,7 +136,7 @@ export class StoreSession {
   /** Reads the entries of these writers. False if the store does not answer. */
   async #poll(writers: readonly string[]): Promise<boolean> {
     const { key, own, entries, clock, onReceived } = this.#context
-    const asked = this.#place.written
+    const asked = { ...this.#place }
     const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
     const values = await this.#read([key, ...writers], max)
     if (values === undefined) return false
