@@ -41,7 +41,8 @@ export function writtenRegret(seed: number): History {
   const small = REGRET_SCENES['a burst, small standby']!
   const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
   const scenes = [{ ...small, forMs: 330_000 }, { ...small, capacities: [2, 0.45], faults: () => [0.2] }, ...others]
-  return judgeScenes(seed, scenes, { regretMax: 16, replacedAtMs: 250_000 })
+  // A fleet with backoffs loses about 8 s here, and one without them 14 to 17 s.
+  return judgeScenes(seed, scenes, { regretMax: 12, replacedAtMs: 250_000 })
 }
 
 /** Three random scenes. In one of them, half of the users keep their connections. */
