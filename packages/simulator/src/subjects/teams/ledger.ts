@@ -49,10 +49,11 @@ export class Ledger {
     const shown: Shown[] = []
     for (const server of world.servers) {
       const answers = answersOf(world, server)
-      const fleet = answers && (await listAtOnce(world, server))
+      // A server that has not heard its fleet still takes rollouts, and later requests build on them.
+      const fleet = await listAtOnce(world, server)
       if (fleet === undefined) continue
       for (const rollout of fleet.rollouts) this.#note(world, server, rollout)
-      if (`${answersOf(world, server)}` === `${answers}`) shown.push({ server, fleet, answers: answers! })
+      if (answers && `${answersOf(world, server)}` === `${answers}`) shown.push({ server, fleet, answers })
     }
     this.shown = shown
   }

@@ -1,5 +1,6 @@
 import { beginHistory, faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
+import { FLEET } from '../../world/faults.ts'
 import { layoutOf } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import { EXCESSES, editionAt, OWNERS, PLATFORM, SLOW, TEAMS } from './editions.ts'
@@ -88,4 +89,15 @@ test("a team's slow trial is dropped after a minute, and the platform goes next"
     owners.apply(30_000, 'ns2', PLATFORM, 'only a record')
   })
   expect(ends).toEqual(['done', 422, 'done', 'done'])
+})
+
+test('the judges follow rollouts at a server that has an empty disk and no store', async () => {
+  const { ends } = await outcomeOf(75_000, (owners, { steps }) => {
+    owners.apply(15_000, 'ns1', 'red', 'only a record')
+    steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, 22_000, 15_000))
+    steps.push(faultStep({ kind: 'storeless', at: FLEET }, 33_000, 60_000))
+    owners.apply(51_000, 'ns2', 'blue', 'only a record')
+    owners.apply(67_000, 'ns2', 'green', 'only a record')
+  })
+  expect(ends).toEqual(['done', 'done', 'done'])
 })
