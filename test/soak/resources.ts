@@ -40,7 +40,7 @@ export async function measureAtRest(fleet: AgeingFleet): Promise<Uses> {
   return uses
 }
 
-/** This forces a collection, which would hide garbage from a measurement of resident memory right after it. */
+/** This forces a collection in the main threads. What the other threads hold, such as old zones, stays resident. */
 export function measureHeaps(fleet: AgeingFleet): Promise<Uses> {
   return measureEach(fleet, async (machine, unit) => {
     const logged = (): string[] => machine.read(`/run/lab/${unit}.log`).match(/(?<="heapOctets":)\d+/g) ?? []

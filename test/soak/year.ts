@@ -50,11 +50,10 @@ export async function playYear(used: AgeingFleet, healthy: AgeingFleet, rounds: 
     if (round === WARM_ROUND) warm = await measureAtRest(used)
     if (round === middle) heaps = await measureHeaps(used)
   }
-  const figures = [
-    ...(await measureGrowth(used, warm)),
-    ...compareUses(middle, heaps, await measureHeaps(used)),
-    ...(await measureStored(used)),
-  ]
+  await measureAtRest(used)
+  // This comes first, because the garbage of a main thread can exceed the limit of resident memory, and V8 may leave it for minutes.
+  const heapGrowth = compareUses(middle, heaps, await measureHeaps(used))
+  const figures = [...(await measureGrowth(used, warm)), ...heapGrowth, ...(await measureStored(used))]
   await judgeStatus()
   await judgeMessages()
   print(`${work.clients.asked} queries; the slowest failover took ${Math.max(...work.failoverSeconds).toFixed(1)} s`)
