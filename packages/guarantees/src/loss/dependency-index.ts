@@ -20,6 +20,8 @@ export interface DependencyIndex {
   readonly unchecked: { readonly rows: ReadonlySet<number>; readonly users: ReadonlySet<Dependants> }
   /** By the row of an endpoint that is a steered name: the name of its service. */
   readonly leads: ReadonlyMap<number, string | undefined>
+  /** The rows of the steered names that outlive their site. One with a `check_address` goes down with that address. */
+  readonly siteless: ReadonlySet<number>
 }
 
 /** A pool with endpoints, and the clients that can get it. */
@@ -62,8 +64,11 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
     }
   }
   const leads = new Map<number, string | undefined>()
-  for (const { endpoint } of steeredTargets?.size ? endpoints : []) {
-    if (steeredTargets!.has(endpoint.label)) leads.set(endpoint.index, steeredTargets!.get(endpoint.label))
+  const siteless = new Set<number>()
+  for (const { endpoint, checkAddress } of steeredTargets?.size ? endpoints : []) {
+    if (!steeredTargets!.has(endpoint.label)) continue
+    leads.set(endpoint.index, steeredTargets!.get(endpoint.label))
+    if (checkAddress === undefined || rows.has(endpoint.index)) siteless.add(endpoint.index)
   }
   const index = {
     all: [...byService.values()].flat(),
@@ -72,6 +77,7 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
     pools,
     unchecked,
     leads,
+    siteless,
   }
   indexed.set(configuration, { maps, index })
   return index

@@ -64,11 +64,8 @@ export class LossPredictor {
 
   /** Only clients that can get a lost endpoint are looked at. */
   predict(asked: Loss): LossPrediction {
-    // A name that is steered itself is at no site.
-    const loss =
-      asked.how === 'failure' && this.index.leads.size > 0
-        ? { ...asked, spared: new Set(this.index.leads.keys()) }
-        : asked
+    const { siteless } = this.index
+    const loss = asked.how === 'failure' && siteless.size > 0 ? { ...asked, spared: siteless } : asked
     const touched = this.#touchedBy(loss)
     const unserved = this.unserved(loss, this.#exposedTo(loss) ?? touched)
     return {
