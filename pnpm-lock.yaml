@@ -167,9 +167,6 @@ importers:
 
   packages/api:
     dependencies:
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
@@ -182,6 +179,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -200,9 +200,6 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
@@ -233,6 +230,9 @@ importers:
       '@windrose/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
@@ -267,26 +267,11 @@ importers:
         specifier: 14.0.3
         version: 14.0.3
 
-  packages/compat:
-    dependencies:
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
-      '@windrose/store':
-        specifier: workspace:*
-        version: link:../store
-      '@windrose/system':
-        specifier: workspace:*
-        version: link:../system
-
   packages/config:
     dependencies:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
@@ -299,6 +284,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
@@ -329,12 +317,12 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/text':
         specifier: workspace:*
         version: link:../text
@@ -512,6 +500,18 @@ importers:
         specifier: 4.7.0
         version: 4.7.0
 
+  packages/migrations:
+    dependencies:
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+
   packages/nameserver:
     dependencies:
       '@windrose/dns':
@@ -535,9 +535,6 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
@@ -553,6 +550,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
@@ -589,9 +589,6 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
-      '@windrose/compat':
-        specifier: workspace:*
-        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
@@ -616,6 +613,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver

@@ -11,7 +11,7 @@ packages:
   - packages/dns-client
   - packages/health
   - packages/store
-  - packages/compat
+  - packages/migrations
   - packages/agent
   - packages/api
   - packages/config

@@ -24,7 +24,7 @@ export const PEERS = {
 export const PEERS_OF_PACKAGES = {
   agent: ['ip', 'openssl', 'redis-server'],
   cli: ['git', 'openssl', 'redis-server'],
-  compat: ['promtool'],
+  migrations: ['promtool'],
   config: ['openssl'],
   geo: ['mmdblookup'],
   importers: ['curl', 'openssl'],
@@ -103,7 +103,7 @@ export const CONDA_PEERS = {
 }
 
 /** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
-export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c', 'bcc11872', '7faabb54', '937e9205', '749c1a34']
+export const EARLIER_RELEASES = ['7a15fd1d']
 
 /**
  * Installs the missing ones of these peers. Without root, or off Debian, says what is missing and ends with 1.

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { translateArguments } from '@windrose/compat'
+import { translateArguments } from '@windrose/migrations'
 import { parse } from 'yaml'
 import { ROOT } from '../source-files.ts'
 import { type Facts, typeOf, valuesIn } from './facts.ts'

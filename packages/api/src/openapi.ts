@@ -1,4 +1,4 @@
-import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat'
+import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/migrations'
 import * as z from 'zod'
 import { hasBody } from './client.ts'
 import { EARLY_HEADERS } from './early-headers.ts'

@@ -1,5 +1,5 @@
 import { constants } from 'node:os'
-import { translateArguments } from '@windrose/compat'
+import { translateArguments } from '@windrose/migrations'
 import { isJournal } from '@windrose/server'
 import {
   CommandFailure,

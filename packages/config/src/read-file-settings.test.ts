@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { translateConfiguration } from '@windrose/compat'
+import { translateConfiguration } from '@windrose/migrations'
 import fc from 'fast-check'
 import { printProblems } from './problems/print-problem.ts'
 import { readConfiguration } from './read-configuration.ts'

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
-import { translateConfiguration } from '@windrose/compat'
 import type { Problem } from '@windrose/dns'
+import { translateConfiguration } from '@windrose/migrations'
 import type { Compilation } from './compilation.ts'
 import { relativeFile } from './files/relative-file.ts'
 import { readShape } from './read-settings.ts'

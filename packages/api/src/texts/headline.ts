@@ -1,4 +1,4 @@
-import { serviceOfSubject } from '@windrose/compat'
+import { serviceOfSubject } from '@windrose/migrations'
 import { printCount, printFraction, printList, printNumber } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'

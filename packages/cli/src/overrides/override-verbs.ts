@@ -8,7 +8,7 @@ import type {
   OverridesClearedBody,
 } from '@windrose/api'
 import { actionWords, chooseDrains, WEIGHT_WORDS } from '@windrose/api'
-import { heldPools } from '@windrose/compat'
+import { heldPools } from '@windrose/migrations'
 import { CommandFailure, ExitCode, pause, print, printJson, printNote, progress, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

@@ -1,6 +1,6 @@
 import type { SourceListBody } from '@windrose/api'
 import { shownVerdict } from '@windrose/api'
-import { keptEndpoints } from '@windrose/compat'
+import { keptEndpoints } from '@windrose/migrations'
 import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { printTime, readDurationOption } from '../times.ts'

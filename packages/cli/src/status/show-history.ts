@@ -1,5 +1,5 @@
 import { type ActionBody, actionWords, type LoadHistoryBody, type RolloutBody, rolloutOutcome } from '@windrose/api'
-import { OVERRIDE_HISTORY as DEPRECATION, earlierAuditRows } from '@windrose/compat'
+import { OVERRIDE_HISTORY as DEPRECATION, earlierAuditRows } from '@windrose/migrations'
 import { CommandFailure, ExitCode, numberTable, paint, print, printJson, printNote, table } from '@windrose/terminal'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'

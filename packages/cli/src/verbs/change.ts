@@ -1,4 +1,4 @@
-import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
+import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/migrations'
 import { defineVerb } from './define-verb.ts'
 import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
 

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { serviceOfSubject } from '@windrose/compat'
+import { serviceOfSubject } from '@windrose/migrations'
 
 type Problem = StatusBody['problems'][number]
 

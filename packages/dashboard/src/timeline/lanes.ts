@@ -1,6 +1,6 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
 import { stagesOf, targetName } from '@windrose/api'
-import { isSiteFullEntry } from '@windrose/compat'
+import { isSiteFullEntry } from '@windrose/migrations'
 import { printList } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 

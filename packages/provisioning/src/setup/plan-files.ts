@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { EARLIER_EXAMPLES } from '@windrose/compat'
+import { EARLIER_EXAMPLES } from '@windrose/migrations'
 import { CommandFailure } from '@windrose/terminal'
 import { readAgentFile } from '../folder/agent-file.ts'
 import { parseSettings, storesOf } from '../folder/edits/edits.ts'

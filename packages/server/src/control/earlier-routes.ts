@@ -1,5 +1,5 @@
 import { type OverridesBody, ROUTES, type Route } from '@windrose/api'
-import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
+import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/migrations'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { ApiError } from '../core/api-error.ts'
 import { urlOf } from '../core/routes.ts'

@@ -1,4 +1,3 @@
-import { readEarlierVerdicts } from '@windrose/compat'
 import {
   createReporter,
   type EndpointIndex,
@@ -17,6 +16,7 @@ import {
   saveMemory,
   TargetState,
 } from '@windrose/health'
+import { readEarlierVerdicts } from '@windrose/migrations'
 import type { Store } from '@windrose/store'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'

@@ -1,7 +1,7 @@
-import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { type Clearing, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
+import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/migrations'
 import type { Visit } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'

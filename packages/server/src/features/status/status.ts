@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import { addEarlierFields, withEarlierFields } from '@windrose/compat'
+import { addEarlierFields, withEarlierFields } from '@windrose/migrations'
 import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'

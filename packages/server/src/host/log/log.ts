@@ -1,4 +1,4 @@
-import { earlierLogFields } from '@windrose/compat'
+import { earlierLogFields } from '@windrose/migrations'
 import { printableText } from '@windrose/text'
 import type { Logger } from 'pino'
 import { createLogDestination } from './destination.ts'

@@ -1,4 +1,4 @@
-import { readEarlierContent } from '@windrose/compat'
+import { readEarlierContent } from '@windrose/migrations'
 import { leaseOf } from './leases.ts'
 import { hasEndpoints, type ListState } from './list-state.ts'
 import { type ListedContent, type SourceList, timeAfter } from './source-list.ts'
