@@ -24,7 +24,6 @@ export const PEERS = {
 export const PEERS_OF_PACKAGES = {
   agent: ['ip', 'openssl', 'redis-server'],
   cli: ['git', 'openssl', 'redis-server'],
-  migrations: ['promtool'],
   config: ['openssl'],
   geo: ['mmdblookup'],
   importers: ['curl', 'openssl'],

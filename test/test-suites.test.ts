@@ -121,7 +121,7 @@ describe('the programs that quick tests need', () => {
 
   test('npm test demands the programs of the selected packages, and all for the main job', () => {
     expect(demandedFor('packages/steering')).toEqual([])
-    expect(demandedFor('packages/(migrations|geo)/')).toEqual(['mmdblookup', 'promtool'])
+    expect(demandedFor('packages/(config|geo)/')).toEqual(['mmdblookup', 'openssl'])
     expect(demandedFor('test/failover.test.ts')).toEqual(quick)
   })
 })

@@ -70,7 +70,7 @@ describe('a configuration of gdnsd, imported,', () => {
 
   describe('compared by windrose diff-answers', () => {
     const diff = (...args: string[]) => {
-      const servers = ['--server', `127.0.0.1:${world.server.port}`, '--against', `127.0.0.1:${world.gdnsd.port}`]
+      const servers = ['--candidate', `127.0.0.1:${world.server.port}`, '--current', `127.0.0.1:${world.gdnsd.port}`]
       // On a busy machine, this process or a server can stand still for longer than the default timeout.
       return windrose('diff-answers', ...servers, '--rate', '100000', '--timeout', '20000', ...args)
     }

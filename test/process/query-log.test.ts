@@ -51,7 +51,7 @@ describe.each(['mmsg', 'dgram'] as const)('the query log over %s', (transport) =
     test('the query log can be read by replay and simulate', async () => {
       const own = readFileSync(path('windrose.yaml'), 'utf8')
       server.write('candidate.yaml', own.replace(ASHBURN, '198.51.100.11'))
-      const { code, output } = await server.verb('replay', path('queries.jsonl'), '-c', path('candidate.yaml'))
+      const { code, output } = await server.verb('replay', path('queries.jsonl'), '--candidate', path('candidate.yaml'))
       expect([code, output]).toEqual([1, expect.stringContaining('1 of 2 queries')])
       const simulated = await server.verb('simulate', '--kill', 'fra', '--queries', path('queries.jsonl'))
       // The last table has rates in place of counts if the two queries were a second apart.

@@ -107,7 +107,7 @@ describe('a service that is steered by area', () => {
 
   test('a service that is steered by area has the same explanation from its file', async () => {
     const file = `${server.folder}/windrose.yaml`
-    const told = await server.verb('explain', 'www.gslb.example', '--client', '17.64.1.0/24', '-c', file)
+    const told = await server.verb('explain', 'www.gslb.example', '--client', '17.64.1.0/24', '--current', file)
     expect(told.output).toContain('  area       asn:64500 by asn.mmdb\n')
     expect(told.output).toContain('in the area 10.20.0.0/16, asn:64500')
   })
@@ -115,7 +115,7 @@ describe('a service that is steered by area', () => {
   test.each(['the server', 'its file'])(
     'explains by %s what the clients of a country get, class by class',
     async (by) => {
-      const from = by === 'its file' ? ['-c', `${server.folder}/windrose.yaml`] : []
+      const from = by === 'its file' ? ['--current', `${server.folder}/windrose.yaml`] : []
       const told = await server.verb('explain', 'www.gslb.example', '--client', 'country:US', ...from)
       const [head, ...lines] = told.output.split('\n')
       const [, count] = /^country:US: [\d,.]+ \/24s and [\d,.]+ \/48s, in (\d+) client classes$/.exec(head!) ?? []

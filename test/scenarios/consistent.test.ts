@@ -64,7 +64,7 @@ describe('a consistent service', () => {
     expect(line?.slice(1)).toEqual([CLIENTS[0], address])
     const json = JSON.parse((await servers[0]!.verb(...verb, '--json')).output) as { names: object[] }
     expect(json.names).toMatchObject([{ scope: 24, decision: { pick: 'client' }, picked: { buckets: 4096 } }])
-    const file = await servers[0]!.verb(...verb, '-c', `${servers[0]!.folder}/windrose.yaml`)
+    const file = await servers[0]!.verb(...verb, '--current', `${servers[0]!.folder}/windrose.yaml`)
     expect(file.output).toContain(line![0])
   })
 })

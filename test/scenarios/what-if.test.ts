@@ -53,7 +53,7 @@ describe('what-if commands with a running server', () => {
       expect(text).not.toMatch(/<script|<link|<img|@import|url\((?!#)|(?:src|(?<!<a )href)="(?!#)/)
       expect(text).toContain('<a href="https://db-ip.com">')
     }
-    const file = await server.verb('simulate', '--kill', 'fra', '-c', path('windrose.yaml'))
+    const file = await server.verb('simulate', '--kill', 'fra', '--current', path('windrose.yaml'))
     expect(file.output).toContain('every endpoint up')
     expect(/^fra -> iad.*$/m.exec(file.output)![0].split(/ +/)[3]).toBe(
       /^fra -> iad.*$/m.exec(output)![0].split(/ +/)[3],
@@ -61,13 +61,13 @@ describe('what-if commands with a running server', () => {
   })
 
   test('a replay exits with 1 and the changes, or with 0 if nothing changes', async () => {
-    const changed = await server.verb('replay', path('queries'), '-c', path('candidate.yaml'))
+    const changed = await server.verb('replay', path('queries'), '--candidate', path('candidate.yaml'))
     expect(changed.code).toBe(1)
     expect(changed.output).toContain('1 of 2 queries get a different answer: records 1')
     expect(changed.output).toMatch(/records {2}192\.0\.2\.10 -> 192\.0\.2\.11/)
-    const same = await server.verb('replay', path('queries'), '--config', path('windrose.yaml'))
+    const same = await server.verb('replay', path('queries'), '--candidate', path('windrose.yaml'))
     expect([same.code, same.output]).toEqual([0, expect.stringContaining('0 of 2 queries get a different answer')])
-    const args = ['-c', path('candidate.yaml'), '--against', path('windrose.yaml'), '--json']
+    const args = ['--candidate', path('candidate.yaml'), '--current', path('windrose.yaml'), '--json']
     const files = await server.verb('replay', path('queries'), ...args)
     expect(files.code).toBe(1)
     expect(files.output).toContain('"verdicts": "all up"')
@@ -85,13 +85,19 @@ describe('what-if commands with a running server', () => {
 
   test('a replay without a usable query fails: it has compared nothing', async () => {
     writeFileSync(path('unusable'), 'www..x A\n')
-    const { code, output } = await server.verb('replay', path('unusable'), '-c', path('candidate.yaml'))
+    const { code, output } = await server.verb('replay', path('unusable'), '--candidate', path('candidate.yaml'))
     expect([code, output]).toEqual([1, expect.stringContaining('unusable has no usable query: nothing was compared')])
   })
 
   test('a replay whose names are in no zone warns, prints its JSON and exits with 0', async () => {
     writeFileSync(path('foreign'), 'name,type\r\nwww.elsewhere.test,A\r\n')
-    const { code, output } = await server.verb('replay', path('foreign'), '-c', path('candidate.yaml'), '--json')
+    const { code, output } = await server.verb(
+      'replay',
+      path('foreign'),
+      '--candidate',
+      path('candidate.yaml'),
+      '--json',
+    )
     expect([code, output]).toEqual([0, expect.stringMatching(/^warning: no query in .* is for a name in your zones$/m)])
     expect(JSON.parse(/^\{.*\}$/ms.exec(output)![0])).toMatchObject({ queries: 1, outside: 1, changed: 0 })
   })
@@ -113,8 +119,8 @@ describe('what-if commands with a running server', () => {
     [['simulate', '--set', 'fra'], 2, 'expected PATTERN=up'],
     [['simulate', '--type', 'MX'], 2, 'Allowed choices are A, AAAA'],
     [['simulate', '--kill', 'frq'], 1, 'did you mean "fra"?'],
-    [['simulate', '--config', 'nowhere.yaml'], 1, 'the configuration has 1 error'],
-    [['simulate', '-c', 'nowhere.yaml'], 1, 'the configuration has 1 error'],
+    [['simulate', '--candidate', 'nowhere.yaml'], 1, 'the configuration has 1 error'],
+    [['simulate', '--current', 'nowhere.yaml'], 1, 'the configuration has 1 error'],
     [['simulate', '--queries', 'nowhere'], 3, 'cannot read nowhere (ENOENT)'],
     [['replay', 'nowhere'], 3, 'cannot read nowhere (ENOENT)'],
   ])('%j ends with %i', async (args, code, sentence) => {

@@ -23,7 +23,7 @@ export const proof: Suite = async (bench) => {
     const other = bench.against && join(bench.against, 'packages/cli/bin/windrose.js')
     const check = (options = {}): number => processorSeconds(['check', file], /(^proven: .*\n){3}/m, options)
     const runs = Array.from({ length: RUNS }, () => ({
-      simulated: processorSeconds(['simulate', '-c', file, '--kill', site, '--json'], /"seconds"/),
+      simulated: processorSeconds(['simulate', '--current', file, '--kill', site, '--json'], /"seconds"/),
       proven: check(),
       before: other ? check({ command: other }) : Number.NaN,
     }))

@@ -35,13 +35,20 @@ export const whatIf: Suite = async (bench) => {
   }
   const kill = (service: string) => (folder: string) => {
     const site = sitesOf(WORLD)[0]!.name
-    return ['simulate', '-c', join(folder, 'windrose.yaml'), '--service', service, '--kill', site, '--json']
+    return ['simulate', '--current', join(folder, 'windrose.yaml'), '--service', service, '--kill', site, '--json']
   }
   const move = (folder: string) => {
-    return ['simulate', '-c', join(folder, 'windrose.yaml'), '--config', join(folder, 'candidate.yaml'), '--json']
+    return [
+      'simulate',
+      '--current',
+      join(folder, 'windrose.yaml'),
+      '--candidate',
+      join(folder, 'candidate.yaml'),
+      '--json',
+    ]
   }
   const replay = (folder: string) => {
-    const files = ['-c', join(folder, 'candidate.yaml'), '--against', join(folder, 'windrose.yaml')]
+    const files = ['--candidate', join(folder, 'candidate.yaml'), '--current', join(folder, 'windrose.yaml')]
     return ['replay', join(folder, 'queries'), ...files, '--json']
   }
   for (const sites of [3, 30]) {
@@ -57,7 +64,7 @@ export const whatIf: Suite = async (bench) => {
   }
   return {
     title: 'What if',
-    text: `\`windrose simulate -c\` and \`windrose replay --against\`, ${RUNS} times each: seconds as the command itself measures them, from
+    text: `\`windrose simulate --current\` and \`windrose replay --current\`, ${RUNS} times each: seconds as the command itself measures them, from
 reading the files to the result, and of the whole process. WINDROSE_BENCH_CITY names the files of a City database to simulate with as well.`,
     columns: ['what', 'sites', 'median s', 'slowest s', 'process s'],
     rows,

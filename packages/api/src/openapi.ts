@@ -1,4 +1,3 @@
-import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/migrations'
 import * as z from 'zod'
 import { hasBody } from './client.ts'
 import { EARLY_HEADERS } from './early-headers.ts'
@@ -13,9 +12,6 @@ export function composeOpenApi(version: string): Json {
   for (const [id, build] of NAMED_SCHEMAS) named.add(build(), { id })
   const { schemas } = z.toJSONSchema(named, { ...OPTIONS, uri: schemaUri })
   for (const schema of Object.values(schemas)) delete schema.$id
-  for (const [id, fields] of Object.entries(EARLIER_FIELDS)) {
-    for (const [name, { schema }] of Object.entries(fields)) schemas[id]!.properties![name] = schema
-  }
   const paths: Record<string, Json> = {}
   for (const [key, route] of Object.entries<Route>(ROUTES)) {
     const [method = '', path = ''] = key.split(' ')
@@ -34,7 +30,6 @@ export function composeOpenApi(version: string): Json {
     }
     paths[path] = { ...paths[path], [method.toLowerCase()]: operation }
   }
-  for (const route of EARLIER_ROUTES) paths[route.path] = { ...paths[route.path], post: describeEarlier(route, paths) }
   const token = {
     type: 'http',
     scheme: 'bearer',
@@ -45,22 +40,6 @@ export function composeOpenApi(version: string): Json {
     'A line with its true status follows, and then its body.'
   const info = { title: 'windrose control API', description, version }
   return { openapi: '3.1.0', info, paths, components: { schemas, securitySchemes: { token } } }
-}
-
-function describeEarlier({ summary, today, fields, answer }: EarlierRoute, paths: Record<string, Json>): Json {
-  const [method = '', path = ''] = today.split(' ')
-  const { responses } = paths[path]![method.toLowerCase()] as { readonly responses: Json }
-  const described = describeAnswers('POST', ROUTES[today], answer?.schema ?? {})
-  const done = answer === undefined ? { 200: responses[200] } : {}
-  const properties = Object.fromEntries(fields.map((name) => [name, { type: 'string' }]))
-  return {
-    summary,
-    deprecated: true,
-    description: `Use ${today}. Needs the role ${ROUTES[today].role}.`,
-    requestBody: { required: true, content: { 'application/json': { schema: { type: 'object', properties } } } },
-    ...described,
-    responses: { ...(described['responses'] as Json), ...done },
-  }
 }
 
 function schemaUri(id: string): string {

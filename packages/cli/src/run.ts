@@ -1,5 +1,4 @@
 import { constants } from 'node:os'
-import { translateArguments } from '@windrose/migrations'
 import { isJournal } from '@windrose/server'
 import {
   CommandFailure,
@@ -14,8 +13,6 @@ import { type Command, CommanderError } from 'commander'
 import { complete } from './completion/complete.ts'
 import { COMPLETE_VERB } from './completion/shell-scripts.ts'
 import { allCommands, createProgram } from './program.ts'
-import { addVerb } from './verbs/define-verb.ts'
-import { OVERRIDE_HISTORY } from './verbs/groups.ts'
 
 /**
  * Runs `windrose` with these arguments, and returns the exit code; after a signal, 128 plus its number, as a shell does. `serve`
@@ -24,7 +21,7 @@ import { OVERRIDE_HISTORY } from './verbs/groups.ts'
 export function run(args: readonly string[], given: Surroundings): Promise<number> {
   return withSurroundings(given, async () => {
     try {
-      return await parseAndRun(separateAcmeValue(withTodaysWords(args)), given)
+      return await parseAndRun(separateAcmeValue(args), given)
     } catch (error) {
       if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.done : ExitCode.usage
       if (error instanceof CommandFailure) return fail(error, given)
@@ -55,7 +52,6 @@ async function parseAndRun(args: readonly string[], given: Surroundings): Promis
     code = ofVerb
   }
   const program = createProgram(exit)
-  addVerb(program.commands.find((one) => one.name() === 'override')!, OVERRIDE_HISTORY, exit, { hidden: true })
   for (const command of allCommands(program)) connect(command, given)
   const [verb, ...words] = args
   if (verb === COMPLETE_VERB) print(complete(program, words))
@@ -72,14 +68,6 @@ function connect(command: Command, given: Surroundings): void {
     getOutHelpWidth: () => given.stdout.columns ?? 80,
     getErrHelpWidth: () => given.stderr.columns ?? 80,
   })
-}
-
-/** Replaces verbs and flags of earlier releases by today's, some with a warning. Throws a CommandFailure if there are none. */
-function withTodaysWords(args: readonly string[]): readonly string[] {
-  const translated = translateArguments(args)
-  if ('refusal' in translated) throw new CommandFailure(translated.refusal, ExitCode.usage)
-  for (const warning of translated.warnings) printNote(`warning: ${warning}`)
-  return translated.args
 }
 
 /**

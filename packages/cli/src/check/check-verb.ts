@@ -3,7 +3,6 @@ import type { Configuration } from '@windrose/config'
 import { MAIN_FILE, readConfiguration, SERVER_NEEDS_FILE } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
-import { withPlace } from '@windrose/migrations'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import { ExitCode, print, printJson, printNote, reportProblems } from '@windrose/terminal'
@@ -32,7 +31,7 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
   const ok = configuration !== undefined && errors === 0
   const guarantees = proofs.length === 0 ? {} : { guarantees: proofs.map(proofAsJson) }
   const outage = ok ? findOutageTime(configuration) : undefined
-  if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees, outage })
+  if (json) printJson({ ok, errors, warnings, problems, ...guarantees, outage })
   else {
     reportProblems(problems)
     const lacksOnlyFiles = problems.every(({ severity, hint }) => severity !== 'error' || hint === SERVER_NEEDS_FILE)

@@ -8,7 +8,6 @@ import type {
   OverridesClearedBody,
 } from '@windrose/api'
 import { actionWords, chooseDrains, WEIGHT_WORDS } from '@windrose/api'
-import { heldPools } from '@windrose/migrations'
 import { CommandFailure, ExitCode, pause, print, printJson, printNote, progress, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -221,13 +220,8 @@ export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, auth
     throw new CommandFailure(
       'nothing was cleared: your team has not made this drain; for a hold, use "windrose failback"',
     )
-  if (json) {
-    // Only `failback` names an author.
-    const left = author === undefined ? undefined : await client.call('GET /api/v1/overrides')
-    printJson({ ...effect, ...(left && { pool: which, held: heldPools(left.overrides) }) })
-    return
-  }
-  printCleared(effect)
+  if (json) printJson(effect)
+  else printCleared(effect)
 }
 
 /** Prints the overrides that were ended, and which servers know. */

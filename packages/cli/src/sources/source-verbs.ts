@@ -1,6 +1,5 @@
 import type { SourceListBody } from '@windrose/api'
 import { shownVerdict } from '@windrose/api'
-import { keptEndpoints } from '@windrose/migrations'
 import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { printTime, readDurationOption } from '../times.ts'
@@ -66,9 +65,9 @@ export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Pr
   const { id, json } = input
   const request = { ...readEndpoint(id), author: userName() }
   const body = await client.call('DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
-  const { removed, warnings } = body
+  const { removed, kept = [], warnings } = body
   if (json) printJson(body)
-  if (removed.length === 0 && keptEndpoints(body).length > 0) {
+  if (removed.length === 0 && kept.length > 0) {
     throw new CommandFailure(`${warnings.join('; ')}. Remove it there, or use "windrose drain"`)
   }
   if (!json) print(removed.length === 0 ? 'nothing to remove' : `removed ${id}`)

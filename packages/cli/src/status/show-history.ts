@@ -1,11 +1,9 @@
 import { type ActionBody, actionWords, type LoadHistoryBody, type RolloutBody, rolloutOutcome } from '@windrose/api'
-import { OVERRIDE_HISTORY as DEPRECATION, earlierAuditRows } from '@windrose/migrations'
-import { CommandFailure, ExitCode, numberTable, paint, print, printJson, printNote, table } from '@windrose/terminal'
+import { CommandFailure, ExitCode, numberTable, paint, print, printJson, table } from '@windrose/terminal'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { printTime, readDurationOption } from '../times.ts'
-import type { OVERRIDE_HISTORY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { HISTORY } from '../verbs/inspect.ts'
 import { incidentRows } from './incident-rows.ts'
@@ -84,14 +82,6 @@ function changesOf({ id }: RolloutBody, actions: readonly ActionBody[]): readonl
   return actions.flatMap((one) =>
     one.kind === 'configuration' && one.rollout?.id === id && one.rollout.step === 'apply' ? one.changes : [],
   )
-}
-
-/** `windrose override history`, an earlier name of `windrose history` with another JSON. */
-export async function showOverrideHistory(input: InputOf<typeof OVERRIDE_HISTORY>): Promise<void> {
-  printNote(`warning: ${DEPRECATION}`)
-  if (!input.json) return showHistory({ ...input, since: '7d' })
-  const { actions } = await clientOf(input).call('GET /api/v1/audit', { limit: ROWS_MAX })
-  printJson(earlierAuditRows(actions))
 }
 
 /** The rollouts since `start`. A server of an earlier release refuses the request, and has none. */

@@ -1,6 +1,5 @@
-import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/migrations'
 import { defineVerb } from './define-verb.ts'
-import { ALLOW_BROKEN_CHAIN, FLEET_OPTIONS, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
+import { ALLOW_BROKEN_CHAIN, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
 
@@ -136,12 +135,6 @@ export const OVERRIDE_CLEAR = defineVerb({
   arguments: { '<id|target>': { help: 'as shown by "windrose override list"', as: 'which' } },
   options: JSON_AND_FLEET,
   examples: ['9f3c01d2ab', 'web/fra/192.0.2.10'],
-})
-
-export const OVERRIDE_HISTORY = defineVerb({
-  name: 'history',
-  description: OVERRIDE_HISTORY_NOTICE,
-  options: { ...FLEET_OPTIONS, '--json': { help: 'as JSON', progress: false } },
 })
 
 const ENDPOINT_ARGUMENT = { '<service/site/address>': { help: 'such as web/fra/192.0.2.12', as: 'id' } } as const

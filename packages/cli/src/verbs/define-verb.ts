@@ -113,8 +113,8 @@ type Parsed<Form, P> = P extends { parse: (...args: never) => infer Value }
 type Word<P> = P extends { choices: readonly (infer Choice)[] } ? Choice : string
 
 /** Adds a verb and those below it to a command. The exit code of an action is passed to `exit`. */
-export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => void, { hidden = false } = {}): Command {
-  const command = parent.command(verb.name, { hidden }).description(verb.description)
+export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => void): Command {
+  const command = parent.command(verb.name).description(verb.description)
   if (verb.summary !== undefined) command.summary(verb.summary)
   for (const inner of verb.verbs ?? []) addVerb(command, inner, exit)
   const argumentNames = entriesOf(verb.arguments).map(([form, parameter]) => {

@@ -260,9 +260,3 @@ export const GROUPS: readonly VerbGroup[] = [
   },
   { heading: 'Manage access:', verbs: [KEYS, STORE] },
 ]
-
-/** No help lists it. Scripts written for release 8ff3baa call it, so it stays as long as that release is supported. */
-export const OVERRIDE_HISTORY: Verb = runs(
-  change.OVERRIDE_HISTORY,
-  async () => (await import('../status/show-history.ts')).showOverrideHistory,
-)

@@ -15,7 +15,6 @@ import { type GuardRules, guard } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { addSessionRoutes } from './access/session-routes.ts'
-import { addEarlierRoutes } from './earlier-routes.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 import { addMonitoringRoutes } from './monitoring.ts'
@@ -89,7 +88,6 @@ export function createControlServer(
       .send(composeError(404, `no such path: ${request.method} ${request.url.slice(0, 200)}`))
   })
 
-  addEarlierRoutes(http)
   addMonitoringRoutes(
     http,
     {

@@ -5,7 +5,6 @@ import { promisify } from 'node:util'
 import { composeOpenApi, ROUTES, type Route } from '@windrose/api'
 import { ErrorBody } from '@windrose/api/routes/errors'
 import { hashToken } from '@windrose/config'
-import { withEarlierFields } from '@windrose/migrations'
 import { createGrants, type Grants } from '../control/access/grants.ts'
 import type { GuardRules } from '../control/access/guard.ts'
 import { createControlServer } from '../control/control-server.ts'
@@ -108,6 +107,5 @@ function checkReply(asked: string, { statusCode, body, json }: Reply): void {
   const schema = isSuccess ? output() : ErrorBody()
   const value = isSuccess && type !== undefined ? body : body === '' ? undefined : json()
   // Parsing drops fields that the schema does not have.
-  const parsed = schema.parse(value)
-  expect(isSuccess ? withEarlierFields(key, parsed) : parsed).toEqual(value)
+  expect(schema.parse(value)).toEqual(value)
 }

@@ -1,5 +1,4 @@
 import { Readable } from 'node:stream'
-import { addEarlierFields, withEarlierFields } from '@windrose/migrations'
 import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
@@ -74,12 +73,12 @@ const LIMITS = { some: 1000, all: Number.POSITIVE_INFINITY, off: 0 } as const
  */
 async function* streamStatus(server: Server, summary: () => Summary, choice: EndpointChoice): AsyncGenerator<string> {
   const { listed, leftOut } = listEndpoints(server, choice)
-  const head = { ...withEarlierFields('GET /api/v1/status', summary()), endpointsLeftOut: leftOut }
+  const head = { ...summary(), endpointsLeftOut: leftOut }
   let text = `${JSON.stringify(head).slice(0, -1)},"endpoints":[`
   let separator = ''
   const slice = new TimeSlice(server.host.clock)
   for (const endpoint of listed) {
-    text += separator + JSON.stringify(addEarlierFields('EndpointBody', endpoint))
+    text += separator + JSON.stringify(endpoint)
     separator = ','
     if (!slice.isOver) continue
     yield text

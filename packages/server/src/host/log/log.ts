@@ -1,4 +1,3 @@
-import { earlierLogFields } from '@windrose/migrations'
 import { printableText } from '@windrose/text'
 import type { Logger } from 'pino'
 import { createLogDestination } from './destination.ts'
@@ -34,7 +33,6 @@ export async function createLog(options: LogOptions = {}): Promise<Logger> {
       base: null,
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },
-      mixin: earlierLogFields,
       hooks: { logMethod: limitLines() },
     },
     destination,

@@ -1,0 +1,11 @@
+import fc from 'fast-check'
+import { earlierKeyBases, joinNamespace } from './namespace.ts'
+
+test('the keys of any prefix and namespace are found from the namespace that they became', () => {
+  const name = fc.oneof(fc.constant('windrose'), fc.stringMatching(/^[a-c][a-c-]{0,6}$/))
+  fc.assert(
+    fc.property(name, name, (prefix, namespace) => {
+      expect(earlierKeyBases(joinNamespace(prefix, namespace))).toContain(`{${prefix}:${namespace}}`)
+    }),
+  )
+})
