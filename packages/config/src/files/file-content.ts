@@ -1,7 +1,7 @@
 import { isAscii, isUtf8 } from 'node:buffer'
 import { createHash, type Hash } from 'node:crypto'
 import { statSync } from 'node:fs'
-import { decodeText, encodingOf, plainSpaces } from '@windrose/system'
+import { decodeText, plainSpaces } from '@windrose/system'
 
 /** The octets of a file. What is made of them is filled in when it is first needed, and holds as long as they do. */
 export interface FileContent {
@@ -38,13 +38,6 @@ export function textOf(octets: Uint8Array): string {
 /** In a master file, octets that are not UTF-8 are served as they are, as in BIND. */
 export function masterTextOf(octets: Uint8Array): string {
   return plainSpaces(decodeText(octets, rawTextOf))
-}
-
-/** The text of a master file with its spaces and line ends as they are. Undefined if `masterTextOf` only shortens CRLF. */
-export function literalTextOf(octets: Uint8Array): string | undefined {
-  if (encodingOf(octets) !== 'utf-8' || (isAscii(octets) && !octets.includes(0x0d))) return undefined
-  const text = rawTextOf(octets)
-  return /\r(?!\n)/.test(text) || plainSpaces(text) !== text ? text : undefined
 }
 
 /** Octets that are not UTF-8 are encoded as the reader of master files expects: U+DC80 to U+DCFF are the octets 128 to 255. */

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
 import { binaryProblem, type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
-import { digestOf, type FileContent, hashText, literalTextOf, masterTextOf, stampOf, textOf } from './file-content.ts'
+import { digestOf, type FileContent, hashText, masterTextOf, stampOf, textOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
@@ -62,8 +62,6 @@ export interface MasterFile {
   readonly digest: string
   /** The text, or that of the first octets. */
   readonly text: (octets?: number) => string
-  /** The text with its unusual spaces and line ends; undefined if it has none. */
-  readonly literalText: () => string | undefined
 }
 
 /** The master files of a compilation by absolute path, so that the next one need not read those that are unchanged. */
@@ -147,7 +145,6 @@ export function createFileReader(
       size: octets.length,
       digest: digestOf(content),
       text: (end) => masterTextOf(octets.subarray(0, end)),
-      literalText: () => literalTextOf(octets),
     }
   }
 

@@ -27,8 +27,7 @@ zones:
 async function meaningOf(files) {
   const { configuration, zones, problems } = await readWritten(files)
   return {
-    // Release b7b9a8c8 read two TXT lines with a lone CR between them as one record.
-    problems: problems.map(({ message }) => message).filter((message) => !message.includes('has changed its meaning')),
+    problems: problems.map(({ message }) => message),
     sites: configuration?.sites,
     services: configuration?.services,
     networks: configuration?.geo.rules.length,

@@ -208,13 +208,13 @@ test('the command sends the comments of zones, and the server stores the revisio
   expect(served.configuration.revision).toBe(configuration.revision)
 })
 
-test.each([
-  [`;; purposes ONLY and MUST be edited\n${ZONE_FILE}a 1 IN A 192.0.2.1\n`, 'an export of Cloudflare'],
-  [`; a comment\n${ZONE_FILE}t TXT a\u00a0b\n`, 'has changed its meaning'],
-])('a revision of the zone %j keeps its warning', async (z, warning) => {
-  const { files } = await packRevision(write({ 'windrose.yaml': zone('records: z'), z }))
-  expect((await send(files)).printed).toContain(warning)
-})
+test.each([[`;; purposes ONLY and MUST be edited\n${ZONE_FILE}a 1 IN A 192.0.2.1\n`, 'an export of Cloudflare']])(
+  'a revision of the zone %j keeps its warning',
+  async (z, warning) => {
+    const { files } = await packRevision(write({ 'windrose.yaml': zone('records: z'), z }))
+    expect((await send(files)).printed).toContain(warning)
+  },
+)
 
 test('own files and a revision have the same settings if only comments differ', async () => {
   const { configuration: applied } = await send(COMMENTED)

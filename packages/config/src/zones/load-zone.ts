@@ -19,7 +19,6 @@ import { includeFrom } from '../files/bounded-include.ts'
 import { buildKey } from '../files/build-key.ts'
 import type { MasterFile } from '../files/file-reader.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { findChangedRecords } from './changed-records.ts'
 import { replacedBy } from './compile-transfer.ts'
 
 /** Everything that a zone is made from. */
@@ -123,28 +122,23 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const { apex, file, steered, isTransferred, signing, position, check } = inputs
   const builder = new ZoneBuilder(inputs, Math.ceil(file.size / LINE_OCTETS))
   const included: [string, string][] = []
-  let mayHaveChanged = file.literalText() !== undefined
   const include = includeFrom(reader, (found) => {
     included.push([found.file, found.digest])
-    mayHaveChanged ||= found.literalText() !== undefined
     return found.text()
   })
   const isReplaced = replacedBy(isTransferred ? steered : [])
   const keyRecords: FileRr[] = []
   const leftOut = new LeftOutRecords(inputs)
-  const toAscii = (name: string): string => {
-    const ascii = asciiName(name)
-    mayHaveChanged ||= ascii !== name
-    return ascii
-  }
-  const ofFile = scanMasterFile({ file: file.file, text: file.text(), origin: apex, include, toAscii }, (record) => {
-    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
-    else if (!isReplaced(record) && !leftOut.takes(record)) builder.add(record)
-  })
+  const ofFile = scanMasterFile(
+    { file: file.file, text: file.text(), origin: apex, include, toAscii: asciiName },
+    (record) => {
+      if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
+      else if (!isReplaced(record) && !leftOut.takes(record)) builder.add(record)
+    },
+  )
   // After an error the records are incomplete, and checks would report the missing ones as well.
   const syntaxError = ofFile.find(({ severity }) => severity === 'error')
   if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
-  for (const warning of mayHaveChanged ? findChangedRecords(reader, file, apex) : []) ofFile.push(warning)
   for (const record of [...keyRecords, ...inputs.teamRecords]) builder.add(record)
   for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
   const built = builder.build()
