@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -92,6 +92,37 @@ test('an upgrade fails if its new process dies before it has the last state', as
   await stop()
   rmSync(stateDir, { recursive: true })
   expect(outcome).toEqual({ problem: expect.stringMatching(/died or hangs, .*restart the server$/) })
+})
+
+test('a refused upgrade gives the reason of the new process, also if the old one sees the exit first', async () => {
+  const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
+  let pid: number
+  // The next turn of the event loop runs the timers before it reads the sockets.
+  const blockUntilExit = () => {
+    const sleep = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60)
+    do sleep()
+    while (!/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8')))
+    sleep()
+  }
+  const stop = await offerHandOver({
+    libc: await loadLibc(),
+    stateDir,
+    log: { info: (fields) => (pid = fields.pid), warn: () => undefined },
+    sockets: () => [0],
+    state: () => {
+      setImmediate(blockUntilExit)
+      return {}
+    },
+    args: [join(stateDir, 'takeover')],
+    upgradeMs: 180_000,
+  })
+  const successor = `const socket = require('node:net').connect(process.argv[1])
+    socket.write('{"ask":"sockets","pid":' + process.pid + '}\\n')
+    socket.once('data', () => socket.write('{"ask":"refuse","problem":"it needs a restart"}\\n', () => process.exit(3)))`
+  const outcome = await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
+  await stop()
+  rmSync(stateDir, { recursive: true })
+  expect(outcome).toEqual({ problem: 'it needs a restart; the old server keeps running; see its log' })
 })
 
 test.each([

@@ -111,12 +111,15 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     startedPid = program.pid
     putBehind(program.pid)
     const latest = performance.now() + offer.upgradeMs
+    let end: string | undefined
     const watch = setInterval(() => {
-      const end = program.end()
-      if (end !== undefined) {
+      end ??= program.end()
+      const isLate = performance.now() > latest
+      // A process may say why it gives up, so its exit counts only when its connection has been read to the end.
+      if (end !== undefined && (next?.pid !== program.pid || isLate)) {
         clearInterval(watch)
         fail(`the new version exited with ${end}`)
-      } else if (performance.now() > latest && !isReplaced) {
+      } else if (isLate && !isReplaced) {
         fail(`the new version did not answer within ${offer.upgradeMs / 1000} s`)
         process.kill(program.pid, 'SIGKILL')
       }
