@@ -124,7 +124,7 @@ describe('a takeover', () => {
   })
 })
 
-describe('a takeover from an earlier release whose last state is late, and then cut off', () => {
+describe('a takeover from a process whose last state is late, and then cut off', () => {
   let redis: RedisServer
   let client: ReturnType<RedisServer['client']>
   let own: TestServer
@@ -144,7 +144,7 @@ describe('a takeover from an earlier release whose last state is late, and then 
     old = createServer((socket) =>
       readLines(socket, (line) => {
         if (JSON.parse(line).ask === 'end') ending = socket
-        else socket.write(`\0${JSON.stringify({ format: 1, pid: process.pid, version: '0.4.0', state: {} })}\n`)
+        else socket.write(`\0${JSON.stringify({ format: 1, pid: process.pid, version: '0.7.0', state: {} })}\n`)
       }),
     ).listen(`${own.folder}/state/takeover`)
     next = new Running(process.execPath, [WINDROSE, 'serve', '-c', `${own.folder}/windrose.yaml`, '--takeover'])

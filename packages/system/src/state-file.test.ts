@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import fc from 'fast-check'
 import { realDisk } from './host/disk.ts'
-import { StateFile } from './state-file.ts'
+import { applyUpgrades, StateFile } from './state-file.ts'
 
 let folder: string
 let file: string
@@ -11,14 +12,14 @@ let state: StateFile
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'windrose-checked-'))
   file = join(folder, 'kept.json')
-  state = new StateFile(realDisk, file, 1)
+  state = new StateFile(realDisk, file)
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
 test('a state file is read as it was written, is private to its owner, and leaves no other file behind', async () => {
   await state.save(() => ({ word: 'first' }))
   await state.save(() => ({ word: 'second' }))
-  expect(state.read()).toEqual({ content: { format: 1, word: 'second' } })
+  expect(state.read()).toEqual({ content: { word: 'second' } })
   expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(readdirSync(folder)).toEqual(['kept.json'])
 })
@@ -42,7 +43,7 @@ test('a large state file is written in pieces, so that the thread can do other w
   await state.save(() => content)
   clearImmediate(next)
   const read = state.read() as { readonly content: { readonly last: { readonly turn: number } } }
-  expect(read.content).toEqual({ format: 1, endpoints, empty: {}, last: { turn: expect.any(Number) } })
+  expect(read.content).toEqual({ endpoints, empty: {}, last: { turn: expect.any(Number) } })
   expect(read.content.last.turn).toBeGreaterThan(5)
 })
 
@@ -77,7 +78,7 @@ test('calls during a write share the next one, which has the content of the last
   const later = [state.save(skipped), state.save(() => ({ word: 'last' }))]
   await Promise.all([first, ...later])
   expect(skipped).not.toHaveBeenCalled()
-  expect(state.read()).toEqual({ content: { format: 1, word: 'last' } })
+  expect(state.read()).toEqual({ content: { word: 'last' } })
 })
 
 test('a failed write rejects and does not hold up the next one, and no content removes the file', async () => {
@@ -99,4 +100,64 @@ test('a damaged state file is logged with what is lost, and counts as missing', 
   expect(state.load(log, { level: 'error', loss: 'drains are lost' })).toBeUndefined()
   const message = `state file ${file} ignored: its checksum is wrong; drains are lost`
   expect([log.warn.mock.calls, log.error.mock.calls]).toEqual([[], [[{ event: 'state_unreadable', file }, message]]])
+})
+
+describe('a state file with upgrades', () => {
+  const UPGRADES = [({ word }) => ({ words: [word] }), ({ words }) => ({ words, count: words.length })]
+  const programOf = (format, disk = realDisk) => new StateFile(disk, file, UPGRADES.slice(0, format - 1))
+
+  test('an earlier format is read through all upgrades, and its file stays as it is', async () => {
+    await state.save(() => ({ word: 'first' }))
+    const before = readFileSync(file)
+    expect(programOf(3).read()).toEqual({ content: { words: ['first'], count: 1 } })
+    await programOf(3).save(() => ({ words: [], count: 0 }))
+    expect(programOf(3).read()).toEqual({ content: { words: [], count: 0 } })
+    expect(readdirSync(folder)).toEqual(['kept.3.json', 'kept.json'])
+    expect(readFileSync(file)).toEqual(before)
+  })
+
+  test('a former file that is deleted or damaged changes nothing', async () => {
+    await state.save(() => ({ word: 'first' }))
+    await programOf(2).save(() => ({ words: ['second'] }))
+    for (const spoil of [() => writeFileSync(file, 'damaged'), () => rmSync(file)]) {
+      spoil()
+      expect(programOf(2).read()).toEqual({ content: { words: ['second'] } })
+    }
+  })
+
+  test('a damaged file is reported, and the outdated former one does not take its place', async () => {
+    await state.save(() => ({ word: 'first' }))
+    writeFileSync(programOf(2).path, 'damaged')
+    expect(programOf(2).read()).toEqual({ problem: 'its checksum is wrong' })
+  })
+
+  test('content that was removed does not come back from a former file', async () => {
+    await state.save(() => ({ word: 'first' }))
+    await programOf(2).save(() => undefined)
+    expect([programOf(2).read(), state.read()]).toEqual([undefined, { content: { word: 'first' } }])
+  })
+
+  test('whichever programs write, and whichever writes fail, the newest program reads the last content', async () => {
+    const write = fc.record({ format: fc.integer({ min: 1, max: 3 }), failsAfter: fc.option(fc.nat(3), { freq: 2 }) })
+    const law = fc.asyncProperty(fc.array(write, { maxLength: 8 }), async (writes) => {
+      for (const name of readdirSync(folder)) rmSync(join(folder, name))
+      let piecesLeft = 0
+      const fill = (draft) => ({
+        write: (text, at) => draft.write(text, at),
+        writeFile: (piece) => (piecesLeft-- > 0 ? draft.writeFile(piece) : Promise.reject(new Error('ENOSPC'))),
+      })
+      const disk = { ...realDisk, replace: (path, content) => realDisk.replace(path, (draft) => content(fill(draft))) }
+      const programs = [1, 2, 3].map((format) => programOf(format, disk))
+      let last: object | undefined
+      for (const [i, { format, failsAfter }] of writes.entries()) {
+        piecesLeft = failsAfter ?? Number.POSITIVE_INFINITY
+        const content = applyUpgrades(UPGRADES.slice(0, format - 1), 1, { word: i })
+        await programs[format - 1]
+          .save(() => content)
+          .then(() => (last = { content: { words: [i], count: 1 } }), String)
+        expect(programOf(3).read()).toEqual(last)
+      }
+    })
+    await fc.assert(law, { numRuns: 25 })
+  })
 })

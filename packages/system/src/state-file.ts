@@ -1,10 +1,24 @@
 import { createHash } from 'node:crypto'
 import type { Disk } from './host/disk.ts'
+import { isDiskHang } from './host/guard-disk.ts'
 import type { Log } from './log.ts'
 import type { Draft } from './replace-file.ts'
 
-/** What a state file holds. An earlier or later release may have written it, so its reader checks the values. */
+/** What a state file holds. Another program may have written it, so its reader checks the values. */
 export type SavedContent = Readonly<Record<string, unknown>>
+
+/** A pure function from one format of stored data to the next. The first one of a list reads format 1. */
+export type Upgrade<Data = SavedContent> = (data: Data) => Data
+
+/** Brings data of a format up to the last one of these upgrades. */
+export function applyUpgrades<Data>(upgrades: readonly Upgrade<Data>[], format: number, data: Data): Data {
+  return upgrades.slice(format - 1).reduce((earlier, upgrade) => upgrade(earlier), data)
+}
+
+/** Format 1 of `state.json` has that name, and format 2 is `state.2.json`. */
+export function pathOfFormat(path: string, format: number): string {
+  return format === 1 ? path : path.replace(/\.json$/, `.${format}.json`)
+}
 
 /** How the log reports a file that cannot be used. */
 interface Unreadable {
@@ -16,40 +30,47 @@ interface Unreadable {
   readonly loss?: string
 }
 
+type Read = { readonly content: SavedContent } | { readonly problem: string } | undefined
+
 /**
  * State that survives restarts, in a file that only its owner can read. The first line is the SHA-256 of the rest, which is JSON
- * with a format version. A crash leaves the old content or the new one.
+ * with a format number. A crash leaves the old content or the new one.
+ *
+ * Each format has a file of its own, and only that of the last format is written. So the previous program still finds its state.
+ * If it runs again, its file is the later one: a file records the checksums of the former ones, and counts only while they match.
  */
 export class StateFile {
+  /** Of the last format. */
   readonly path: string
   readonly #disk: Disk
-  readonly #format: number
+  readonly #upgrades: readonly Upgrade[]
+  /** The files of all other formats, the oldest first. */
+  readonly #formers: readonly FormerFile[]
   /** Resolves when the newest write has ended, also if it has failed. */
   #ended: Promise<unknown> = Promise.resolve()
   #waiting: { content: () => object | undefined; readonly written: Promise<void> } | undefined
 
-  constructor(disk: Disk, path: string, format: number) {
-    this.path = path
+  /** `path` is that of format 1. */
+  constructor(disk: Disk, path: string, upgrades: readonly Upgrade[] = []) {
+    this.path = pathOfFormat(path, upgrades.length + 1)
     this.#disk = disk
-    this.#format = format
+    this.#upgrades = upgrades
+    this.#formers = upgrades.map((_, i) => ({ path: pathOfFormat(path, i + 1), checksum: '' }))
   }
 
-  /** Undefined if there is no file; `problem` says why an existing one is not usable. */
-  read(): { readonly content: SavedContent } | { readonly problem: string } | undefined {
-    let text: string
-    try {
-      text = this.#disk.readSync(this.path).toString()
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-      return { problem: (error as Error).message }
+  /** The content in the last format. Undefined if there is no file; `problem` says why an existing one is not usable. */
+  read(): Read {
+    const checksums: string[] = []
+    let latest: Read
+    let format = 1
+    for (const [i, { path }] of [...this.#formers, this].entries()) {
+      const { read, checksum } = readChecked(this.#disk, path, i + 1)
+      if (read !== undefined && !isOvertaken(read, checksums)) [latest, format] = [read, i + 1]
+      checksums.push(checksum)
     }
-    const end = text.indexOf('\n')
-    const body = text.slice(end + 1).trimEnd()
-    if (createHash('sha256').update(body).digest('hex') !== text.slice(0, end))
-      return { problem: 'its checksum is wrong' }
-    const content = JSON.parse(body) as SavedContent
-    const { format } = content
-    return format === this.#format ? { content } : { problem: `it has format ${format}, expected ${this.#format}` }
+    if (latest === undefined || 'problem' in latest) return latest
+    const { format: _, formers: __, isRemoved, ...content } = latest.content
+    return isRemoved === true ? undefined : { content: applyUpgrades(this.#upgrades, format, content) }
   }
 
   /** Reads the file. One that is not usable is logged, and counts as missing. */
@@ -86,10 +107,59 @@ export class StateFile {
     await this.#ended
   }
 
-  #write(content: object | undefined): Promise<void> {
-    if (content === undefined) return this.#disk.remove(this.path)
-    return this.#disk.replace(this.path, (draft) => writeChecked(draft, { format: this.#format, ...content }), 0o600)
+  async #write(content: object | undefined): Promise<void> {
+    for (const former of this.#formers) await this.#lookAt(former)
+    const checksums = this.#formers.map(({ checksum }) => checksum)
+    const formers = checksums.join('') === '' ? undefined : checksums
+    if (content === undefined && formers === undefined) return this.#disk.remove(this.path)
+    // Without a file, the next start would go back to a former one.
+    const whole = { format: this.#upgrades.length + 1, ...(content ?? { isRemoved: true }), formers }
+    return this.#disk.replace(this.path, (draft) => writeChecked(draft, whole), 0o600)
   }
+
+  /** The other process of a takeover may still write a former file, so each write looks again. */
+  async #lookAt(former: FormerFile): Promise<void> {
+    try {
+      const { ino, size, ctimeMs } = await this.#disk.stat(former.path)
+      const stamp = `${ino} ${size} ${ctimeMs}`
+      if (stamp !== former.stamp) former.checksum = (await this.#disk.read(former.path)).toString('latin1', 0, 64)
+      former.stamp = stamp
+    } catch (error) {
+      if (isDiskHang(error)) throw error
+      Object.assign(former, { checksum: '', stamp: undefined })
+    }
+  }
+}
+
+interface FormerFile {
+  readonly path: string
+  /** Empty if the file cannot be read. */
+  checksum: string
+  stamp?: string | undefined
+}
+
+/** The checksum is empty unless the file is usable. */
+function readChecked(disk: Disk, path: string, format: number): { readonly read: Read; readonly checksum: string } {
+  const unusable = (problem?: string) => ({ read: problem === undefined ? undefined : { problem }, checksum: '' })
+  let text: string
+  try {
+    text = disk.readSync(path).toString()
+  } catch (error) {
+    return unusable((error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : (error as Error).message)
+  }
+  const end = text.indexOf('\n')
+  const [checksum, body] = [text.slice(0, end), text.slice(end + 1).trimEnd()]
+  if (createHash('sha256').update(body).digest('hex') !== checksum) return unusable('its checksum is wrong')
+  const content = JSON.parse(body) as SavedContent
+  if (content['format'] !== format) return unusable(`it has format ${content['format']}, expected ${format}`)
+  return { read: { content }, checksum }
+}
+
+/** Whether a former file was written after this one. One that was deleted or is damaged changes nothing. */
+function isOvertaken(read: NonNullable<Read>, checksums: readonly string[]): boolean {
+  if ('problem' in read) return false
+  const recorded = (read.content['formers'] ?? []) as readonly string[]
+  return checksums.some((checksum, i) => checksum !== '' && checksum !== recorded[i])
 }
 
 async function writeChecked(draft: Draft, content: object): Promise<void> {

@@ -1,8 +1,9 @@
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isLoopback, readConfiguration } from '@windrose/config'
-import { STATE_FILE } from '@windrose/server'
+import { openFleetState } from '@windrose/server'
+import { realMachine } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote } from '@windrose/terminal'
 import { readDashboard } from '../serve/read-dashboard.ts'
 import { serve } from '../serve/serve-verb.ts'
@@ -28,7 +29,7 @@ export async function runDemo({ dashboard }: InputOf<typeof DEMO>): Promise<void
   await origins.follow(new Set())
   // Each run starts without stopped sites and without drains of the last run.
   writeDownSites(stateDir, new Set())
-  rmSync(join(stateDir, STATE_FILE), { force: true })
+  await openFleetState(realMachine.disk, stateDir).save(() => undefined)
   await serve({ config: file, transport: 'auto', ...(dashboard !== undefined && { dashboard }) })
   startDemoTraffic(configuration.listen[0]!.port)
   followDownSites(origins, stateDir).catch(({ message }: Error) => {

@@ -1,7 +1,7 @@
-import { join } from 'node:path'
 import type { Answering, AnswerUpdate } from '@windrose/answering'
 import type { FileContents, KeptToken } from '@windrose/config'
 import { type Fleet, indexEndpoints } from '@windrose/fleet'
+import { openStateFile } from '@windrose/migrations'
 import {
   type AddedEndpoint,
   createGeneration,
@@ -10,7 +10,7 @@ import {
   type SavedAliases,
   type ZoneSerials,
 } from '@windrose/snapshot'
-import { type Source, StateFile, Value } from '@windrose/system'
+import { type Source, Value } from '@windrose/system'
 import { CatchUp } from './catch-up.ts'
 import { addCoreMetrics } from './metrics/core-metrics.ts'
 import { Metrics } from './metrics/metric.ts'
@@ -30,8 +30,8 @@ export function openBase({ host, lifecycle, log, compiled }: ServerOptions): Ser
     lifecycle,
     log,
     stateDir,
-    stateFile: (name, format) => {
-      const file = new StateFile(host.disk, join(stateDir, name), format)
+    stateFile: (name) => {
+      const file = openStateFile(host.disk, stateDir, name)
       lifecycle.onStop(() => file.settled())
       return file
     },

@@ -1,5 +1,4 @@
 import { existsSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
 import { BEAT_MS } from '@windrose/health'
 import { realClock } from '@windrose/system'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
@@ -8,7 +7,7 @@ import { STATE_FILE } from './open-fleet.ts'
 
 test('during a takeover only the old server writes the state file, so a failed takeover loses no drain', async () => {
   const old = await openFixture()
-  const file = join(old.stateDir, STATE_FILE)
+  const file = old.stateFile(STATE_FILE).path
   await old.fleet.save()
   const { state } = old.fleet
   old.lifecycle.leave()

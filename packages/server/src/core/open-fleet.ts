@@ -16,8 +16,9 @@ import {
   saveMemory,
   TargetState,
 } from '@windrose/health'
-import { readEarlierVerdicts } from '@windrose/migrations'
+import { openStateFile, readEarlierVerdicts } from '@windrose/migrations'
 import type { Store } from '@windrose/store'
+import type { Disk, StateFile } from '@windrose/system'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
 import { SpareInstructions } from './spare-instructions.ts'
@@ -41,7 +42,7 @@ export function openFleet(
   const { name } = self
   const { ownsState } = lifecycle
   const stores = host.openStores(health, `server ${name}`)
-  const file = base.stateFile(STATE_FILE, STATE_FORMAT)
+  const file = base.stateFile(STATE_FILE)
   const beside = { tcpConnections: tcp.maxConnections, listeners: control.listen.length + 1 }
   const spare = new SpareInstructions(base)
   const fleet: Fleet = new Fleet(
@@ -105,7 +106,7 @@ function logVerdictChanges(
 }
 
 export function loadState({ stateFile, log }: ServerBase): RestoredFleet | undefined {
-  const content = stateFile(STATE_FILE, STATE_FORMAT).load(log, {
+  const content = stateFile(STATE_FILE).load(log, {
     level: 'error',
     loss: 'overrides in it are lost unless a store has them',
   })
@@ -123,5 +124,9 @@ export function earlierState({ host, stateDir }: ServerBase, { endpoints }: Endp
   return { verdicts: { '': Object.fromEntries(memories) } }
 }
 
+/** The file with the verdicts and the overrides, for callers without a server. */
+export function openFleetState(disk: Disk, stateDir: string): StateFile {
+  return openStateFile(disk, stateDir, STATE_FILE)
+}
+
 export const STATE_FILE = 'state.json'
-const STATE_FORMAT = 1

@@ -10,7 +10,7 @@ export interface SavedValue {
 
 /** A state file with one small `field`. It is not created for an empty value. */
 export function openSavedValue(server: ServerBase, name: string, field: string): SavedValue {
-  const file = server.stateFile(name, 1)
+  const file = server.stateFile(name)
   const loaded = file.load(server.log)?.[field]
   let saved: unknown = loaded
   let hasFailed = false

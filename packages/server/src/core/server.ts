@@ -36,8 +36,8 @@ export interface ServerBase {
   readonly lifecycle: Lifecycle
   readonly log: Logger
   readonly stateDir: string
-  /** A file in the state directory. The server does not stop in the middle of a write. */
-  stateFile(name: string, format: number): StateFile
+  /** A file in the state directory, with the upgrades that `migrations` has for its name. The server does not stop in the middle of a write. */
+  stateFile(name: string): StateFile
 }
 
 /** The core of a server, which answers queries by health. Each feature gets it, and adds its routes, metrics and timers. */

@@ -44,8 +44,8 @@ async function makeAll(fleet) {
 
 /** Changes the state file as an earlier release does, and returns its content. */
 async function rewrite(change) {
-  const state = change(fixture.stateFile(STATE_FILE, 1).read().content)
-  await fixture.stateFile(STATE_FILE, 1).save(() => state)
+  const state = change(fixture.stateFile(STATE_FILE).read().content)
+  await fixture.stateFile(STATE_FILE).save(() => state)
   return state
 }
 

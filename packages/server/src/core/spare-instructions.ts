@@ -14,7 +14,7 @@ export class SpareInstructions {
   #written: string | undefined
 
   constructor(server: Pick<ServerBase, 'stateFile'>) {
-    this.#file = server.stateFile('instructions.json', FORMAT)
+    this.#file = server.stateFile('instructions.json')
   }
 
   /** Adds the content of the file to the fleet, which checks each entry. It is in force when this returns. */
@@ -48,4 +48,3 @@ type Spare = {
 }
 
 const NOTHING: Spare = { partial: [], revoked: { made: [], cleared: [] } }
-const FORMAT = 1

@@ -14,7 +14,7 @@ export class AgentMachine extends Machine {
     const { clock, chance } = process
     const disk = guardDisk(openDisk(this.files, process), process.clock)
     const log = this.world.logOf(process)
-    const state = new StateFile(disk, join(STATE_DIR, 'agent.json'), 1)
+    const state = new StateFile(disk, join(STATE_DIR, 'agent.json'))
     const folder = this.world.folderOf(this.member)
     const keyFiles = { signingKeyFile: join(folder, 'fleet.key'), keysFile: join(folder, 'fleet.yaml') }
     const agent = startAgent({

@@ -18,7 +18,7 @@ import { type Mapping, mapXdpSocket, openXdpSocket, QUEUES_MAX, type XdpSocket }
  * When the last copy of them is closed, the interface is as it was.
  */
 export interface XdpAttachment {
-  /** XDP_FORMAT of the release that made it. */
+  /** XDP_FORMAT of the process that made it. */
   readonly format: number
   readonly name: string
   readonly index: number
@@ -26,8 +26,7 @@ export interface XdpAttachment {
   /** The filter's maps. */
   readonly addresses: number
   readonly sockets: number
-  /** The filter of format 1 has none, and would send every answer back the way that its query came. */
-  readonly routing?: { readonly routes: number; readonly detours: number }
+  readonly routing: { readonly routes: number; readonly detours: number }
   readonly queues: readonly XdpSocket[]
 }
 
@@ -44,7 +43,7 @@ export interface XdpRefusal {
 /** What became of each interface in `server.xdp`. */
 export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
 
-/** Changes with the filter, its maps or the rings. A process can hold attachments of its own format and of earlier ones. */
+/** Changes with the filter, its maps or the rings. A process takes over only attachments of its own format. */
 export const XDP_FORMAT = 2
 
 /** Attaches the filter, which takes nothing yet, and opens the sockets. */
@@ -83,16 +82,22 @@ export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment
 }
 
 export function descriptorsOf({ link, addresses, sockets, routing, queues }: XdpAttachment): readonly number[] {
-  const more = routing === undefined ? [] : [routing.routes, routing.detours]
-  return [link, addresses, sockets, ...more, ...queues.flatMap(({ fd, frames }) => [fd, frames])]
+  return [
+    link,
+    addresses,
+    sockets,
+    routing.routes,
+    routing.detours,
+    ...queues.flatMap(({ fd, frames }) => [fd, frames]),
+  ]
 }
 
 /** An attachment of another process, with the numbers that its descriptors have in this one. */
 export function renumber(attachment: XdpAttachment, own: (fd: number) => number): XdpAttachment {
-  const { link, addresses, sockets, routing } = attachment
+  const { link, addresses, sockets } = attachment
   const queues = attachment.queues.map(({ fd, frames }) => ({ fd: own(fd), frames: own(frames) }))
-  const more = routing && { routing: { routes: own(routing.routes), detours: own(routing.detours) } }
-  return { ...attachment, link: own(link), addresses: own(addresses), sockets: own(sockets), ...more, queues }
+  const routing = { routes: own(attachment.routing.routes), detours: own(attachment.routing.detours) }
+  return { ...attachment, link: own(link), addresses: own(addresses), sockets: own(sockets), routing, queues }
 }
 
 function attachFilter(libc: Libc, code: Uint8Array, index: number): number {

@@ -22,14 +22,14 @@ export class FilterMaps {
     this.#attachment = attachment
   }
 
-  /** The attachment must have `routing`, and its interface must be in `network`. */
+  /** The attachment's interface must be in `network`. */
   takeQueries(network: MachineNetwork): void {
     const { index, addresses, routing } = this.#attachment
     const stack = stackOn(network.links.find((link) => link.index === index)!, network.links)
     const neighbours = network.neighbours.filter(({ link }) => stack.has(link))
     const routed: Parameters<typeof filterRoutes> = [{ groups: network.groups, neighbours }, stack]
-    if (!this.#written.has(routing!.routes) || !isDeepStrictEqual(routed, this.#routed)) {
-      this.#write(routing!.routes, RouteKey.octets, filterRoutes(...routed))
+    if (!this.#written.has(routing.routes) || !isDeepStrictEqual(routed, this.#routed)) {
+      this.#write(routing.routes, RouteKey.octets, filterRoutes(...routed))
       this.#routed = routed
     }
     this.#write(addresses, Key.octets, filterKeys(network, stack))
@@ -39,9 +39,9 @@ export class FilterMaps {
     this.#write(this.#attachment.addresses, Key.octets, new Map())
   }
 
-  /** The value for each DetourReason. The attachment must have `routing`. */
+  /** The value for each DetourReason. */
   readDetours(): Buffer[] {
-    const { detours } = this.#attachment.routing!
+    const { detours } = this.#attachment.routing
     return Object.values(DetourReason).map((reason) => readValue(this.#libc, detours, reason, Detour.octets))
   }
 

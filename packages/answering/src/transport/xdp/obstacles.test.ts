@@ -42,8 +42,7 @@ test('a link that is down, or whose MTU is too small for a query, takes nothing'
   expect(obstacle({ eth0: {} }, { mtu: 560 })).toBeUndefined()
 })
 
-test('a program of an earlier release takes nothing, nor does one whose interface is gone or has been replaced', () => {
-  expect(findObstacle({ index: 1 }, CARD, { links: madeUpLinks({ eth0: {} }), groups })).toContain('an earlier release')
+test('a program whose interface is gone or has been replaced takes nothing', () => {
   expect(obstacle({})).toContain('was removed')
   expect(obstacle({ eth0: {} }, { index: 2 })).toContain('was removed')
 })

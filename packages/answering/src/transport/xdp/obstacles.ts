@@ -8,7 +8,7 @@ import { QUEUES_MAX } from './xdp-socket.ts'
 
 /** Why a filter must take nothing: queries or responses would not arrive. `found` is the interface that has its name now. */
 export function findObstacle(
-  { index, routing }: Pick<XdpAttachment, 'index' | 'routing'>,
+  { index }: Pick<XdpAttachment, 'index'>,
   found: NetworkInterface | undefined,
   { links, groups }: Pick<MachineNetwork, 'links' | 'groups'>,
 ): string | undefined {
@@ -16,8 +16,6 @@ export function findObstacle(
   if (card === undefined || found?.index !== index) return 'the interface was removed; restart when it is back'
   const stacked = whyNoCard(card, links)
   if (stacked !== undefined) return stacked
-  // It stays attached all the same, because some drivers reset the link when a program is removed.
-  if (routing === undefined) return 'an earlier release attached a program that ignores routes; restart the server'
   const least = headersBefore(6) + QUERY_MAX
   if (found.mtu < least) return `its MTU is ${found.mtu}; raise it to ${least} or more`
   const tagging = [...stackOn(card, links).values()].find(({ tags }) => tags !== 0)

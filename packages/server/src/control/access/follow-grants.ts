@@ -18,7 +18,7 @@ interface SavedAccess {
  */
 export function followGrants(own: () => string, server: Server): Grants {
   const { host, lifecycle, served, fleet, log } = server
-  const stateFile = server.stateFile('access.json', FORMAT)
+  const stateFile = server.stateFile('access.json')
   const saved: SavedAccess = stateFile.load(log) ?? {}
   const signOuts = new SignOuts(saved.signOuts, save)
   const readAgain = watchTokenFile(host)
@@ -92,6 +92,5 @@ export function followGrants(own: () => string, server: Server): Grants {
   return createGrants(own, () => server.tokens.current, signOuts)
 }
 
-const FORMAT = 1
 /** With the way through the stores, a removed token ends everywhere within two seconds. */
 const POLL_MS = 500

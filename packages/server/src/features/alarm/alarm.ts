@@ -27,7 +27,7 @@ export function startAlarm(
   countAnswers: CountAnswers,
 ): { readonly alarms: Source<readonly Alarm[]>; readonly shares: Source<ShareStep> } {
   const { host, fleet, lifecycle, log } = server
-  const file = server.stateFile('alarm.json', 1)
+  const file = server.stateFile('alarm.json')
   const readings = new Readings(fleet, host.clock, isOnTrial)
   const clients = new FailingClients(file.load(log))
   const shares = startShares(server, { readings: readings.all, clients, isOnTrial, countAnswers })

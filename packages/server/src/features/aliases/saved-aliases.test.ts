@@ -9,7 +9,7 @@ test('a damaged file of alias addresses is ignored with a warning', () => {
   writeFileSync(join(folder, 'aliases.json'), 'damaged\n{}')
   const warn = jest.fn()
   const saved = restoreAliases({
-    stateFile: (name, format) => new StateFile(realDisk, join(folder, name), format),
+    stateFile: (name) => new StateFile(realDisk, join(folder, name)),
     log: { warn },
   }).addresses
   rmSync(folder, { recursive: true })

@@ -17,7 +17,7 @@ export interface RestoredAliases {
 
 /** The addresses that aliases had when the last process ended. */
 export function restoreAliases({ stateFile, log }: Pick<ServerBase, 'stateFile' | 'log'>): RestoredAliases {
-  const file = stateFile('aliases.json', 1)
+  const file = stateFile('aliases.json')
   const loss = 'aliases have no addresses until a resolver answers'
   const stored = (file.load(log, { event: 'aliases_unreadable', loss })?.['aliases'] ?? []) as readonly StoredAlias[]
   const entries = stored.map(({ key, addresses, ttl, resolvedAt }) => {

@@ -16,7 +16,7 @@ export class Standings {
 
   constructor(server: ServerBase) {
     this.#server = server
-    this.#file = server.stateFile('delegations.json', 1)
+    this.#file = server.stateFile('delegations.json')
     const content = this.#file.load(server.log, { loss: 'a delegation that is gone already is not reported' })
     this.#known = this.#saved = new Map(Object.entries(fieldsOf(content?.['zones'])))
   }

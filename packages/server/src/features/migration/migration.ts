@@ -42,7 +42,7 @@ export class Migration {
     this.#server = server
     this.#history = history
     this.#health = health
-    this.#file = server.stateFile(DONE_FILE, DONE_FORMAT)
+    this.#file = server.stateFile(DONE_FILE)
     const read = this.#file.read()
     const done = read !== undefined && 'content' in read ? read.content['done'] : []
     this.#done = new Set(Array.isArray(done) ? done : [])
@@ -173,5 +173,4 @@ function describe({ action, target, author, reason }: Override): string {
 }
 
 const DONE_FILE = 'migrated.json'
-const DONE_FORMAT = 1
 const REPORTED_MAX = 100

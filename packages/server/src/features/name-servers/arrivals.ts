@@ -17,7 +17,7 @@ export class Arrivals {
   #now = 0
 
   constructor({ stateFile, log, lifecycle }: Pick<ServerBase, 'stateFile' | 'log' | 'lifecycle'>) {
-    const file = stateFile('arrivals.json', 1)
+    const file = stateFile('arrivals.json')
     const saved = file.load(log)?.['spanMs']
     this.#savedMs = typeof saved === 'number' ? saved : Number.POSITIVE_INFINITY
     this.#save = (spanMs) => {

@@ -13,7 +13,7 @@ type SentLine = HistoryLine & { readonly kind: 'told'; readonly told: unknown }
  */
 export async function keepLedger(server: Server, history: History, ledger: Ledger): Promise<SentNotices> {
   const { host, lifecycle, log } = server
-  const file = server.stateFile('notices.json', 1)
+  const file = server.stateFile('notices.json')
   ledger.learn(readSentNotices(file.load(log)?.['told']))
   let told = ledger.oldEntries
   const record = (): void => {

@@ -13,7 +13,7 @@ import type { SourceRegistry } from '../sources/lists/source-registry.ts'
  */
 export function followReferrers(server: Server, registry: SourceRegistry): () => Referrers {
   const { host, lifecycle, served, fleet, tokens, log } = server
-  const file = server.stateFile('overridden.json', FORMAT)
+  const file = server.stateFile('overridden.json')
   const { configured: saved }: { readonly configured?: unknown } = file.load(log) ?? {}
   let configured: ReadonlySet<string> = new Set(Array.isArray(saved) ? saved : [])
   const overrides = (): Referrers['overrides'] => [...fleet.overrides.inForce, ...fleet.overrides.planned]
@@ -47,5 +47,3 @@ export function followReferrers(server: Server, registry: SourceRegistry): () =>
     }
   }
 }
-
-const FORMAT = 1

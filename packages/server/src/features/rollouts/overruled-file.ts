@@ -13,7 +13,7 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
   const { host, served, loader, lifecycle, notes, log } = server
   const { start, configuration } = served.configured
   if (!configuration.takesRevisions) return
-  const file = server.stateFile('overruled.json', 1)
+  const file = server.stateFile('overruled.json')
   const lastRollout = (): string | undefined => headIdOf(headOf(rollouts.ledger), undefined)
   const hashAtStart = start?.ownRevision ?? editHashOf(configuration)
   const saved = start && SAVED.safeParse(file.load(log)).data?.hash

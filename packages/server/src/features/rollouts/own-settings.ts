@@ -1,6 +1,6 @@
-import { join } from 'node:path'
 import { ownRevisionOf, type RevisionFiles } from '@windrose/config'
-import { type Disk, type SavedContent, StateFile } from '@windrose/system'
+import { openStateFile } from '@windrose/migrations'
+import type { Disk, SavedContent, StateFile } from '@windrose/system'
 import * as z from 'zod'
 import type { Server } from '../../core/server.ts'
 import type { Rollout } from './ledger.ts'
@@ -25,7 +25,7 @@ export class OwnSettings {
 
   constructor(server: Server) {
     this.#server = server
-    this.#file = server.stateFile(FILE, FORMAT)
+    this.#file = server.stateFile(FILE)
   }
 
   /** What a rollout without a content stands for. Undefined: the files are read again. */
@@ -62,7 +62,7 @@ export class OwnSettings {
 
 /** What a start serves in place of own files with this hash, because a rollout of them has not succeeded. */
 export function readOwnSettings(disk: Disk, stateDir: string, hash: string): RevisionFiles | undefined {
-  const read = new StateFile(disk, join(stateDir, FILE), FORMAT).read()
+  const read = openStateFile(disk, stateDir, FILE).read()
   const kept = read !== undefined && 'content' in read ? readKept(read.content) : undefined
   return kept?.hides === hash ? kept.revision : undefined
 }
@@ -74,4 +74,3 @@ function readKept(content: SavedContent | undefined): Kept | undefined {
 
 const SAVED = z.object({ files: z.record(z.string(), z.string()), generation: z.int(), hides: z.string().optional() })
 const FILE = 'own-settings.json'
-const FORMAT = 1

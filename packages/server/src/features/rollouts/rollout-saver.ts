@@ -4,7 +4,7 @@ import type { Server } from '../../core/server.ts'
 import { doneRollouts, keptForOwners, LEDGER_LIMITS, type RolloutLedger, readLedger } from './ledger.ts'
 import type { RevisionCache } from './revision-cache.ts'
 import type { RevisionFollower } from './revision-follower.ts'
-import { REVISION_FILE, REVISION_FORMAT } from './saved-revision.ts'
+import { REVISION_FILE } from './saved-revision.ts'
 
 /** Keeps the ledger, its revisions and the revision for the next start in the state directory. */
 export class RolloutSaver {
@@ -23,8 +23,8 @@ export class RolloutSaver {
     this.#server = server
     this.#cache = cache
     this.#follower = follower
-    this.#ledgerFile = server.stateFile('rollouts.json', 1)
-    this.#revisionFile = server.stateFile(REVISION_FILE, REVISION_FORMAT)
+    this.#ledgerFile = server.stateFile('rollouts.json')
+    this.#revisionFile = server.stateFile(REVISION_FILE)
   }
 
   /** The ledger that this process wrote last. */

@@ -24,7 +24,7 @@ export class TrafficFile {
   #isFailing = false
 
   constructor({ stateFile, log }: Pick<Server, 'stateFile' | 'log'>) {
-    this.#file = stateFile('traffic.json', 1)
+    this.#file = stateFile('traffic.json')
     this.#log = log
   }
 

@@ -63,7 +63,7 @@ function openServer(name = 'ns1', type = 'A') {
     fleet: { parts },
     id: `eu/${name}`,
     answering: { current: counting },
-    stateFile: (file, format) => new StateFile(realDisk, join(folder, name === 'ns1' ? '' : 'missing', file), format),
+    stateFile: (file) => new StateFile(realDisk, join(folder, name === 'ns1' ? '' : 'missing', file)),
     log: { warn: ({ event }: { event: string }) => warnings.push(event) } as never,
   })
   const ask = (weight: number, { qname = 'www.example.', clientClass = 1, subnet = '' } = {}): void => {

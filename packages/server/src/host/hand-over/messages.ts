@@ -6,11 +6,8 @@ import type { SavedFleet } from '@windrose/fleet'
 
 /** Requests of another process to the running server, each a line of JSON. */
 export type HandOverRequest =
-  /**
-   * The server sends its socket descriptors, then a HandOverState, and keeps answering. With `xdp` it adds the descriptors of
-   * AF_XDP, and with `xdpRouting` also those of their `routing`.
-   */
-  | ({ readonly ask: 'sockets'; readonly pid: number; readonly xdp?: boolean; readonly xdpRouting?: boolean } & Build)
+  /** The server sends the descriptors of its sockets and of AF_XDP, then a HandOverState, and keeps answering. */
+  | ({ readonly ask: 'sockets'; readonly pid: number } & Build)
   /** The requesting process answers queries now: the server sends its last HandOverState and ends. */
   | { readonly ask: 'end' }
   /** The requesting process cannot take over. */
@@ -23,7 +20,8 @@ export type HandOverRequest =
 
 export type HandOverState =
   | ({
-      readonly format: typeof HAND_OVER_FORMAT
+      /** That of the state file, whose content `state` is. Readers skip the fields that they do not know. */
+      readonly format: number
       readonly pid: number
       readonly state: SavedFleet
       /** Their descriptors were the last ones, in the order of `descriptorsOf`. */
@@ -34,9 +32,6 @@ export type HandOverState =
 export type UpgradeOutcome =
   | ({ readonly pid: number; readonly before: string; readonly commitBefore?: string } & Build)
   | { readonly problem: string }
-
-/** Unknown fields are ignored, so that neighbouring versions understand each other. */
-export const HAND_OVER_FORMAT = 1
 
 /** The UNIX socket in a state directory. Socket paths have at most 107 octets; this one always fits. */
 export function handOverPath(stateDir: string): string {

@@ -61,7 +61,7 @@ test('the old process does not stop before it has sent a last state that is larg
     upgradeMs: 180_000,
   })
   const successor = connect(join(stateDir, 'takeover')).resume()
-  successor.write('{"ask":"sockets","pid":1,"version":"0.4.0"}\n{"ask":"end"}\n')
+  successor.write('{"ask":"sockets","pid":1}\n{"ask":"end"}\n')
   await left
   await stop()
   const { bytesRead } = successor
@@ -87,7 +87,7 @@ test('an upgrade fails if its new process dies before it has the last state', as
     upgradeMs: 180_000,
   })
   const successor = `require('node:net').connect(process.argv[1]).resume()
-    .write('{"ask":"sockets","pid":' + process.pid + ',"version":"0.5.0"}\\n{"ask":"end"}\\n')`
+    .write('{"ask":"sockets","pid":' + process.pid + '}\\n{"ask":"end"}\\n')`
   const outcome = await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
   await stop()
   rmSync(stateDir, { recursive: true })
@@ -126,11 +126,9 @@ test('a refused upgrade gives the reason of the new process, also if the old one
 })
 
 test.each([
-  ['stays on', '0.5.0', 'an upgrade'],
-  ['stays on', '0.10.0', 'an upgrade'],
-  ['goes off', '0.4.0', 'an upgrade'],
-  ['goes off', '0.5.0', 'a person'],
-])('the watchdog %s for version %s if %s has started it', async (watchdog, version, starter) => {
+  ['stays on', 'an upgrade'],
+  ['goes off', 'a person'],
+])('the watchdog %s for a new process if %s has started it', async (watchdog, starter) => {
   const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
   const [leaveTo, args] = [jest.fn(async () => ({})), [join(stateDir, 'takeover')]]
   const [libc, log] = [await loadLibc(), await createLog({ level: 'fatal' })]
@@ -145,7 +143,7 @@ test.each([
     upgradeMs: 180_000,
   })
   const successor = `require('node:net').connect(process.argv[1]).resume()
-    .end('{"ask":"sockets","pid":' + process.pid + ',"version":"${version}"}\\n{"ask":"end"}\\n')`
+    .end('{"ask":"sockets","pid":' + process.pid + '}\\n{"ask":"end"}\\n')`
   if (starter === 'a person') await once(spawn(process.execPath, ['-e', successor, ...args]), 'close')
   else await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
   await stop()

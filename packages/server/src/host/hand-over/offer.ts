@@ -3,17 +3,12 @@ import { createServer, type Socket } from 'node:net'
 import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachment } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
+import { stateFormatOf } from '@windrose/migrations'
 import { type Libc, putBehind, realClock, within } from '@windrose/system'
 import type { Logger } from 'pino'
+import { STATE_FILE } from '../../core/open-fleet.ts'
 import { BUILD, COMMIT, VERSION } from '../../version.ts'
-import {
-  HAND_OVER_FORMAT,
-  type HandOverRequest,
-  type HandOverState,
-  handOverPath,
-  readLines,
-  type UpgradeOutcome,
-} from './messages.ts'
+import { type HandOverRequest, type HandOverState, handOverPath, readLines, type UpgradeOutcome } from './messages.ts'
 import { type StartedProgram, startProgram } from './start-program.ts'
 
 interface Offer {
@@ -58,7 +53,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
         { event: 'takeover_begun', pid, version, commit },
         `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
       )
-      give(offer, socket, knownTo(request, offer.xdp ?? []))
+      give(offer, socket)
     }
   }
 
@@ -67,7 +62,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     const { pid, version, commit } = next
     isReplaced = true
     // A process that somebody has started by hand lacks the environment of the unit, so it cannot reach systemd.
-    const feedsWatchdog = pid === startedPid && !WITHOUT_HEARTBEATS.test(version)
+    const feedsWatchdog = pid === startedPid
     lastSent = offer.leaveTo(pid, feedsWatchdog).then((last) => within(realClock, SEND_MS, send(socket, last)))
     if (!(await lastSent)) {
       const problem = `the new process (pid ${pid}) died or hangs, and the old one has already left; restart the server`
@@ -161,16 +156,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
   }
 }
 
-/** A release would keep descriptors that it does not know open for ever, or take them for others. */
-function knownTo(
-  request: Extract<HandOverRequest, { ask: 'sockets' }>,
-  xdp: readonly XdpAttachment[],
-): readonly XdpAttachment[] {
-  if (request.xdp !== true) return []
-  return request.xdpRouting === true ? xdp : xdp.map(({ routing: _, ...known }) => known)
-}
-
-function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly XdpAttachment[]): void {
+function give({ libc, sockets, state, xdp = [] }: Offer, socket: Socket): void {
   const fds = [...sockets(), ...xdp.flatMap(descriptorsOf)]
   if (fds.length === 0) {
     sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(0), [])
@@ -187,7 +173,7 @@ function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly Xdp
 /** Resolves to true when the kernel has all of it, and to false if the other side is gone. */
 function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): Promise<boolean> {
   const sent: HandOverState = {
-    format: HAND_OVER_FORMAT,
+    format: stateFormatOf(STATE_FILE),
     pid: process.pid,
     ...BUILD,
     state,
@@ -201,8 +187,6 @@ function refuse(socket: Socket, problem: string): void {
   socket.end(`${JSON.stringify({ problem } satisfies HandOverState)}\n`)
 }
 
-/** The versions before 0.5.0 do not feed systemd's watchdog. */
-const WITHOUT_HEARTBEATS = /^0\.[0-4]\./
 const POLL_MS = 50
 /** This process answers with its last verdicts while it waits, so a successor that hangs must not keep it. */
 const SEND_MS = 30_000

@@ -7,14 +7,17 @@ import {
   receiveWithSockets,
   renumber,
   sendWithSockets,
+  XDP_FORMAT,
   type XdpAttachment,
 } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
+import { stateFormatOf, upgradeState } from '@windrose/migrations'
 import { StartRefused } from '@windrose/snapshot'
 import type { Libc } from '@windrose/system'
+import { STATE_FILE } from '../../core/open-fleet.ts'
 import { BUILD } from '../../version.ts'
-import { HAND_OVER_FORMAT, type HandOverRequest, type HandOverState, handOverPath, readLines } from './messages.ts'
+import { type HandOverRequest, type HandOverState, handOverPath, readLines } from './messages.ts'
 
 /** The server that this process replaces. It keeps running until `end` is called, or if this process dies. */
 export interface Predecessor extends Build {
@@ -35,7 +38,7 @@ export interface Predecessor extends Build {
 export async function findPredecessor(libc: Libc, stateDir: string): Promise<Predecessor | undefined> {
   const over = connect(libc, stateDir)
   if (over === undefined) return undefined
-  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, xdp: true, xdpRouting: true, ...BUILD }), [])
+  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, ...WANTED, ...BUILD }), [])
   const fds: number[] = []
   for (let isMore = true; isMore; ) {
     const received = receiveWithSockets(libc, over, 1)
@@ -53,10 +56,15 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   }
   const first = (await next()) ?? { problem: 'it ended' }
   if ('problem' in first) throw new StartRefused(`cannot take over from the running server: ${first.problem}`)
-  if (first.format !== HAND_OVER_FORMAT) {
-    throw new StartRefused(`cannot take over from windrose ${printBuild(first)}: stop it, then start this version`)
+  const refuse = (problem: string): void => void socket.write(line({ ask: 'refuse', problem }))
+  const { format, pid, version, commit, state, xdp = [] } = first
+  if (format > stateFormatOf(STATE_FILE) || xdp.some((one) => one.format !== XDP_FORMAT)) {
+    const problem = `cannot take over from windrose ${printBuild(first)}: stop it, then start this version`
+    refuse(problem)
+    throw new StartRefused(problem)
   }
-  const { pid, version, commit, state, xdp = [] } = first
+  const upgrade = (sent: SavedFleet): SavedFleet =>
+    upgradeState(STATE_FILE, format, { ...sent }) as unknown as SavedFleet
   const theirs = xdp.flatMap(descriptorsOf)
   const ours = fds.splice(fds.length - theirs.length)
   return {
@@ -65,14 +73,14 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
     commit,
     fds,
     xdp: xdp.map((attachment) => renumber(attachment, (fd) => ours[theirs.indexOf(fd)]!)),
-    state,
+    state: upgrade(state),
     end: async () => {
       socket.write(line({ ask: 'end' }))
       const last = await next()
-      return last === undefined || 'problem' in last ? undefined : last.state
+      return last === undefined || 'problem' in last ? undefined : upgrade(last.state)
     },
     exited,
-    refuse: (problem) => socket.write(line({ ask: 'refuse', problem })),
+    refuse,
   }
 }
 
@@ -92,6 +100,8 @@ function line(request: HandOverRequest): Uint8Array {
   return Buffer.from(`${JSON.stringify(request)}\n`)
 }
 
+/** A server may hand over only the descriptors that its successor names. */
+const WANTED = { xdp: true, xdpRouting: true } as const
 /** The main thread of a server is never busy for that long. */
 const TIMEOUT_MS = 10_000
 const POLL_MS = 5

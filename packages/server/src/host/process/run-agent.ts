@@ -65,7 +65,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const resolvers = options.resolvers?.map(checkResolver)
   const machine = { ...realMachine, disk: guardDisk(realMachine.disk, realMachine.clock) }
   const keys = followKeys(machine, options, options.log)
-  const state = openAgentState(machine.disk, options.stateDir, options.name, options.log)
+  const state = await openAgentState(machine.disk, options.stateDir, options.name, options.log)
   const name = options.name ?? obtainServerName(state.directory)
   const log = options.log.child({ component: 'agent', agent: name, vantage })
 

@@ -4,9 +4,11 @@ import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Answering, AnsweringOptions } from '@windrose/answering'
+import { realMachine } from '@windrose/system'
 import { pino } from 'pino'
 import { eventually, Running, WINDROSE } from '../../../../../test/support/processes.ts'
 import { RedisServer } from '../../../../store/src/testing/redis-server.ts'
+import { openFleetState } from '../../core/open-fleet.ts'
 import { inlineCompiler, ZONE } from '../../testing/server.ts'
 import type { RunningServer } from './run-process.ts'
 import { type ProcessOptions, startProcess } from './start-process.ts'
@@ -194,9 +196,25 @@ test('a server that has lost its disk knows the drains in the stores before it a
 test('a server starts with an unreadable state file, and logs what is lost', async () => {
   await start()
   await server?.stop()
-  writeFileSync(file('state/state.json'), '{')
+  writeFileSync(openFleetState(realMachine.disk, file('state')).path, '{')
   await start()
   expect(lines).toContainEqual(expect.objectContaining({ level: 50, event: 'state_unreadable' }))
+})
+
+test('a server does not start on state of a newer format, unless it still has its own, and overwrites neither', async () => {
+  await start()
+  await server?.stop()
+  const [own, newer] = [openFleetState(realMachine.disk, file('state')).path, file('state/state.99.json')]
+  const text = `${'0'.repeat(64)}\n{"format":99}\n`
+  writeFileSync(newer, text)
+  await start()
+  await server?.stop()
+  expect(lines).toContainEqual(expect.objectContaining({ level: 40, event: 'state_newer' }))
+  rmSync(own)
+  await expect(start()).rejects.toThrow(`${newer} has format 99`)
+  writeFileSync(own, text)
+  await expect(start()).rejects.toThrow(`${own} has format 99`)
+  expect([own, newer].map((one) => readFileSync(one, 'utf8'))).toEqual([text, text])
 })
 
 describe('a server does not start, logs one line with the reason and leaves nothing behind', () => {
@@ -237,7 +255,8 @@ describe('a server does not start, logs one line with the reason and leaves noth
   test('a server does not start on the state directory of another server', async () => {
     await start()
     const first = server
-    await expect(start()).rejects.toThrow(`pid ${process.pid}`)
+    await first.ready
+    await expect(start()).rejects.toThrow(`another windrose uses state_dir ${file('state')}`)
     server = first
   })
 

@@ -17,6 +17,7 @@ import { KERNEL_METRICS } from '../metrics/kernel-metrics.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
 import { PROCESS_METRICS } from '../metrics/process-metrics.ts'
 import { realHost } from '../real-host.ts'
+import { refuseNewerState } from '../state-dir/newer-state.ts'
 import { saveClientMaps } from '../state-dir/save-client-maps.ts'
 import { obtainServerName } from '../state-dir/server-name.ts'
 import { makeStateDir } from '../state-dir/state-dir.ts'
@@ -46,6 +47,7 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     log,
     mayStartAgain: options.args !== undefined,
   })
+  await refuseNewerState(realMachine.disk, first.configuration.stateDir, log)
   const compiled = await withSavedState(first, loading)
   const { stateDir, proxyProtocol, control: configured, health, revision } = compiled.configuration
   makeStateDir(stateDir)

@@ -1,8 +1,10 @@
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
-import { type Disk, StateFile } from '@windrose/system'
+import { openStateFile } from '@windrose/migrations'
+import type { Disk } from '@windrose/system'
 import type { Logger } from 'pino'
 import type { SavedAgent } from '../../agent/start-agent.ts'
+import { refuseNewerState } from './newer-state.ts'
 import { makeStateDir } from './state-dir.ts'
 import { lockStateDir } from './state-lock.ts'
 
@@ -20,12 +22,12 @@ interface AgentState {
  * Opens and locks the state directory. If that is not possible, logs a warning: the agent works, but after a restart it must see
  * an endpoint up before it can report it down. Throws a StartRefused if another process uses the directory.
  */
-export function openAgentState(
+export async function openAgentState(
   disk: Disk,
   wanted: string | undefined,
   name: string | undefined,
   log: Logger,
-): AgentState {
+): Promise<AgentState> {
   let directory: string
   try {
     directory = wanted ?? join(defaultStateDir(), 'agents', name ?? 'default')
@@ -34,8 +36,9 @@ export function openAgentState(
     warn(log, (error as Error).message)
     return { directory: undefined, saved: {}, save: async () => undefined, release: () => undefined }
   }
+  await refuseNewerState(disk, directory, log)
   const release = lockStateDir(directory)
-  const file = new StateFile(disk, join(directory, 'agent.json'), FORMAT)
+  const file = openStateFile(disk, directory, 'agent.json')
   const read = file.read()
   if (read !== undefined && 'problem' in read) warn(log, `${file.path}: ${read.problem}`)
   let isFailing = false
@@ -58,5 +61,3 @@ export function openAgentState(
 function warn(log: Logger, why: string): void {
   log.warn({ event: 'state_not_saved' }, `state not saved, so a restart would lose this agent's check results: ${why}`)
 }
-
-const FORMAT = 1

@@ -186,7 +186,7 @@ describe('on a full disk', () => {
       fs.closeSync(fs.openSync(file as string, 'a'))
       return { writeFile: async () => full(), close: async () => undefined } as unknown as fs.promises.FileHandle
     })
-    await expect(new StateFile(realDisk, join(dir, 'state.json'), 1).save(() => ({}))).rejects.toThrow('ENOSPC')
+    await expect(new StateFile(realDisk, join(dir, 'state.json')).save(() => ({}))).rejects.toThrow('ENOSPC')
     expect(readdirSync(dir)).toEqual(['server-id'])
     expect(await keepToken(realDisk, dir, token)).toBe(false)
     jest.restoreAllMocks()

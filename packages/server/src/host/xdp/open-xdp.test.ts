@@ -3,25 +3,27 @@ import type { Libc } from '@windrose/system'
 import { pino } from 'pino'
 import { inheritXdp, openXdp } from './open-xdp.ts'
 
-function attachment(name: string, first: number, format = XDP_FORMAT): XdpAttachment {
-  return { format, name, index: 2, link: first, addresses: first + 1, sockets: first + 2, queues: [] }
+function attachment(name: string, first: number): XdpAttachment {
+  const routing = { routes: first + 3, detours: first + 4 }
+  return {
+    format: XDP_FORMAT,
+    name,
+    index: 2,
+    link: first,
+    addresses: first + 1,
+    sockets: first + 2,
+    routing,
+    queues: [],
+  }
 }
 
-test('a successor uses the attachments that it wants and understands, and closes the others', () => {
+test('a successor uses the attachments that it wants, and closes the others', () => {
   const closed: number[] = []
   const libc = { close: (fd: number) => closed.push(fd) } as unknown as Libc
-  const own = ['eth0', 'eth1', 'eth2'].map((name) => ({ name, problem: 'no rights' }))
-  const inherited = [
-    attachment('eth0', 10, XDP_FORMAT - 1),
-    attachment('eth1', 20, XDP_FORMAT + 1),
-    attachment('eth3', 30),
-  ]
-  expect(inheritXdp(libc, own, inherited)).toEqual([
-    inherited[0],
-    { name: 'eth1', problem: 'this release needs a restart to use it' },
-    { name: 'eth2', problem: 'no rights' },
-  ])
-  expect(closed).toEqual([20, 21, 22, 30, 31, 32])
+  const own = ['eth0', 'eth2'].map((name) => ({ name, problem: 'no rights' }))
+  const inherited = [attachment('eth0', 10), attachment('eth3', 30)]
+  expect(inheritXdp(libc, own, inherited)).toEqual([inherited[0], { name: 'eth2', problem: 'no rights' }])
+  expect(closed).toEqual([30, 31, 32, 33, 34])
 })
 
 test.each([

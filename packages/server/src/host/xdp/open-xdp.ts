@@ -4,7 +4,6 @@ import {
   descriptorsOf,
   setCloseOnExec,
   type Transport,
-  XDP_FORMAT,
   type XdpAttachment,
   type XdpInterfaces,
   type XdpRefusal,
@@ -69,11 +68,7 @@ function hasGrant(libc: Libc, isWanted: boolean): boolean {
 
 /** Prefers what a predecessor has attached, which this process could not attach again. Closes what is not wanted. */
 export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly XdpAttachment[]): XdpInterfaces {
-  const interfaces = own.map((one) => {
-    const other = 'problem' in one ? inherited.find(({ name }) => name === one.name) : undefined
-    if (other === undefined) return one
-    return other.format <= XDP_FORMAT ? other : { name: one.name, problem: 'this release needs a restart to use it' }
-  })
+  const interfaces = own.map((one) => ('problem' in one ? inherited.find(({ name }) => name === one.name) : one) ?? one)
   for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
   return interfaces
 }

@@ -1,4 +1,5 @@
-import { join } from 'node:path'
+import { openFleetState } from '@windrose/server'
+import { realMachine } from '@windrose/system'
 import { type History, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
 import { brokenBy } from '../../ruling.ts'
@@ -42,7 +43,7 @@ const OCTETS = 100
 function sizesOf({ servers, stores }: World): ReadonlyMap<string, number> {
   const states = servers.map(({ name, files }): [string, number] => [
     `the state file of ${name}`,
-    files.copy(STATE_DIR).get(join(STATE_DIR, 'state.json'))?.content.length ?? 0,
+    files.copy(STATE_DIR).get(openFleetState(realMachine.disk, STATE_DIR).path)?.content.length ?? 0,
   ])
   return new Map([...states, ...stores.map(({ member, octets }): [string, number] => [member.name, octets])])
 }

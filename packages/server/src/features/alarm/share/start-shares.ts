@@ -7,7 +7,7 @@ import { Shares, type SharesOptions } from './shares.ts'
 /** Gives the shares their file and their metric. The caller gives them their beat. */
 export function startShares(server: Server, options: Omit<SharesOptions, 'fleet' | 'clock' | 'recalled'>): Shares {
   const { host, fleet, lifecycle, log } = server
-  const file = server.stateFile('failed-shares.json', 1)
+  const file = server.stateFile('failed-shares.json')
   const recalled = recallTimers(file.load(log), host.clock.wallMs())
   const shares = new Shares({ ...options, fleet, clock: host.clock, recalled })
   let saved = { step: shares.steps.current, isEmpty: recalled.size === 0 }

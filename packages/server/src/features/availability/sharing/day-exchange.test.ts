@@ -51,7 +51,7 @@ function start(name, disk = realDisk) {
     {
       ...{ id: `${name}/ns`, self: { vantage: name, name: 'ns' }, log, host: { clock } },
       lifecycle: { ownsState: { current: true }, stopping: new AbortController().signal },
-      stateFile: (file, format) => new StateFile(disk, join(folder, name, file), format),
+      stateFile: (file) => new StateFile(disk, join(folder, name, file)),
       fleet: {
         parts: { share },
         get peers() {

@@ -41,7 +41,7 @@ export class DayExchange {
   constructor(server: Server, recorder: ShareRecorder) {
     this.#server = server
     this.#recorder = recorder
-    this.#index = new DayIndex(recorder, server.stateFile('availability.json', 1), server.log)
+    this.#index = new DayIndex(recorder, server.stateFile('availability.json'), server.log)
     this.#part = server.fleet.parts.share('days', { read: readDaysPart })
   }
 

@@ -47,7 +47,7 @@ export class IncidentRecorder {
     this.#server = server
     this.#archive = archive
     this.#history = history
-    this.#tracked = server.stateFile('tracked-incidents.json', 1)
+    this.#tracked = server.stateFile('tracked-incidents.json')
     this.#actions = new RecentActions(server.fleet, history)
   }
 

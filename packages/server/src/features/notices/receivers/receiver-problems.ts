@@ -22,7 +22,7 @@ interface Published {
  */
 export function watchReceivers(server: Server): OnResult {
   const { host, served, fleet, lifecycle, log } = server
-  const file = server.stateFile('receivers.json', 1)
+  const file = server.stateFile('receivers.json')
   const part = fleet.parts.share('receivers', {
     read: (body) => ({ faults: readFaults(body), outlines: readOutlines(fieldsOf(body)['outlines']) }),
   })
