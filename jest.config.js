@@ -54,9 +54,10 @@ const sandboxed = {
     '^@windrose/([^/]+)$': '<rootDir>/packages/$1/src/index.ts',
     '^@windrose/([^/]+)/(.+)$': '<rootDir>/packages/$1/src/$2.ts',
   },
-  // Fastify's `inject` needs this ES module.
-  transformIgnorePatterns: ['/node_modules/(?!.*cookie/dist/)'],
+  // These are ES modules: one that Fastify's `inject` needs, and the decoder of text.
+  transformIgnorePatterns: ['/node_modules/(?!.*(cookie/dist|@exodus/bytes)/)'],
   transform: {
+    '/@exodus/bytes/.*\\.js$': '<rootDir>/test/support/scope-module.cjs',
     '/cookie/dist/.*\\.js$': compile(),
     'packages/[^/]+/src/index\\.ts$': compile({ lazy: [...new Set(exported)] }),
     '\\.ts$': compile(),

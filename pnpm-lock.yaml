@@ -44,6 +44,9 @@ importers:
       koffi:
         specifier: 3.5.1
         version: 3.5.1
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -335,6 +338,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/dns-client:
     dependencies:
@@ -790,6 +796,15 @@ importers:
 
   packages/system:
     dependencies:
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      csv-parse:
+        specifier: 7.0.3
+        version: 7.0.3
       koffi:
         specifier: 3.5.1
         version: 3.5.1
@@ -1259,6 +1274,15 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@fastify/ajv-compiler@4.0.9':
     resolution: {integrity: sha512-r7l+tGli5qCwRda9RUxpm97PweKFAQQtSNjqSPaArN6Jhz0iEm1K1Gd+e07WeccEqZtR3UpYS3sQ4kA4U0UBrQ==}
@@ -3744,6 +3768,8 @@ snapshots:
 
   '@esbuild/win32-x64@0.28.2':
     optional: true
+
+  '@exodus/bytes@1.16.0': {}
 
   '@fastify/ajv-compiler@4.0.9':
     dependencies:

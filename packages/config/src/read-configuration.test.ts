@@ -148,7 +148,7 @@ services: { a: { policy: failover, checks: [page], pools: { fra: [{ cname: cdn.e
     const folder = await readConfiguration(__dirname)
     expect(folder.problems.map(({ message }) => message)).toEqual([`cannot read ${__dirname}: it is a folder`])
     const octets = await readConfiguration(join(__dirname, '../../../geo-data/test.mmdb'))
-    expect(octets.problems[0]?.message).toMatch(/it is not text: save it as UTF-8$/)
+    expect(octets.problems[0]).toMatchObject({ message: 'this is not UTF-8 text' })
   })
 })
 

@@ -12,7 +12,7 @@ export { Algorithm, digestedOctets, isMadeBySigner, keyTag, signatureHead, signe
 export type { EdnsOptionValue } from './edns.ts'
 export { EdnsOption } from './edns-option.ts'
 export { Opcode, printRcode, Rcode } from './header-codes.ts'
-export { type Entry, EntryReader } from './master-file/entries.ts'
+export { type Entry, EntryReader, findUnreadableInMaster } from './master-file/entries.ts'
 export { copyRecord, type MasterFileSource, readMasterFile, scanMasterFile } from './master-file/read-master-file.ts'
 export { settleRrsets } from './master-file/settle-rrsets.ts'
 export { HEADER_OCTETS, HeaderFlag, MESSAGE_OCTETS_MAX, type Message, type Question } from './message.ts'

@@ -60,10 +60,10 @@ test('files that include files without end are reported', async () => {
 test('a file of more than 64 MiB and a packed file are refused', async () => {
   writeFileSync(join(folder, 'large'), '')
   truncateSync(join(folder, 'large'), (64 << 20) + 1)
-  writeFileSync(join(folder, 'packed'), Buffer.of(0x1f, 0x8b))
+  writeFileSync(join(folder, 'packed'), Buffer.of(0x1f, 0x8b, 8, 0))
   expect(await findingsOf({ config: '$include{large}\n$include{packed}' })).toEqual([
     expect.stringMatching(/^config:1 cannot read large: it has more than the 64 MiB/),
-    'config:2 cannot read packed: it is compressed with gzip: decompress it',
+    expect.stringMatching(/^config:2 cannot read packed: .* if it is compressed/),
   ])
 })
 

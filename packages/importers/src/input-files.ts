@@ -1,22 +1,29 @@
-import { isUtf8 } from 'node:buffer'
 import { readdirSync, realpathSync, statSync } from 'node:fs'
 import type { Position } from '@windrose/dns'
-import { binaryProblem, decodeText, encodingOf, plainSpaces, readRegularFile, reasonOf } from '@windrose/system'
+import { decodeText, readRegularFile, reasonOf } from '@windrose/system'
+import { printUnreadable, type Unreadable } from '@windrose/text'
 import type { Draft } from './draft.ts'
 
 export interface InputText {
   readonly text: string
-  /** Whether the file is not Unicode, so that each character of the text stands for one octet of it. */
-  readonly isLegacy: boolean
 }
 
-/** Reads a file of the source, however it was saved, or returns the reason why it cannot. A pipe might never end, and is refused. */
-export function readInput(path: string): InputText | { readonly problem: string } {
+/** How the octets of a file become text, and what its format cannot read. */
+export interface InputFormat {
+  readonly decode: (octets: Uint8Array) => string
+  readonly findUnreadable?: (text: string) => Unreadable | undefined
+}
+
+/** Reads a file of the source, or returns the reason why it cannot. A pipe might never end, and is refused. */
+export function readInput(
+  path: string,
+  format: InputFormat = { decode: decodeText },
+): InputText | { readonly problem: string } {
   const octets = readRegularFile(path, INPUT_OCTETS_MAX)
   if ('problem' in octets) return octets
-  const problem = binaryProblem(octets)
-  if (problem !== undefined) return { problem }
-  return { text: plainSpaces(decodeText(octets)), isLegacy: encodingOf(octets) === 'utf-8' && !isUtf8(octets) }
+  const text = format.decode(octets)
+  const found = format.findUnreadable?.(text)
+  return found === undefined ? { text } : { problem: printUnreadable(found) }
 }
 
 const INPUT_OCTETS_MAX = 64 << 20
@@ -47,10 +54,10 @@ export class IncludedFiles {
   #count = 0
 
   /** Returns the text of a file, or the reason why it cannot be read. After a text, and all that it includes, call `close`. */
-  open(path: string): InputText | { readonly problem: string } {
+  open(path: string, format: InputFormat): InputText | { readonly problem: string } {
     const problem = includeLimitProblem(this.#open.length, this.#count)
     if (problem !== undefined) return { problem }
-    const input = readInput(path)
+    const input = readInput(path, format)
     if ('problem' in input) return input
     // Symbolic links give a file several paths.
     const file = realpathSync(path)

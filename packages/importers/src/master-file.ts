@@ -1,6 +1,14 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import { EntryReader, type Name, type Position, printName, readName, type Word } from '@windrose/dns'
-import { decodeText } from '@windrose/system'
+import {
+  EntryReader,
+  findUnreadableInMaster,
+  type Name,
+  type Position,
+  printName,
+  readName,
+  type Word,
+} from '@windrose/dns'
+import { decodeKeepingOctets } from '@windrose/system'
 import { printOctet } from './character-strings.ts'
 import type { Draft } from './draft.ts'
 import { IncludedFiles } from './input-files.ts'
@@ -55,21 +63,18 @@ interface FileToRead {
 
 function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: FileToRead): void {
   const { draft, apex, dialect, pieces, files } = reading
-  const input = files.open(path)
+  const input = files.open(path, { decode: decodeKeepingOctets, findUnreadable: findUnreadableInMaster })
   if ('problem' in input) {
     draft.leaveOut(from, `cannot read ${path}: ${input.problem}`)
     return
   }
-  const { text, isLegacy } = input
+  const { text } = input
   const reader = new EntryReader(text)
   let origin = fileOrigin
   let owner = dialect.beginsAtOrigin ? fileOrigin : last
   let copied = 0
   const nameOf = (word: Word): Name | undefined => {
-    const name = readName(
-      dialect.respell(isLegacy ? withOctets(word) : word, { type: '', position: -1, apex, fileOrigin }),
-      origin,
-    )
+    const name = readName(dialect.respell(withOctets(word), { type: '', position: -1, apex, fileOrigin }), origin)
     if (!('problem' in name)) return name
     return draft.leaveOut({ file: path, ...word }, `${word.text}: not a name: ${name.problem}`)
   }
@@ -90,7 +95,7 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
       if (!entry.isIndented) owner = nameOf(first!)
       if (owner === undefined) continue
       const { words, isIndented } = entry
-      const written = { words, isIndented, isLegacy, own, owner, origin, fileOrigin }
+      const written = { words, isIndented, own, owner, origin, fileOrigin }
       pieces.push({ position, above, ...readRecord(reading, written) })
     } else if (/^\$ORIGIN$/i.test(first!.text)) {
       origin = (argument && nameOf(argument)) ?? origin
@@ -124,7 +129,6 @@ export function commentsAbove(pieces: readonly Piece[]): readonly string[] {
 interface WrittenRecord extends Pick<MasterRecord, 'owner' | 'isIndented' | 'origin'> {
   readonly words: readonly Word[]
   readonly own: string
-  readonly isLegacy: boolean
   readonly fileOrigin: Name
 }
 
@@ -133,7 +137,7 @@ interface WrittenRecord extends Pick<MasterRecord, 'owner' | 'isIndented' | 'ori
  */
 function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'position'> {
   const { apex, dialect } = reading
-  const { words, isIndented, isLegacy, own, fileOrigin, ...names } = written
+  const { words, isIndented, own, fileOrigin, ...names } = written
   const headAt = isIndented ? 0 : 1
   let typeAt = headAt
   let ownTtl: string | undefined
@@ -145,7 +149,7 @@ function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'posi
   const isBare = dialect.joinsWords === true && /^(TXT|SPF)$/.test(type) && !rdata.some(({ quoted }) => quoted)
   const print = (word: Word, i: number): string => {
     const context = { type: i < headAt ? '' : type, position: i - typeAt - 1, apex, fileOrigin }
-    const text = dialect.respell(isLegacy ? withOctets(word) : word, context)
+    const text = dialect.respell(withOctets(word), context)
     return word.quoted && !text.startsWith('"') ? `"${text}"` : text
   }
   const respelt = (isBare && rdata.length > 1 ? [...words.slice(0, typeAt + 1), joinWords(rdata)] : words).map(print)
@@ -170,16 +174,13 @@ function joinWords(words: readonly Word[]): Word {
   return { ...words[0]!, text: spaced.join(''), quoted: true }
 }
 
-/** A server answers with the octets of its file, whatever characters they stand for. The new file is UTF-8, so they are escaped. */
+/** A server answers with the octets of its file. The new file is UTF-8, so octets that are not must be escaped. */
 function withOctets(word: Word): Word {
-  const text = word.text.replace(/\\[\0-\x7f]|\\?([^\0-\x7f])/g, (found, legacy: string | undefined) =>
-    legacy === undefined ? found : printOctet(0x80 + UPPER_HALF.indexOf(legacy)),
+  const text = word.text.replace(/\\[\0-\x7f]|\\?([\udc80-\udcff])/gu, (found, octet: string | undefined) =>
+    octet === undefined ? found : printOctet(octet.charCodeAt(0) - 0xdc00),
   )
-  return { ...word, text }
+  return text === word.text ? word : { ...word, text }
 }
-
-/** The characters for the octets 128 to 255. */
-const UPPER_HALF = decodeText(Uint8Array.from({ length: 0x80 }, (_, i) => 0x80 + i))
 
 /** Shortens a record for findings. */
 export function quote(text: string): string {

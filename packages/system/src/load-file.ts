@@ -1,9 +1,8 @@
-import { plainSpaces } from './decode-text.ts'
 import { type Clock, within } from './host/clock.ts'
 import type { Disk } from './host/disk.ts'
 import { isDiskHang } from './host/guard-disk.ts'
 import { kindOf, type ReadProblem, reasonOf, tooLarge } from './read-regular-file.ts'
-import { decodeFile, secretOf, TEXT_OCTETS_MAX } from './read-text.ts'
+import { secretOfFile, TEXT_OCTETS_MAX, textOfFile } from './read-text.ts'
 
 /*
  * Reads files that users wrote, without holding up the thread. A running server or agent reads them only this way.
@@ -16,12 +15,12 @@ export function loadRegularFile(disk: Disk, path: string, octetsMax: number): Pr
 
 /** Like `readText`, but refuses a pipe. Rejects with an error of the disk. */
 export async function loadText(disk: Disk, path: string): Promise<string> {
-  return plainSpaces(decodeFile(path, await load(disk, path, TEXT_OCTETS_MAX)))
+  return textOfFile(path, await load(disk, path, TEXT_OCTETS_MAX))
 }
 
 /** Like `readSecret`, but refuses a pipe. Rejects with an error of the disk. */
 export async function loadSecret(disk: Disk, path: string): Promise<string> {
-  return secretOf(decodeFile(path, await load(disk, path, TEXT_OCTETS_MAX)))
+  return secretOfFile(path, await load(disk, path, TEXT_OCTETS_MAX))
 }
 
 async function load(disk: Disk, path: string, octetsMax: number): Promise<Uint8Array | ReadProblem> {

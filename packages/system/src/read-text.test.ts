@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { readSecret, readText, streamLines } from './read-text.ts'
-import { anySaving, save } from './testing/saved-forms.ts'
+import { anySaving, SPOILINGS, save } from './testing/saved-forms.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-text-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -37,8 +37,31 @@ test('a line break that two pieces share counts once', async () => {
   expect(lines.map(({ length }) => length)).toEqual([8192, 1])
 })
 
-test('Windows-1252 is read, and spaces in quotes stay', () => {
-  expect(readText(written(Buffer.from('B\xfcro\xa0"a\xa0b" \x80', 'latin1')))).toBe('Büro "a\u00a0b" €')
+test('octets that are not UTF-8 do no harm in a comment, and are refused in a value with their place', () => {
+  const latin1 = (text: string): string => written(Buffer.from(text, 'latin1'))
+  expect(readText(latin1('# B\xfcro\na: b ; K\xf6ln\n'))).toContain('a: b')
+  expect(() => readText(latin1('# B\xfcro\na: K\xf6ln\n'))).toThrow(
+    'line 2, column 5: this is not UTF-8 text: save the file as UTF-8',
+  )
+})
+
+test('what stands around the blocks of a PEM file is a comment', () => {
+  const pem = (body: string): string =>
+    written(Buffer.from(`friendlyName: B\xfcro\n-----BEGIN X-----\n${body}\n-----END X-----\n`, 'latin1'))
+  for (const read of [readText, readSecret]) {
+    expect(read(pem('abc'))).toContain('abc')
+    expect(() => read(pem('a\xfcc'))).toThrow('line 3, column 2')
+  }
+})
+
+test.each([
+  ['Windows-1252', Buffer.from('s\xe9same', 'latin1')],
+  ['Windows-1252 after what would start a comment', Buffer.from('#s\xe9same', 'latin1')],
+  ['UTF-16 without a mark', Buffer.from('sesame', 'utf16le')],
+])('a secret in %s is refused, and not quoted', (_, octets) => {
+  expect(() => readSecret(written(octets))).toThrow(
+    /^line 1, column \d: this is not UTF-8 text: save the file as UTF-8(?!.*same)/,
+  )
 })
 
 test('a secret loses its mark and its line break, and nothing else', () => {
@@ -46,13 +69,8 @@ test('a secret loses its mark and its line break, and nothing else', () => {
   expect(readSecret(written(Buffer.from('\ufeffsesame\r\n', 'utf16le')))).toBe('sesame')
 })
 
-test.each([
-  [Buffer.from('fffe000061000000', 'hex'), 'it is UTF-32'],
-  [gzipSync('text'), 'compressed with gzip'],
-  [Buffer.from('504b030414', 'hex'), 'an Office document'],
-  [Buffer.from('abc\0def'), 'it is not text'],
-])('a file that is no text is refused with the cause', (octets, why) => {
-  expect(() => readText(written(octets))).toThrow(why)
+test.each(SPOILINGS)('a text with %s is refused with the cause', (_, spoil, cause) => {
+  expect(() => readText(written(spoil('# keys\na: b\n')))).toThrow(cause)
 })
 
 test('a file without an end is refused at the limit', () => {
@@ -61,5 +79,5 @@ test('a file without an end is refused at the limit', () => {
 
 test('a log may be packed if its name says so', async () => {
   expect(await linesOf(written(gzipSync('a\nb'), 'log.gz'))).toEqual(['a', 'b'])
-  await expect(linesOf(written(gzipSync('a')))).rejects.toThrow('compressed with gzip')
+  await expect(linesOf(written(gzipSync('a')))).rejects.toThrow('if it is compressed')
 })

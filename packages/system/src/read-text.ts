@@ -1,22 +1,23 @@
-import { isUtf8 } from 'node:buffer'
 import { closeSync, createReadStream, openSync } from 'node:fs'
 import { pipeline, type Readable } from 'node:stream'
 import { TextDecoder } from 'node:util'
 import { createGunzip } from 'node:zlib'
-import { binaryProblem, decodeText, encodingOf, plainSpaces } from './decode-text.ts'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+import { findUndecoded, findUnreadable, lineComments, printUnreadable, type Unreadable } from '@windrose/text'
+import { decodeText } from './decode-text.ts'
 import { type ReadProblem, readOpenFile } from './read-regular-file.ts'
 
 /** Keys, tokens and certificates are far smaller. */
 export const TEXT_OCTETS_MAX: number = 16 << 20
 
-/** Reads a text file that a user wrote, however it was saved. It may be a pipe. Throws as `readFileSync` does. */
+/** Reads a text file that a user wrote. It may be a pipe. Throws as `readFileSync` does, and for what `findTextProblem` finds. */
 export function readText(path: string, octetsMax: number = TEXT_OCTETS_MAX): string {
-  return plainSpaces(readDecoded(path, octetsMax))
+  return textOfFile(path, readOctets(path, octetsMax))
 }
 
-/** Reads a password or token: all its characters count, but not the line break that editors add. */
+/** Reads a password or token: all its characters count, but not the line break that editors add. Throws if it is not text. */
 export function readSecret(path: string): string {
-  return secretOf(readDecoded(path, TEXT_OCTETS_MAX))
+  return secretOfFile(path, readOctets(path, TEXT_OCTETS_MAX))
 }
 
 /** The secret in the text of its file. */
@@ -24,41 +25,79 @@ export function secretOf(text: string): string {
   return text.replace(/\n+$/, '')
 }
 
-function readDecoded(path: string, octetsMax: number): string {
+/** Why a file of keys, certificates or settings cannot be read as it is written, with the place. Undefined if it can. */
+export function findTextProblem(text: string): string | undefined {
+  const found = findUnreadable(text, (all) => withoutUsualComments(withoutPemComments(all)))
+  return found && printUnreadable(found)
+}
+
+const withoutUsualComments = lineComments(/(?<!\S)(?:#|;|\/\/)/)
+
+/** What stands around the blocks of a PEM file is a comment (RFC 7468 section 2). */
+function withoutPemComments(text: string): string {
+  if (!/^-----BEGIN /m.test(text)) return text
+  let isInside = false
+  return text.replace(/[^\n]+/g, (line) => {
+    const isKept = isInside || line.includes('-----BEGIN')
+    isInside = isKept && !line.includes('-----END')
+    return isKept ? line : ''
+  })
+}
+
+function readOctets(path: string, octetsMax: number): Uint8Array | ReadProblem {
   const descriptor = openSync(path, 'r')
   try {
-    return decodeFile(path, readOpenFile(descriptor, octetsMax))
+    return readOpenFile(descriptor, octetsMax)
   } finally {
     closeSync(descriptor)
   }
 }
 
-/** The text of what was read from `path`. Throws if the read has failed, or the file is binary. */
-export function decodeFile(path: string, octets: Uint8Array | ReadProblem): string {
-  const problem = 'problem' in octets ? octets.problem : binaryProblem(octets)
+/** `readText` of what was read from `path`. */
+export function textOfFile(path: string, octets: Uint8Array | ReadProblem): string {
+  const text = decodeFile(path, octets)
+  const problem = findTextProblem(text)
   if (problem !== undefined) throw Object.assign(new Error(problem), { path })
-  return decodeText(octets as Uint8Array)
+  return text
 }
 
-/** The text of a file of any size, in pieces, as `readText` would give it. `-` is standard input, and `.gz` is unpacked. */
+/** `readSecret` of what was read from `path`. */
+export function secretOfFile(path: string, octets: Uint8Array | ReadProblem): string {
+  const text = decodeFile(path, octets)
+  refuse(path, findUndecoded(withoutPemComments(text)))
+  return secretOf(text)
+}
+
+function decodeFile(path: string, octets: Uint8Array | ReadProblem): string {
+  if ('problem' in octets) throw Object.assign(new Error(octets.problem), { path })
+  return decodeText(octets)
+}
+
+function refuse(path: string, found: Unreadable | undefined): void {
+  if (found !== undefined) throw Object.assign(new Error(printUnreadable(found)), { path })
+}
+
+/**
+ * The text of a log of any size, in pieces, as `decodeText` would give it. `-` is standard input, and `.gz` is unpacked. Throws if
+ * it begins with something else than text; the reader of its lines judges the rest.
+ */
 export async function* streamText(path: string, from: { readonly stdin: Readable } = process): AsyncGenerator<string> {
   const raw: Readable = path === '-' ? from.stdin : createReadStream(path)
   const stream = path.endsWith('.gz') ? pipeline(raw, createGunzip(), () => undefined) : raw
   let decoder: TextDecoder | undefined
   let isAfterReturn = false
   for await (const chunk of stream as AsyncIterable<Buffer>) {
-    if (decoder === undefined) {
-      const problem = binaryProblem(chunk.subarray(0, 4))
-      if (problem !== undefined) throw new Error(problem)
-      // The first piece may end inside a character.
-      const isLegacy = encodingOf(chunk) === 'utf-8' && !isUtf8(chunk.subarray(0, chunk.lastIndexOf(0x0a) + 1))
-      decoder = new TextDecoder(isLegacy ? 'windows-1252' : encodingOf(chunk))
-    }
+    const isFirst = decoder === undefined
+    decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? 'utf-8')
     const text = decoder.decode(chunk, { stream: true })
-    yield plainSpaces(text.slice(isAfterReturn && text[0] === '\n' ? 1 : 0).replace(/\r\n?/g, '\n'))
+    if (isFirst && text.slice(0, HEAD_LENGTH).includes('\0')) refuse(path, findUndecoded(text))
+    yield text.slice(isAfterReturn && text[0] === '\n' ? 1 : 0).replace(/\r\n?/g, '\n')
     isAfterReturn = text.endsWith('\r')
   }
 }
+
+/** Further on, a NUL is more likely what a crash has left in a log. */
+const HEAD_LENGTH = 256
 
 /** The lines of such a file, in batches. A line is cut at LINE_MAX. */
 export async function* streamLines(

@@ -1,16 +1,5 @@
 import fc from 'fast-check'
-import { readCellNumber, readCells } from './cells.ts'
-
-test('any cells are read as they were written, with every separator', () => {
-  const anyCell = fc.string({ unit: fc.constantFrom(...'a1 ,;|\t"') }).map((cell) => cell.trim())
-  fc.assert(
-    fc.property(fc.array(anyCell, { minLength: 1 }), fc.constantFrom(...',;|\t'), (cells, separator) => {
-      const write = (cell) =>
-        cell.includes(separator) || cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell
-      expect(readCells(cells.map(write).join(separator), separator)).toEqual(cells)
-    }),
-  )
-})
+import { readCellNumber } from './cells.ts'
 
 test('a number of any locale is read right with its decimal mark, and never wrong without it', () => {
   const anyLocale = fc.constantFrom(['en-US', '.'], ['de-CH', '.'], ['de-DE', ','], ['fr-FR', ','])

@@ -1,11 +1,3 @@
-/** The cells of one line of CSV (RFC 4180), trimmed. Logs are read by the line, so that a stray quote spoils no other line. */
-export function readCells(line: string, separator: string): string[] {
-  const cell = new RegExp(` *"([^"]*(?:""[^"]*)*)" *[${separator}]|([^${separator}]*)[${separator}]`, 'gy')
-  return [...(line + separator).matchAll(cell)].map(([, quoted, plain]) =>
-    (quoted?.replaceAll('""', '"') ?? plain!).trim(),
-  )
-}
-
 /** Whether a line of a table has no data: a comment, empty cells, or the `sep=;` that tells Excel the separator. */
 export function isFillerLine(line: string): boolean {
   // #N/A and #REF! are failed formulas.

@@ -1,11 +1,11 @@
 /**
- * Prints durations, shares, numbers and lists for people, in English, and reads the cells of tables. No I/O, so it also runs in the
- * browser.
+ * Prints durations, shares, numbers and lists for people, in English, reads the cells of tables, and finds characters
+ * that do not belong in a file. No I/O, so it also runs in the browser.
  *
  * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
  */
 
-export { type DecimalMark, isFillerLine, readCellNumber, readCells } from './cells.ts'
+export { type DecimalMark, isFillerLine, readCellNumber } from './cells.ts'
 export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
@@ -18,3 +18,11 @@ export {
   printWholePercent,
   readPercent,
 } from './shares.ts'
+export {
+  type CommentRemover,
+  findUndecoded,
+  findUnreadable,
+  lineComments,
+  printUnreadable,
+  type Unreadable,
+} from './unreadable.ts'

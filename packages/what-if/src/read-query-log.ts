@@ -1,7 +1,7 @@
 import { type Name, ROOT, readName, rtypeOf } from '@windrose/dns'
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
-import { readTime } from '@windrose/system'
-import { isFillerLine, readCellNumber, readCells } from '@windrose/text'
+import { readCells, readTime } from '@windrose/system'
+import { findUnreadable, isFillerLine, readCellNumber } from '@windrose/text'
 import { ENTRY_MAX, type LogEntry, LogSplitter } from './log-splitter.ts'
 
 /** A recorded query, which may stand for several equal ones. */
@@ -154,7 +154,8 @@ class LineReader {
     if (this.#names.size > CACHED_MAX) this.#names.clear()
     const known = this.#names.get(text)
     if (known !== undefined) return known
-    const read = readName(text, ROOT)
+    const found = findUnreadable(text, (all) => all)
+    const read = found === undefined ? readName(text, ROOT) : { problem: `${found.message}: ${found.hint}` }
     const name = 'problem' in read ? read.problem : read
     this.#names.set(text, name)
     return name

@@ -1,6 +1,6 @@
 import { type Address, readAddress } from '@windrose/ip'
-import { readTime } from '@windrose/system'
-import { type DecimalMark, isFillerLine, readCellNumber, readCells } from '@windrose/text'
+import { readCells, readTime } from '@windrose/system'
+import { type DecimalMark, findUndecoded, isFillerLine, readCellNumber } from '@windrose/text'
 
 /** One measured round trip. */
 export interface Sample {
@@ -56,6 +56,8 @@ export class SampleReader {
       return { problem: `more cells than the first line has: put a value with "${separator}" in quotes` }
     }
     const [time = '', client = '', site = '', written = ''] = positions.map((position) => cells[position])
+    const undecoded = findUndecoded(time + client + site + written)
+    if (undecoded !== undefined) return { problem: `${undecoded.message}: ${undecoded.hint}` }
     this.#mark ??= /^\d+([.,])\d\d?$/.exec(written)?.[1] as DecimalMark | undefined
     // Programs write microseconds as 23.456, with any separator. Only a decimal comma in another row says otherwise.
     const ms = readCellNumber(written, this.#mark ?? (written.includes('.') ? '.' : undefined))

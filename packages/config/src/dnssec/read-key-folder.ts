@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { equalNames, type Name, printName } from '@windrose/dns'
-import { decodeText, readRegularFile } from '@windrose/system'
+import { decodeText, findTextProblem, readRegularFile } from '@windrose/system'
 import { findExposure } from '../files/exposed-secret.ts'
 import { keyPrefix, readZoneKey, type ZoneKey, zoneOfKey } from './zone-key.ts'
 
@@ -61,7 +61,10 @@ function isKeyOf(apex: Name, folder: string, file: string): boolean {
 function readKeyFile(path: string): string {
   const octets = readRegularFile(path, KEY_FILE_MAX)
   if ('problem' in octets) throw Object.assign(new Error(octets.problem), { path, code: octets.code })
-  return decodeText(octets)
+  const text = decodeText(octets)
+  const problem = findTextProblem(text)
+  if (problem !== undefined) throw Object.assign(new Error(problem), { path })
+  return text
 }
 
 const KEY_FILE_MAX = 65_536

@@ -1,7 +1,7 @@
 import { isAscii, isUtf8 } from 'node:buffer'
 import { createHash, type Hash } from 'node:crypto'
 import { statSync } from 'node:fs'
-import { decodeText, plainSpaces } from '@windrose/system'
+import { decodeKeepingOctets, decodeText, escapeOctets } from '@windrose/system'
 
 /** The octets of a file. What is made of them is filled in when it is first needed, and holds as long as they do. */
 export interface FileContent {
@@ -32,25 +32,23 @@ export function digestOf(content: FileContent): string {
 }
 
 export function textOf(octets: Uint8Array): string {
-  return plainSpaces(decodeText(octets))
+  return decodeText(octets)
 }
 
 /** In a master file, octets that are not UTF-8 are served as they are, as in BIND. */
 export function masterTextOf(octets: Uint8Array): string {
-  return plainSpaces(decodeText(octets, rawTextOf))
+  return decodeKeepingOctets(octets)
 }
 
-/** Octets that are not UTF-8 are encoded as the reader of master files expects: U+DC80 to U+DCFF are the octets 128 to 255. */
+/** What the hash of a revision takes for the text of a file. */
 function rawTextOf(octets: Uint8Array): string {
-  if (isUtf8(octets)) return UTF_8.decode(octets)
-  return LATIN_1.decode(octets).replace(/[^\0-\x7f]/g, (_, at: number) => String.fromCharCode(0xdc00 + octets[at]!))
+  return isUtf8(octets) ? UTF_8.decode(octets) : escapeOctets(octets)
 }
 
-/** Adds the length of a text and the text to the hash of a revision. All releases must get the same hash. */
+/** Adds the length of a text and the text to the hash of a revision. Revisions are stored under it, so it must never change. */
 export function hashText(hash: Hash, content: Uint8Array | string): void {
   const text = typeof content === 'string' || isAscii(content) ? content : rawTextOf(content)
   hash.update(`${text.length}\n`).update(text)
 }
 
 const UTF_8 = new TextDecoder('utf-8')
-const LATIN_1 = new TextDecoder('latin1')

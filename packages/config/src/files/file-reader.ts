@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
-import { binaryProblem, type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
+import { type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
 import { digestOf, type FileContent, hashText, masterTextOf, stampOf, textOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
   readonly sandbox: Sandbox | undefined
+  /** The reader of the format refuses what is not text: see `decodeText`. */
   readonly read: (path: string) => { readonly file: string; readonly text: string } | ReadProblem
   /** The text of a master file is made only if it is needed. */
   readonly readMaster: (path: string) => MasterFile | { readonly problem: string }
@@ -127,19 +128,13 @@ export function createFileReader(
 
   function read(path: string): { file: string; text: string } | ReadProblem {
     const content = contentOf(path)
-    if ('problem' in content) return content
-    const problem = binaryProblem(content.octets)
-    return problem === undefined
-      ? { file: path, text: textOf(content.octets) }
-      : { problem: `cannot read ${path}: ${problem}` }
+    return 'problem' in content ? content : { file: path, text: textOf(content.octets) }
   }
 
   function readMaster(path: string): MasterFile | { problem: string } {
     const content = contentOf(path)
     if ('problem' in content) return content
     const { octets } = content
-    const problem = binaryProblem(octets)
-    if (problem !== undefined) return { problem: `cannot read ${path}: ${problem}` }
     return {
       file: path,
       size: octets.length,

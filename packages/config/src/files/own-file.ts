@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { findTextProblem } from '@windrose/system'
 import { type Compilation, report, reportUnchecked } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
@@ -31,7 +32,12 @@ export function readOwnFile(
   const file = resolve(relativeFile(sourceOf(compilation.document, path).file, name))
   if (compilation.reader.sandbox !== undefined) return { file, text: undefined }
   const read = createFileReader().read(file)
-  if (!('problem' in read)) return { file, text: read.text }
+  if (!('problem' in read)) {
+    const problem = findTextProblem(read.text)
+    if (problem === undefined) return { file, text: read.text }
+    report(compilation, { severity: 'error', path, message: `cannot read ${file}: ${problem}` })
+    return { file, text: undefined }
+  }
   const severity = wanted !== 'error if it exists' ? wanted : read.code === 'ENOENT' ? 'warning' : 'error'
   if (read.code === 'ENOENT' && compilation.isOffServer) reportUnchecked(compilation, path, read.problem)
   else report(compilation, { severity, path, message: read.problem, hint: SERVER_NEEDS_FILE })

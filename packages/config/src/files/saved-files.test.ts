@@ -1,5 +1,5 @@
 import { printRr } from '@windrose/dns'
-import { anySaving, save } from '@windrose/system/testing/saved-forms'
+import { anySaving, SPOILINGS, save } from '@windrose/system/testing/saved-forms'
 import { zoneRecords } from '@windrose/zone'
 import fc from 'fast-check'
 import { listProblems, readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
@@ -50,9 +50,50 @@ test('every kind of file of a configuration means the same, however it was saved
   )
 })
 
-test('a zone file that is no text gets one message with the cause', async () => {
-  const problems = await listProblems({ ...FILES, zone: Buffer.from('504b030414000000', 'hex') })
-  expect(problems.match(/^windrose.yaml.*/gm)).toEqual([
-    expect.stringContaining('an Office document: save it as plain text'),
-  ])
+describe.each(Object.keys(FILES))('%s', (name) => {
+  test.each(SPOILINGS)('a file with %s is refused with the cause', async (_, spoil, cause) => {
+    const { problems } = await readWritten({ ...FILES, [name]: spoil(FILES[name]) })
+    const { message, hint, position } = problems.find(({ severity }) => severity === 'error')!
+    expect(`${message}: ${hint}`).toContain(cause)
+    expect(`${position.file} ${message}`).toContain(name)
+  })
+})
+
+const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1')
+
+test('octets that are not UTF-8, and no-break spaces, do no harm in the comments of any file', async () => {
+  const files = { ...FILES, 'branches.csv': FILES['branches.csv'].replace('ü', 'ue') }
+  const commented = (encode: (text: string) => Buffer) =>
+    Object.entries(files).map(([name, text]) => {
+      const mark = ['zone', 'more'].includes(name) ? ';' : '#'
+      return [name, name === 'cookie' ? text : encode(`${mark} Büro\u00a0Köln\n${text}`)]
+    })
+  for (const encode of [latin1, (text: string) => Buffer.from(text)])
+    expect(await meaningOf(Object.fromEntries(commented(encode)))).toEqual(await meaningOf(files))
+})
+
+test.each([
+  ['windrose.yaml', FILES['windrose.yaml'].replace('Frankfurt am', 'Köln #'), 'windrose.yaml:4:32'],
+  ['branches.csv', FILES['branches.csv'], 'branches.csv:2'],
+  ['names.txt', 'www web\nbüro web\n', 'names.txt:2:2'],
+])('in a value of %s, they are an error that names the place', async (name, text, place) => {
+  const problems = await listProblems({ ...FILES, [name]: latin1(text) })
+  expect(problems).toContain(place)
+  expect(problems).toContain('save the file as UTF-8')
+})
+
+test('a no-break space counts in double quotes, and is refused at the end of a value before a comment', async () => {
+  const withTitle = (title: string) => ({
+    ...FILES,
+    'windrose.yaml': FILES['windrose.yaml'].replace('{ country: US }', `\n    country: US\n    title: ${title}`),
+  })
+  expect((await meaningOf(withTitle('"a\u00a0b"'))).sites).toMatchObject([{}, { title: 'a\u00a0b' }])
+  expect(await listProblems(withTitle('a\u00a0 # b'))).toContain('a no-break space')
+})
+
+test.each([
+  ['Latin-1', latin1('t TXT "K\xf6ln\xa0"\n'), '"K\\246ln\\160"'],
+  ['UTF-8', Buffer.from('t TXT "\ufffd\u00a0"\n'), '"\\239\\191\\189\\194\\160"'],
+])('a zone file in %s keeps its octets', async (_, more, rdata) => {
+  expect((await meaningOf({ ...FILES, more })).records).toContainEqual(expect.stringContaining(rdata))
 })

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
+import { findTextProblem } from '@windrose/system'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Learnt, Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -22,6 +23,11 @@ export function compileLearnt(
     const isMissing = content.code === 'ENOENT' || compilation.reader.sandbox !== undefined
     if (isMissing) warn(`${file} does not exist yet, so distance alone decides`, 'make it with "windrose learn"')
     else reportError(compilation, path, content.problem)
+    return { file }
+  }
+  const unreadable = findTextProblem(content.text)
+  if (unreadable !== undefined) {
+    reportError(compilation, path, `${file}, ${unreadable}`)
     return { file }
   }
   const read = readLearnt(content.text)

@@ -195,10 +195,8 @@ function* readNetworkFile(compilation: Compilation, name: string, path: Document
     const hint = 'write it again; if it is meant to have no networks, write []'
     report(compilation, { severity: 'warning', path, message: `${name} is empty`, hint })
   }
-  // The YAML library takes a lone CR for text: a comment in the first line would hide the whole list.
-  const text = read.text.replace(/\r(?!\n)/g, '\n')
   let skipped = 0
-  for (const { document, problems } of readList(read.file, text)) {
+  for (const { document, problems } of readList(read.file, read.text)) {
     for (const problem of problems) compilation.problems.push(problem)
     if (document === undefined) return
     const { data = [], error } = networkFileSchema.safeParse(document.value ?? [], { error: issueMessage })

@@ -7,8 +7,11 @@ import {
   placeRows,
   readNetworkTable,
   type TableProblem,
+  withoutTableComments,
 } from '@windrose/geo'
 import { printPrefix, readPrefix } from '@windrose/ip'
+import { decodeText } from '@windrose/system'
+import { findUnreadable } from '@windrose/text'
 import type { Compilation } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -19,10 +22,15 @@ import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
 export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
   const octets = isYamlName(name) ? undefined : octetsOf(compilation, name)
   if (octets === undefined) return undefined
-  const rows = readNetworkTable(octets, siteTest(compilation))
+  const areSites = siteTest(compilation)
+  const rows = readNetworkTable(octets, areSites)
+  if (rows === undefined && !TABLE_NAME.test(name)) return undefined
+  const found = findUnreadable(decodeText(octets), (text) => withoutTableComments(text, areSites) ?? text)
+  if (found !== undefined)
+    return { line: found.line, problem: `${found.message} in column ${found.column}: ${found.hint}` }
   const problem =
     'not a table of networks: expected text with a header such as "prefix,site", or lines that begin with a prefix'
-  return rows ?? (TABLE_NAME.test(name) ? { line: 1, problem } : undefined)
+  return rows ?? { line: 1, problem }
 }
 
 /** Whether a file of networks is YAML, whatever it holds. */

@@ -1,6 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { ROLES, type Role } from '@windrose/api'
 import { readPrefix } from '@windrose/ip'
+import { findTextProblem } from '@windrose/system'
 import { parse, Scalar, stringify } from 'yaml'
 import * as z from 'zod'
 import { nameSchema } from '../schema/name.ts'
@@ -86,6 +87,8 @@ const ISSUED = /sha256: ["']?([0-9a-f]{64})["']? +# issued (\d{4}-\d\d-\d\dT[\d:
 
 /** Reads what `printTokens` wrote. */
 export function readTokens(text: string): readonly KeptToken[] | { readonly problem: string } {
+  const unreadable = findTextProblem(text)
+  if (unreadable !== undefined) return { problem: unreadable }
   let document: unknown
   try {
     document = parse(text) ?? {}

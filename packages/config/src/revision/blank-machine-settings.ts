@@ -1,5 +1,6 @@
-import { CST, isCollection, isMap, isNode, isSeq, Lexer, type Node, type Pair, parseDocument, visit } from 'yaml'
+import { isCollection, isMap, isNode, isSeq, type Node, type Pair, parseDocument, visit } from 'yaml'
 import { aliasTargets } from '../yaml/alias-targets.ts'
+import { findComments } from '../yaml/find-comments.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
 import { ownerOf } from './owners.ts'
 
@@ -67,19 +68,6 @@ interface Range {
   readonly start: number
   readonly end: number
   readonly instead?: string
-}
-
-function findComments(text: string): Range[] {
-  const comments: Range[] = []
-  let start = 0
-  let isScalar = false
-  for (const token of new Lexer().lex(text)) {
-    const isMark: boolean = !isScalar && (token === CST.DOCUMENT || token === CST.FLOW_END || token === CST.SCALAR)
-    if (!isScalar && token.startsWith('#')) comments.push({ start, end: start + token.length })
-    if (!isMark) start += token.length
-    isScalar = isMark && token === CST.SCALAR
-  }
-  return comments
 }
 
 /** Keeps all line ends, and the columns of what follows on a line. */

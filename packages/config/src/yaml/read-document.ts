@@ -1,7 +1,9 @@
 import type { Problem } from '@windrose/dns'
+import { findUnreadable } from '@windrose/text'
 import { type Alias, CST, type Document, Lexer, type Node, type YAMLParseError, type YAMLWarning } from 'yaml'
 import { withFacts } from '../problems/problem-facts.ts'
 import { aliasTargets } from './alias-targets.ts'
+import { withoutComments } from './find-comments.ts'
 import type { KnownPairs } from './mapping-pairs.ts'
 import { parseInSlices } from './parse-in-slices.ts'
 import type { SourceDocument } from './source-document.ts'
@@ -51,8 +53,9 @@ interface Aliases {
 
 function* readSlices(source: SourceText, yieldsList: boolean): Generator<ReadDocument> {
   const refused = (fault: NodeFault): ReadDocument => ({ problems: [problemOf(source, fault)] })
-  const tooMuch = !yieldsList && source.text.length > TEXT_MAX ? TOO_LONG : tooDeep(source)
-  if (tooMuch !== undefined) return yield refused(tooMuch)
+  const tooMuch = !yieldsList && source.text.length > TEXT_MAX ? TOO_LONG : undefined
+  const fault = tooMuch ?? unreadable(source) ?? tooDeep(source)
+  if (fault !== undefined) return yield refused(fault)
   const aliases: Aliases = { named: new Map(), targets: new Map(), repeated: 0 }
   const slices = parseInSlices(source.text, { yieldsList, keptMax: TEXT_MAX })
   for (;;) {
@@ -100,6 +103,12 @@ function problemOf(source: SourceText, fault: NodeFault): Problem {
     sourceLine: lineAt(source, position.line),
   }
   return fault.unknownTag === undefined ? problem : withFacts(problem, { unknownTag: fault.unknownTag })
+}
+
+function unreadable({ text, lineStarts }: SourceText): NodeFault | undefined {
+  // A byte order mark belongs to the encoding.
+  const found = findUnreadable(text, (all) => withoutComments(all).replace(/^\ufeff/, ' '))
+  return found && { offset: lineStarts[found.line - 1]! + found.column - 1, message: found.message, hint: found.hint }
 }
 
 /** Refuses text that no person writes: the parser is recursive, and running out of stack can end the process. */

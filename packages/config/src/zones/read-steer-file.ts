@@ -1,5 +1,6 @@
 import type { Problem } from '@windrose/dns'
 import { hasMoreLines } from '@windrose/system'
+import { findUnreadable, lineComments } from '@windrose/text'
 import { serviceReferenceSchema } from '../schema/name.ts'
 
 /** A line of a `steer_file`. Lines and columns count from 1. */
@@ -15,7 +16,7 @@ const STEER_LINES_MAX = 1_000_000
 
 /**
  * Reads lines of `NAME SERVICE`, with spaces or tabs between them. A word that starts with `#` begins a comment. Yields an error
- * for every other line that is not empty, and only one for a file of more than `linesMax` lines.
+ * for every other line that is not empty, and only one for a file of more than `linesMax` lines, or that is not plain text.
  */
 export function* readSteerFile(
   file: string,
@@ -26,6 +27,12 @@ export function* readSteerFile(
     const position = { file, line: linesMax + 1, column: 1 }
     const hint = 'steer a wildcard such as *.app, or split the zone'
     yield { severity: 'error', position, message: `more than ${linesMax} lines`, hint }
+    return
+  }
+  const unreadable = findUnreadable(text, lineComments(/(?<!\S)#/))
+  if (unreadable !== undefined) {
+    const { line, column, message, hint } = unreadable
+    yield { severity: 'error', position: { file, line, column }, message, hint }
     return
   }
   const valid = new Set<string>()

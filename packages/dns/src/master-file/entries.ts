@@ -1,3 +1,4 @@
+import { findUnreadable, lineComments, type Unreadable } from '@windrose/text'
 import type { Word } from '../rdata/words.ts'
 
 /** One entry of a master file: a record or a directive, on one line or on several within parentheses. */
@@ -16,6 +17,14 @@ export interface Fault {
   readonly column: number
   readonly message: string
 }
+
+/** The first character outside comments that would be misread unseen. Any octet may be data, so those of U+FFFD are, too. */
+export function findUnreadableInMaster(text: string): Unreadable | undefined {
+  // A byte order mark belongs to the encoding, not to the text.
+  return findUnreadable(text, (all) => withoutComments(all.replace(/^\ufeff/, '')).replaceAll('\ufffd', '?'))
+}
+
+const withoutComments = lineComments(/;/)
 
 /**
  * A cursor that splits a master file into entries (RFC 1035 section 5.1): words separated by blanks, strings in quotes, comments

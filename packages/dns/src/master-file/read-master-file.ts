@@ -5,7 +5,7 @@ import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
-import { type Entry, EntryReader } from './entries.ts'
+import { type Entry, EntryReader, findUnreadableInMaster } from './entries.ts'
 import { readGenerate } from './generate.ts'
 import { PlainRecords } from './plain-records.ts'
 import { addError, addWarning, type Include, type OpenFile, type Reading } from './reading.ts'
@@ -73,6 +73,11 @@ function openFile({ file, text }: Pick<OpenFile, 'file' | 'text'>, origin: Name,
 }
 
 function readFile(reading: Reading, open: OpenFile): void {
+  const unreadable = findUnreadableInMaster(open.text)
+  if (unreadable !== undefined) {
+    addError(reading, open, unreadable, unreadable)
+    return
+  }
   warnOfExport(reading, open)
   const entries = new EntryReader(open.text, new PlainRecords(reading, open))
   for (let entry = entries.next(); entry !== undefined; entry = entries.next()) {

@@ -19,9 +19,16 @@ test.each([
   ['a length', 'Network,CIDR,Site,Notes\r10.20.0.0,/16,fra,Büro #2'],
   ['a length as pandas writes it', 'network,mask,site,comment\n10.20.0.0,16.0,fra,Büro #2'],
   ['UTF-16 and tabs', '\ufeffCIDR\tSite\tComment\n10.20.0.0/16\tfra\tBüro #2', 'utf16le'],
-  ['Windows-1252', 'prefix,site,comment\n10.20.0.0/16,fra,Büro #2', 'latin1'],
 ])('a table with %s is read', (_, text, encoding = 'utf8') => {
   expect(read(text, encoding)).toMatchObject([{ prefix: '10.20.0.0/16', sites: 'fra', comment: 'Büro #2' }])
+})
+
+test('octets that are not UTF-8 are refused in a cell that is used, and do no harm in a comment or another column', () => {
+  expect(read('prefix,site,comment\n10.20.0.0/16,fra,Büro', 'latin1')).toEqual({
+    line: 2,
+    problem: 'this is not UTF-8 text: save the file as UTF-8',
+  })
+  expect(read('# Büro\nprefix,site,owner\n10.20.0.0/16,fra,Jörg', 'latin1')).toMatchObject([{ sites: 'fra' }])
 })
 
 test.each([

@@ -1,6 +1,6 @@
 import { readAddress, readPrefix } from '@windrose/ip'
-import { decodeText, encodingOf, plainSpaces } from '@windrose/system'
-import { isFillerLine, readCellNumber } from '@windrose/text'
+import { decodeText } from '@windrose/system'
+import { findUndecoded, isFillerLine, readCellNumber } from '@windrose/text'
 import { parse } from 'csv-parse/sync'
 import { plainName } from './gazetteer.ts'
 
@@ -38,7 +38,7 @@ export const ROWS_MAX = 500_000
 
 /**
  * Reads a geofeed (RFC 8805), or networks as address management tools and spreadsheets save them: with commas, semicolons or
- * tabs, with or without a header, in UTF-8, UTF-16 or Windows-1252. Without a header the columns are those of a geofeed, or
+ * tabs, with or without a header. Without a header the columns are those of a geofeed, or
  * prefix, sites and comment if `areSites` accepts the second column. Undefined if the file is not such a table at all.
  */
 export function readNetworkTable(
@@ -51,7 +51,8 @@ export function readNetworkTable(
     return { line: 1, problem: `the file is larger than ${TABLE_OCTETS_MAX >> 20} MiB; convert it to an MMDB file` }
   }
   const { delimiter, columns, skipped } = start
-  const lines = plainSpaces(decodeText(octets)).split('\n')
+  const text = decodeText(octets)
+  const lines = text.split('\n')
   const head = lines.splice(0, skipped)
   if (lines.filter((line) => /^[^#]*\w/.test(line)).length > ROWS_MAX) {
     return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
@@ -61,6 +62,11 @@ export function readNetworkTable(
     rowOf(cells, columns, line + skipped),
   )
   if (!Array.isArray(records)) return { ...records, line: records.line + skipped }
+  // Feeds come from others, so only the cells that are used must be text.
+  for (const row of findUndecoded(text) === undefined ? [] : records) {
+    const found = findUndecoded(Object.values(row).join())
+    if (found !== undefined) return { line: row.line, problem: `${found.message}: ${found.hint}` }
+  }
   // Without a header, a line above the first valid prefix may be a title or a mistyped network. With no site it gets a warning.
   const doubtful = (start.hasHeader ? [] : head).flatMap((line, i) =>
     isFillerLine(line) ? [] : [rowOf(line.split(delimiter, 1), columns, i + 1)],
@@ -201,8 +207,8 @@ function withLength(prefix: string, maskCell: string): string {
   return `${address!.trim()}/${/^(?=.)1*0*$/.test(bits) ? bits.lastIndexOf('1') + 1 : mask.trim()}`
 }
 
-/** Whole lines, so that the octets do not end inside a character. */
 function headOf(octets: Uint8Array): string {
-  const end = octets.length > HEAD_OCTETS && encodingOf(octets) === 'utf-8' ? octets.lastIndexOf(0x0a, HEAD_OCTETS) : 0
-  return plainSpaces(decodeText(octets.subarray(0, end > 0 ? end : HEAD_OCTETS)))
+  const head = decodeText(octets.subarray(0, HEAD_OCTETS))
+  // The last line may be cut short.
+  return octets.length > HEAD_OCTETS && head.includes('\n') ? head.slice(0, head.lastIndexOf('\n')) : head
 }

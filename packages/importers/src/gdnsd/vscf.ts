@@ -1,7 +1,9 @@
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import type { Position } from '@windrose/dns'
+import { decodeText } from '@windrose/system'
+import { findUnreadable, lineComments } from '@windrose/text'
 import type { Draft, Origin } from '../draft.ts'
-import { IncludedFiles, listFolder } from '../input-files.ts'
+import { IncludedFiles, type InputFormat, listFolder } from '../input-files.ts'
 import { commentsAbove } from '../source-value.ts'
 
 /** A value of gdnsd's configuration language: a text, a list or a hash. */
@@ -24,12 +26,14 @@ export function readVscf(
   from: Position = { file: path, line: 1, column: 1 },
   files: IncludedFiles = new IncludedFiles(),
 ): Vscf | undefined {
-  const input = files.open(path)
+  const input = files.open(path, VSCF)
   if ('problem' in input) return draft.leaveOut(from, `cannot read ${path}: ${input.problem}`)
   const value = new VscfReader(draft, path, input.text, files).readFile()
   files.close()
   return value
 }
+
+const VSCF: InputFormat = { decode: decodeText, findUnreadable: (text) => findUnreadable(text, lineComments(/[#;]/)) }
 
 class VscfReader {
   readonly #draft: Draft

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { decodeText, encodingOf } from '@windrose/system'
+import { decodeText, isUtf16 } from '@windrose/system'
 
 /* Git and editors on Windows give the files of a folder CRLF and a byte order mark. */
 
@@ -20,8 +20,7 @@ export function installable(path: string, content: Uint8Array, isExecutable: boo
 }
 
 function asPlainText(content: Uint8Array): Uint8Array {
-  const encoding = encodingOf(content)
   // Random octets can begin like UTF-16.
-  const isText = encoding === 'utf-8' ? isUtf8(content) && !content.includes(0) : /^[ -~]{4}/.test(decodeText(content))
+  const isText = isUtf16(content) ? /^[ -~]{4}/.test(decodeText(content)) : isUtf8(content) && !content.includes(0)
   return isText ? Buffer.from(decodeText(content)) : content
 }

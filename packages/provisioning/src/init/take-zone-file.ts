@@ -1,7 +1,7 @@
-import { statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
-import { reasonOf } from '@windrose/system'
-import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { decodeKeepingOctets, reasonOf } from '@windrose/system'
+import { CommandFailure } from '@windrose/terminal'
 import { printCount, printFirst, printList } from '@windrose/text'
 
 /** What a new zone keeps of the zone file of its former provider. Each record is one line with absolute names. */
@@ -25,10 +25,10 @@ export function readZoneFile(file: string): string {
   try {
     if (statSync(file).size > MEGABYTES_MAX * 2 ** 20)
       throw new Error(`it has more than ${MEGABYTES_MAX} MiB, so add its records to the new zone file yourself`)
+    return decodeKeepingOctets(readFileSync(file))
   } catch (error) {
     throw new CommandFailure(`cannot use the zone file ${file}: ${reasonOf(error)}`)
   }
-  return readTextFile(file)
 }
 
 /** Throws a CommandFailure if the file has errors, or is that of another zone. */
@@ -41,7 +41,7 @@ export function takeZoneFile(file: string, text: string, { zone, steered, nameSe
   const refuse = (line: number, what: string): CommandFailure =>
     new CommandFailure(`${file}:${line}: ${what}. Correct the zone file, and run this again; nothing written`)
   const error = problems.find(({ severity }) => severity === 'error')
-  if (error !== undefined) throw refuse(error.position.line, error.message)
+  if (error !== undefined) throw refuse(error.position.line, [error.message, error.hint ?? []].flat().join(': '))
   if (records.length === 0) throw refuse(1, 'it has no records')
   const stray = records.find((record) => !`.${ownerOf(record)}`.endsWith(`.${zone}`))
   if (stray !== undefined) throw refuse(stray.position.line, `${ownerOf(stray)} is not in the zone ${zone}`)

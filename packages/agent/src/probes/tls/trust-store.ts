@@ -1,6 +1,6 @@
 import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
-import { plainSpaces } from '@windrose/system'
+import { findTextProblem } from '@windrose/system'
 import type { CheckFiles } from '../check-files.ts'
 import { type Authority, readAuthorities, withoutCircles } from './authorities.ts'
 import { Chains } from './certificate-chain.ts'
@@ -43,7 +43,9 @@ export function createTrustStore(localFiles: CheckFiles): TrustStore {
       // Use one file at a time, so that the error names the right one.
       for (const { part, name } of files) {
         reading = name
-        const text = plainSpaces(localFiles.textOf(name))
+        const text = localFiles.textOf(name)
+        const problem = findTextProblem(text)
+        if (problem !== undefined) throw new Error(problem)
         const certificates = readAuthorities(text)
         // A file without a certificate would give a context that trusts nobody, and every target would be down.
         if (part !== 'key' && certificates.length === 0) throw new Error(NO_CERTIFICATE)

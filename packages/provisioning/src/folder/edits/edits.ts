@@ -1,7 +1,8 @@
-import { existsSync, statSync } from 'node:fs'
-import { readDocument } from '@windrose/config'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { octetsOfText, readDocument } from '@windrose/config'
+import { decodeKeepingOctets, reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { findUnreadable, lineComments, printUnreadable } from '@windrose/text'
 
 /** Changes to several files. Nothing is written before all have been worked out, so a file that cannot be read changes no other. */
 export class Edits {
@@ -19,7 +20,7 @@ export class Edits {
   /** Does nothing if the file does not exist, or if `edit` returns the same text. */
   change(file: string, edit: (text: string) => string): void {
     if (!existsSync(file)) return
-    const before = readTextFile(file)
+    const before = readToEdit(file)
     const text = edit(before)
     if (text !== before) this.#texts.set(file, { text })
   }
@@ -37,11 +38,24 @@ export class Edits {
   write(): void {
     for (const [file, { text, secretLike }] of this.#texts) {
       try {
-        replaceFileSync(file, text, secretLike === undefined ? undefined : { ...statSync(secretLike), mode: 0o600 })
+        const like = secretLike === undefined ? undefined : { ...statSync(secretLike), mode: 0o600 }
+        replaceFileSync(file, octetsOfText(text), like)
       } catch (error) {
         throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
       }
     }
+  }
+}
+
+/** The text of a file that is written back with `octetsOfText`: the octets of its records and comments stay, also if they are not UTF-8. */
+export function readToEdit(file: string): string {
+  try {
+    const text = decodeKeepingOctets(readFileSync(file))
+    const found = findUnreadable(text, lineComments(/[#;]/))
+    if (found !== undefined) throw new Error(printUnreadable(found))
+    return text
+  } catch (error) {
+    throw new CommandFailure(`cannot read ${file}: ${reasonOf(error)}`)
   }
 }
 

@@ -6,7 +6,6 @@ import {
   isDiskHang,
   loadRegularFile,
   type Machine,
-  plainSpaces,
   type ReadProblem,
 } from '@windrose/system'
 
@@ -64,7 +63,7 @@ function parseTokenFile(octets: Uint8Array | ReadProblem, file: string, last: To
     const why = 'problem' in octets ? octets.problem : 'it is empty'
     return { ...NO_TOKENS, problem: `cannot use the tokens in ${file}: ${why}; this server refuses all of them` }
   }
-  const text = plainSpaces(decodeText(octets))
+  const text = decodeText(octets)
   if (text === last.text) return last
   const tokens = readTokens(text)
   if (!('problem' in tokens)) return { tokens, text }

@@ -1,12 +1,4 @@
-import {
-  binaryProblem,
-  decodeText,
-  FileWatcher,
-  loadRegularFile,
-  type Machine,
-  plainSpaces,
-  reasonOf,
-} from '@windrose/system'
+import { decodeText, FileWatcher, loadRegularFile, type Machine, reasonOf } from '@windrose/system'
 import { parseEndpointFile } from './parse-endpoint-file.ts'
 import type { SourceReading } from './publisher.ts'
 
@@ -31,9 +23,7 @@ export function fileReader(
     const octets = await loadRegularFile(host.disk, file, FILE_OCTETS_MAX)
     if (await watcher.hasChanged()) return undefined
     if ('problem' in octets) throw new Error(octets.problem)
-    const problem = binaryProblem(octets)
-    if (problem !== undefined) return unreadable(problem)
-    const text = plainSpaces(decodeText(octets))
+    const text = decodeText(octets)
     const endpoints = parseEndpointFile(text, labels)
     // A writer may have paused after it has emptied the file, in the middle of an address, or before the group that is wanted.
     const isEmpty = !('problem' in endpoints) && endpoints.length === 0

@@ -1,4 +1,5 @@
 import { type DocumentPath, declareYaml12, positionOf, readDocument, scalarSource } from '@windrose/config'
+import { findUnreadable, lineComments } from '@windrose/text'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 
 /** What is wrong with a file, and in which line if that is known. */
@@ -15,6 +16,8 @@ export function parseEndpointFile(
   text: string,
   labels: Readonly<Record<string, string>>,
 ): readonly GivenEndpoint[] | FileProblem {
+  const unreadable = findUnreadableInList(text)
+  if (unreadable !== undefined) return unreadable
   const start = text.search(/(^|\n)[^\S\n]*[^\s#]/)
   if (start < 0) return []
   const content = text.slice(start).trimStart()
@@ -27,6 +30,12 @@ export function parseEndpointFile(
   const found = quote(content.split('\n', 1)[0]!)
   const problem = `the source has "labels", so the file must be JSON or YAML in the form of file_sd; found ${found}`
   return { problem, ...lineAt(text, text.length - content.length) }
+}
+
+/** A character that would be misread. The problem quotes nothing of the file. */
+export function findUnreadableInList(text: string): FileProblem | undefined {
+  const found = findUnreadable(text, lineComments(/#/))
+  return found && { line: found.line, problem: `${found.message} in column ${found.column}: ${found.hint}` }
 }
 
 /** An IPv6 address with a port starts with a bracket, too. */

@@ -1,9 +1,9 @@
 import type { DnsClient } from '@windrose/dns-client'
-import { binaryProblem, type Disk, decodeText, plainSpaces } from '@windrose/system'
+import { type Disk, decodeText } from '@windrose/system'
 import type { ReadSource } from '@windrose/what-if'
 import { readEndpoints } from '../read-endpoints.ts'
 import { FILE_OCTETS_MAX } from './file-reader.ts'
-import { parseEndpointFile } from './parse-endpoint-file.ts'
+import { findUnreadableInList, parseEndpointFile } from './parse-endpoint-file.ts'
 import type { SourceReading } from './publisher.ts'
 import { readSrv } from './srv-reader.ts'
 
@@ -25,9 +25,10 @@ export function onceReader(disk: Disk, dns: DnsClient): ReadSource {
 function readFile(disk: Disk, file: string, labels: Readonly<Record<string, string>>): SourceReading {
   const octets = disk.readRegularFile(file, FILE_OCTETS_MAX)
   if ('problem' in octets) return { problem: `cannot read ${file}: ${octets.problem}` }
-  const binary = binaryProblem(octets)
-  if (binary !== undefined) return { problem: `cannot read ${file}: ${binary}` }
-  const endpoints = parseEndpointFile(plainSpaces(decodeText(octets)), labels)
+  const text = decodeText(octets)
+  const unreadable = findUnreadableInList(text)
+  if (unreadable !== undefined) return { problem: `${file}:${unreadable.line}: ${unreadable.problem}` }
+  const endpoints = parseEndpointFile(text, labels)
   if (!('problem' in endpoints)) return { endpoints }
   // The problem quotes the file, and the candidate may name one with a secret.
   const expected =

@@ -1,0 +1,30 @@
+import { CST, Lexer } from 'yaml'
+
+interface Range {
+  readonly start: number
+  readonly end: number
+}
+
+/** The offsets of the comments of a YAML text, in order. */
+export function findComments(text: string): Range[] {
+  const comments: Range[] = []
+  let start = 0
+  let isScalar = false
+  for (const token of new Lexer().lex(text)) {
+    const isMark: boolean = !isScalar && (token === CST.DOCUMENT || token === CST.FLOW_END || token === CST.SCALAR)
+    if (!isScalar && token.startsWith('#')) comments.push({ start, end: start + token.length })
+    if (!isMark) start += token.length
+    isScalar = isMark && token === CST.SCALAR
+  }
+  return comments
+}
+
+/** The text without its comments. Everything else keeps its line and its column. */
+export function withoutComments(text: string): string {
+  let [bare, at] = ['', 0]
+  for (const { start, end } of findComments(text)) {
+    bare += text.slice(at, start)
+    at = end
+  }
+  return bare + text.slice(at)
+}
