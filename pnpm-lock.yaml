@@ -517,6 +517,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/nameserver:
     dependencies:

@@ -75,6 +75,7 @@ export {
   revisionEntry,
   revisionIn,
   textOfOctets,
+  upgradedFilesOf,
   withRevisionUnpacked,
 } from './revision/revision-files.ts'
 export { editHashOf, hasSameSettings } from './revision/same-settings.ts'

@@ -1,5 +1,6 @@
 import { basename, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
+import { FILES_FORMAT } from '@windrose/migrations'
 import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
 import type * as z from 'zod'
@@ -182,10 +183,15 @@ function admit(
     const excess = sandbox && readNamedFiles(own, createFileReader(undefined, contents, sandbox)).excess
     return excess === undefined ? { problems: [] } : { isRefused: true, problems: [excess] }
   }
+  if ((revision.filesFormat ?? 1) > FILES_FORMAT) {
+    const message = `the revision has format ${revision.filesFormat}, and this version reads only up to format ${FILES_FORMAT}`
+    const position = { file: MAIN_FILE, line: 1, column: 1 }
+    return { isRefused: true, problems: [{ severity: 'error', position, message, hint: 'upgrade this server' }] }
+  }
   if (isSent !== true) return { revision, problems: [] }
   if (team !== undefined) return admitTeam(revision, team)
   const reader = createFileReader(undefined, undefined, undefined, undefined, {
-    ...mountBeside(own, revision),
+    ...mountBeside(own, { ...revision, filesFormat: FILES_FORMAT }),
     isLocal: () => false,
   })
   const problems: Problem[] = []

@@ -1,6 +1,5 @@
 import { dirname, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
-import { translateConfiguration } from '@windrose/migrations'
 import type { Compilation } from './compilation.ts'
 import { relativeFile } from './files/relative-file.ts'
 import { readShape } from './read-settings.ts'
@@ -39,14 +38,12 @@ export function readFileSettings(file: string, reading: Reading): FileSettings |
   for (const problem of fleet.problems) problems.push(problem)
   const ofMachine = checkShape(main, problems)
   const ofFleet = checkShape(includeParts(fleet.document, reading), problems)
-  const refuse = ({ document }: FileSettings, paths: readonly DocumentPath[], message: string, other: string): void => {
-    const finding = { severity: 'error', message, hint: `move it to ${other}` } as const
-    for (const path of paths) problems.push(problemAt(document, { ...finding, path, at: { path, part: 'key' } }))
-  }
   if (ofMachine === undefined || ofFleet === undefined) return undefined
-  // Keys of earlier releases may have become fleet settings.
-  refuse(ofMachine, fleetPathsIn(main.value), 'a fleet setting cannot be in this file', ofFleet.file)
-  refuse(ofFleet, machinePathsIn(ofFleet.document.value), 'a machine setting cannot be in an included file', file)
+  const message = 'a machine setting cannot be in an included file'
+  for (const path of machinePathsIn(ofFleet.document.value)) {
+    const at = { path, part: 'key' } as const
+    problems.push(problemAt(ofFleet.document, { severity: 'error', path, at, message, hint: `move it to ${file}` }))
+  }
   return {
     ...joinFiles(ofFleet, ofMachine),
     file,
@@ -83,26 +80,14 @@ function readIncluded(file: string, { reader }: Reading): ReadDocument | undefin
   return 'problem' in read ? undefined : readDocument(file, read.text)
 }
 
-/** Such a file is joined like any included one: keys of earlier releases in it may stand for machine settings of the main file. */
+/** Such a file is joined like any included one. */
 function hasOnlyNamedSections({ value }: SourceDocument): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return true
   return Object.entries(value).every(([key, one]) => one === null || key.startsWith('x-') || NAMED_SECTIONS.has(key))
 }
 
-function checkShape(written: SourceDocument, problems: Problem[]): FileSettings | undefined {
-  const document = withTodaysKeys(written, problems)
+function checkShape(document: SourceDocument, problems: Problem[]): FileSettings | undefined {
   const { settings, findings, leftOut } = readShape(document, configurationSchema)
   for (const finding of findings) problems.push(problemAt(document, finding))
   return settings && { file: document.source.file, document, settings, leftOut }
-}
-
-/** Replaces the keys of earlier releases by today's, and reports each. Values keep their positions in the file. */
-function withTodaysKeys(document: SourceDocument, problems: Problem[]): SourceDocument {
-  const { notes, writtenPath } = translateConfiguration(document.value, resolve(dirname(document.source.file)))
-  for (const note of notes) {
-    // A line with a URL may hold the password of a store.
-    const { sourceLine = '', ...problem } = problemAt(document, { ...note, at: { path: note.path, part: 'key' } })
-    problems.push({ ...problem, sourceLine: /:\/\/.*@/.test(sourceLine) ? '' : sourceLine })
-  }
-  return notes.length === 0 ? document : { ...document, writtenPath }
 }

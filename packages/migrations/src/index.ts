@@ -1,14 +1,15 @@
 /**
- * Translates the keys, flags, routes and stored state of earlier releases, so that other packages know only today's forms.
- *
- * Read `configuration.ts` first. docs/how-to/upgrade-from-older-releases.md lists what is translated.
+ * The only package that knows of earlier releases. It upgrades what they stored, so that all other code knows one form:
+ * docs/decisions/stored-data-has-a-format.md. Read `state/upgrades.ts` first.
  */
 
-export { translateConfiguration } from './configuration.ts'
+export { upgradeConfigurationText } from './configuration/earlier-keys.ts'
+export { FILES_FORMAT, upgradeFiles } from './configuration/upgrades.ts'
 export { EARLIER_EXAMPLES } from './examples.ts'
+export { type AuditEntry, earlierAcl } from './first-build/earlier-store.ts'
+export { readFirstVerdicts } from './first-build/earlier-verdicts.ts'
+export { Migration } from './first-build/migration.ts'
 export { isSiteFullEntry, serviceOfSubject } from './problems.ts'
-export { readEarlierContent, readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'
-export { type AuditEntry, earlierAcl, readEarlierStore } from './state/earlier-store.ts'
+export { readEarlierContent } from './state/earlier-files.ts'
 export { findNewerState } from './state/newer-state.ts'
-export { withOwnId } from './state/stored-overrides.ts'
 export { openStateFile, stateFormatOf, upgradeState } from './state/upgrades.ts'

@@ -1,7 +1,7 @@
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { CheckSettings } from '../schema/check.ts'
 
-/** Warns of a `Connection` header that conflicts with the rest of its check. Earlier releases load such files, so it is no error. */
+/** Warns of a `Connection` header that conflicts with the rest of its check. A stored revision may have one, so it is no error. */
 export function warnOfConnectionHeader(compilation: Compilation, name: string, check: CheckSettings): void {
   for (const [header, value] of Object.entries(check.headers ?? {})) {
     if (header.toLowerCase() !== 'connection') continue

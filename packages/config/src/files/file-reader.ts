@@ -51,6 +51,8 @@ export interface Sandbox {
 /** The files of a revision. They take the place of the disk. */
 export interface Mounted {
   readonly files: FileContents
+  /** The same files as they are stored. They count for the hash, so that it is the same in every program. */
+  readonly stored: FileContents
   /** Whether the file with this absolute path belongs to the machine, and is read from the disk all the same. */
   readonly isLocal: (path: string) => boolean
 }
@@ -165,7 +167,8 @@ export function createFileReader(
   function revision(
     file: string,
     instead: string,
-    edit = (_: string, octets: Uint8Array): Uint8Array | undefined => octets,
+    edit = (path: string, octets: Uint8Array): Uint8Array | undefined =>
+      isMounted(path) ? mounted!.stored.get(path) : octets,
   ): string {
     const hash = createHash('sha256')
     for (const [path, content] of contents) {

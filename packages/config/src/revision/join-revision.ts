@@ -5,7 +5,7 @@ import { type FileSettings, joinFiles, readFileSettings } from '../read-file-set
 import { problemAt } from '../yaml/source-document.ts'
 import { findLocalThings, type LocalThing, localFileTest } from './local-things.ts'
 import { machinePathsIn } from './owners.ts'
-import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
+import { MAIN_FILE, mountFiles, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** A revision's main file lies beside the server's own, so that relative paths mean the same in both. It is never on the disk. */
 export function mainFileBeside(file: string): string {
@@ -15,7 +15,8 @@ export function mainFileBeside(file: string): string {
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
 export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
   const [files, isNamed] = [mountRevision(revision, mainFileBeside(own.file)), localFileTest(own)]
-  return { files, isLocal: (path) => isNamed(path) || (revision.isOwn === true && !files.has(path)) }
+  const isLocal = (path: string): boolean => isNamed(path) || (revision.isOwn === true && !files.has(path))
+  return { files, stored: mountFiles(revision.files, mainFileBeside(own.file)), isLocal }
 }
 
 /**

@@ -3,7 +3,7 @@ import { matchGlob } from '@windrose/health'
 import { createFileReader } from '../files/file-reader.ts'
 import { readFileSettings } from '../read-file-settings.ts'
 import { hasSettingsOf } from './pack-revision.ts'
-import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
+import { MAIN_FILE, mountRevision, type RevisionFiles, upgradedFilesOf } from './revision-files.ts'
 
 /** A revision as people read and edit it. */
 export interface LaidOutRevision {
@@ -21,7 +21,8 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
   const file = resolve(FOLDER, MAIN_FILE)
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const read = readFileSettings(file, { reader, problems: [] })
-  let { files } = revision
+  const texts = upgradedFilesOf(revision)
+  let files = texts
   if (read !== undefined) {
     const yaml = new Set(reader.files())
     const networks = new Set(
@@ -29,7 +30,7 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
     )
     const tidy = (tidyYaml: (text: string) => string): RevisionFiles['files'] =>
       Object.fromEntries(
-        Object.entries(revision.files).map(([name, text]) => {
+        Object.entries(texts).map(([name, text]) => {
           const path = resolve(FOLDER, name)
           if (yaml.has(path)) return [name, tidyYaml(text)]
           // In UTF-16, the octets of a line end may be those of a letter.
@@ -41,7 +42,7 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
     // In a block scalar, empty lines are part of the value.
     if (!hasSettingsOf({ files }, read)) files = tidy((text) => text)
   }
-  // Earlier releases stored the file that only includes the fleet file, too.
+  // The main file of a stored revision may do nothing but include the fleet file.
   const main = read?.fleetFile === undefined ? MAIN_FILE : relative(FOLDER, read.fleetFile)
   const patterns = [read?.settings.include ?? []]
     .flat()

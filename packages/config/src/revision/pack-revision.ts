@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
+import { FILES_FORMAT } from '@windrose/migrations'
 import { textOf } from '../files/file-content.ts'
 import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
@@ -90,14 +91,14 @@ export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
     bareFiles.set(name, yamlTexts.get(path) ?? textOfOctets(removeComments(path, octets)))
   }
   if (files.get(MAIN_FILE)!.trim() === '') return refuse('the file has no fleet settings')
-  const revision = readRevisionFiles({ files: Object.fromEntries(files) })
+  const revision = readRevisionFiles({ files: Object.fromEntries(files), filesFormat: FILES_FORMAT })
   if ('problem' in revision) return refuse(revision.problem)
-  const bare = readRevisionFiles({ files: Object.fromEntries(bareFiles) })
+  const bare = readRevisionFiles({ files: Object.fromEntries(bareFiles), filesFormat: FILES_FORMAT })
   if ('problem' in bare) return refuse(bare.problem)
   if (hasSettingsOf(revision, read)) return { revision, bare, problems: [], secrets }
   return refuse(
     'the fleet settings cannot be separated from the machine settings',
-    'move anchors that they share into an x- key, write "health" and "server" without aliases, and replace keys of earlier releases',
+    'move anchors that they share into an x- key, and write "health" and "server" without aliases',
   )
 }
 

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { dirname, resolve } from 'node:path'
+import { FILES_FORMAT, upgradeFiles } from '@windrose/migrations'
 import type { Configuration } from '../configuration.ts'
 import type { FileContents } from '../files/file-reader.ts'
 import type { TeamFiles, TeamsFiles } from '../teams/team-files.ts'
@@ -8,6 +9,8 @@ import type { TeamFiles, TeamsFiles } from '../teams/team-files.ts'
 export interface RevisionFiles {
   /** Texts by relative path. The main file is always `windrose.yaml`. */
   readonly files: Readonly<Record<string, string>>
+  /** The format of `files`; 1 if it is left out. It does not count for the hash. */
+  readonly filesFormat?: number | undefined
   /** Left out until a team has applied. They are not among `files`, so no other file can include them. */
   readonly teams?: TeamsFiles
   /** These are the server's own files as it once served them, with their machine settings. They never leave it. */
@@ -22,9 +25,10 @@ const PATH_MAX = 1024
 
 /** Checks a value from a request, a store or the disk. It does not compile the files. */
 export function readRevisionFiles(value: unknown): RevisionFiles | Invalid {
-  const { files, teams } = (value ?? {}) as { readonly files?: unknown; readonly teams?: unknown }
-  const own = readTexts(files)
-  if ('problem' in own) return own
+  const { files, filesFormat, teams } = (value ?? {}) as Readonly<Record<string, unknown>>
+  const texts = readTexts(files)
+  if ('problem' in texts) return texts
+  const own = typeof filesFormat === 'number' && filesFormat >= 1 ? { ...texts, filesFormat } : texts
   if (!Object.hasOwn(own.files, MAIN_FILE)) return { problem: `the revision has no ${MAIN_FILE}` }
   if (teams === undefined) return own
   const read = Object.entries(teams ?? {}).map(([team, one]) => [team, readTeamFiles(one)] as const)
@@ -125,13 +129,32 @@ export function ownRevisionOf({
   const own = [...contents].filter(([path]) => !path.includes('*') && !copies.has(path))
   if (own.reduce((sum, [, { length }]) => sum + length, 0) > OWN_OCTETS_MAX) return undefined
   const nameOf = (path: string): string => (path === main ? MAIN_FILE : path)
-  return { files: Object.fromEntries(own.map(([path, octets]) => [nameOf(path), textOfOctets(octets)])), isOwn: true }
+  const files = Object.fromEntries(own.map(([path, octets]) => [nameOf(path), textOfOctets(octets)]))
+  return { files, filesFormat: FILES_FORMAT, isOwn: true }
 }
 
 const OWN_OCTETS_MAX = 64 << 20
 
-/** The files of a revision by absolute path, with the main one at `main`. */
-export function mountRevision({ files }: RevisionFiles, main: string): FileContents {
+const upgraded = new WeakMap<RevisionFiles, RevisionFiles['files']>()
+
+/** The files of a revision in today's format. */
+export function upgradedFilesOf(revision: RevisionFiles): RevisionFiles['files'] {
+  const { files, filesFormat = 1 } = revision
+  if (filesFormat >= FILES_FORMAT) return files
+  if (!upgraded.has(revision)) {
+    const stored = new Map(Object.entries(files).map(([path, text]) => [path, octetsOfText(text)]))
+    const today = [...upgradeFiles(stored, filesFormat)].map(([path, octets]) => [path, textOfOctets(octets)])
+    upgraded.set(revision, Object.fromEntries(today))
+  }
+  return upgraded.get(revision)!
+}
+
+/** The files of a revision in today's format, by absolute path, with the main one at `main`. */
+export function mountRevision(revision: RevisionFiles, main: string): FileContents {
+  return mountFiles(upgradedFilesOf(revision), main)
+}
+
+export function mountFiles(files: RevisionFiles['files'], main: string): FileContents {
   const { [MAIN_FILE]: text = '', ...others } = files
   const mounted = Object.entries(others).map(
     ([path, other]) => [resolve(dirname(main), path), octetsOfText(other)] as const,

@@ -2,10 +2,7 @@ import type { Configuration } from '../configuration.ts'
 
 type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
 
-/**
- * Whether two configurations differ in comments at most. Servers of release 3ca5e60c and before send no `bareRevision`; when they
- * can no longer join a fleet, comparing that field is enough.
- */
+/** Whether two configurations differ in comments at most. One that is far too large for a revision has no `bareRevision`. */
 export function hasSameSettings(one: Hashes, other: Hashes): boolean {
   return one.revision === other.revision || (one.bareRevision !== undefined && one.bareRevision === other.bareRevision)
 }

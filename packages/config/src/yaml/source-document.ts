@@ -17,7 +17,7 @@ export interface SourceDocument {
   /** Objects, arrays and scalars; undefined if the file is empty. */
   readonly value: unknown
   readonly pairs: KnownPairs
-  /** Where the file has a value of `value`, if keys of an earlier release were translated. */
+  /** Where the file has a value of `value`, if it has moved: a team's entries are joined with the platform's. */
   readonly writtenPath?: (path: DocumentPath) => DocumentPath
   /** The other document that has the value at a path: for a revision, the server's own file has the machine settings, and a team's file its entries. */
   readonly elsewhere?: (path: DocumentPath) => SourceDocument | undefined

@@ -26,7 +26,7 @@ export interface Host extends Machine {
     health: Pick<Configuration['health'], 'stores' | 'namespace'>,
     client: string,
   ) => readonly Store[]
-  /** Runs a job on all keys of a store, also those of earlier releases: see `visitRedis`. */
+  /** Runs a job on all keys of a store, also those outside its namespace: see `visitRedis`. */
   readonly visitStore: (access: StoreAccess, visitor: Visitor) => () => void
   readonly dns: DnsClient
   /** Transfers a zone from a primary, and notifies a secondary of a new one. */

@@ -7,21 +7,12 @@ import {
   readSavedFleet,
   type VerdictChange,
 } from '@windrose/fleet'
-import {
-  BEAT_MS,
-  evaluateRule,
-  NO_MEMORY,
-  NOT_BEFORE_MS,
-  PROCESS_START,
-  saveMemory,
-  TargetState,
-} from '@windrose/health'
-import { openStateFile, readEarlierVerdicts } from '@windrose/migrations'
+import { BEAT_MS, NOT_BEFORE_MS } from '@windrose/health'
+import { openStateFile, readFirstVerdicts } from '@windrose/migrations'
 import type { Store } from '@windrose/store'
 import type { Disk, StateFile } from '@windrose/system'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
-import { SpareInstructions } from './spare-instructions.ts'
 import { type TransitionLog, VERDICT_WORDS } from './transition-log.ts'
 
 /** Joins the fleet: opens the stores, starts this server's prober, and loads the saved state. Throws a StartRefused. */
@@ -44,7 +35,6 @@ export function openFleet(
   const stores = host.openStores(health, `server ${name}`)
   const file = base.stateFile(STATE_FILE)
   const beside = { tcpConnections: tcp.maxConnections, listeners: control.listen.length + 1 }
-  const spare = new SpareInstructions(base)
   const fleet: Fleet = new Fleet(
     {
       self,
@@ -58,11 +48,10 @@ export function openFleet(
         host.startProber({ ...self, resolvers, localDir: health.localDir, beside, memory, onStateChange, log }),
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
-      saved: inherited ?? loadState(base) ?? earlierState(base, endpointIndex),
+      saved: inherited ?? loadState(base) ?? readFirstVerdicts(host.disk, base.stateDir, endpointIndex.endpoints),
       mayWrite: () => lifecycle.ownsEntry,
       save: async (state) => {
         if (ownsState.current) await file.save(() => state)
-        if (ownsState.current) await spare.save(state)
       },
       log,
       ...counts,
@@ -72,7 +61,6 @@ export function openFleet(
     },
     endpointIndex,
   )
-  spare.restore(fleet, log)
   host.clock.every(BEAT_MS, () => fleet.beat())
   let stopped: Promise<void> | undefined
   const stop = (): Promise<void> => {
@@ -111,17 +99,6 @@ export function loadState({ stateFile, log }: ServerBase): RestoredFleet | undef
     loss: 'overrides in it are lost unless a store has them',
   })
   return content && readSavedFleet(content)
-}
-
-/** The verdicts that release 8ff3baa saved, for the first start without a state file. */
-export function earlierState({ host, stateDir }: ServerBase, { endpoints }: EndpointIndex): RestoredFleet | undefined {
-  const words = readEarlierVerdicts(host.disk, stateDir)
-  if (words.size === 0) return undefined
-  const memories = endpoints.map(({ id, rule }) => {
-    const verdict = evaluateRule(rule, ({ target }) => words.get(target) ?? TargetState.none)
-    return [id, saveMemory({ ...NO_MEMORY, verdict }, PROCESS_START)] as const
-  })
-  return { verdicts: { '': Object.fromEntries(memories) } }
 }
 
 /** The file with the verdicts and the overrides, for callers without a server. */

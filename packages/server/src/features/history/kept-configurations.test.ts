@@ -1,7 +1,8 @@
 import { createCipheriv } from 'node:crypto'
-import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { realDisk } from '@windrose/system'
 import { realCompression } from '../../host/real-host.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
@@ -32,6 +33,15 @@ test('the files of a configuration are read as they were, in their order, whatev
     [...contents].map(([path, octets]) => [path, [...octets]]),
   )
   expect(await kept.read('b')).toBeUndefined()
+})
+
+test("a configuration that was kept without a format gets today's keys, and one of a newer format is not read", async () => {
+  const kept = new KeptConfigurations(HOST, folder)
+  mkdirSync(folder)
+  writeFileSync(join(folder, 'earlier.gz'), gzipSync('[["/windrose.yaml",22]]\ngeo: { overrides: [] }'))
+  writeFileSync(join(folder, 'newer.gz'), gzipSync('[["/windrose.yaml",2],["*format",1]]\n{}\x7f'))
+  expect(String((await kept.read('earlier')).get('/windrose.yaml'))).toBe('geo: { networks: [] }\n')
+  expect(await kept.read('newer')).toBeUndefined()
 })
 
 test('a configuration is deleted a week after its last use, and the oldest ones before they fill 32 MB', async () => {

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
+import { FILES_FORMAT, upgradeFiles } from '@windrose/migrations'
 import type { Host } from '../../core/host.ts'
 
 /**
@@ -26,17 +27,24 @@ export class KeptConfigurations {
     )
     if (!isKnown && sizeOf(contents) <= LARGEST) {
       await disk.makePrivateFolder(this.#folder)
-      await disk.replace(file, await compression.gzip(pack(contents)), 0o600)
+      await disk.replace(
+        file,
+        await compression.gzip(pack(new Map([...contents, [FORMAT_ENTRY, Uint8Array.of(FILES_FORMAT)]]))),
+        0o600,
+      )
       await disk.touch(file, nowMs)
     }
     await this.#prune(nowMs)
   }
 
-  /** Undefined if it is not known any more, or was too large. */
+  /** Undefined if it is not known any more, was too large, or has a newer format. */
   async read(revision: string): Promise<FileContents | undefined> {
     const { disk, compression } = this.#host
     try {
-      return unpack(await compression.gunzip(await disk.read(this.#fileOf(revision))))
+      const contents = unpack(await compression.gunzip(await disk.read(this.#fileOf(revision))))
+      const format = contents.get(FORMAT_ENTRY)?.[0] ?? 1
+      contents.delete(FORMAT_ENTRY)
+      return format > FILES_FORMAT ? undefined : upgradeFiles(contents, format)
     } catch {
       return undefined
     }
@@ -64,6 +72,8 @@ export class KeptConfigurations {
   }
 }
 
+/** No file has a * in its name. */
+const FORMAT_ENTRY = '*format'
 /** A week, and the day between two uses that are recorded. */
 const KEPT_MS = 8 * 86_400_000
 const OCTETS_MAX = 32 * 1024 * 1024
@@ -79,7 +89,7 @@ function pack(contents: FileContents): Buffer {
   return Buffer.concat([Buffer.from(`${head}\n`), ...contents.values()])
 }
 
-function unpack(octets: Buffer): FileContents {
+function unpack(octets: Buffer): Map<string, Uint8Array> {
   const end = octets.indexOf('\n')
   const contents = new Map<string, Uint8Array>()
   let at = end + 1

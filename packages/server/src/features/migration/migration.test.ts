@@ -2,14 +2,13 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { TargetState } from '@windrose/health'
-import { earlierAcl } from '@windrose/migrations'
+import { earlierAcl, readFirstVerdicts } from '@windrose/migrations'
 import { serverAcl, visitRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { eventually } from '../../../../../test/support/processes.ts'
 import { RedisServer } from '../../../../store/src/testing/redis-server.ts'
-import { earlierState } from '../../core/open-fleet.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { Migration } from './migration.ts'
+import { migrate as migrateWith } from './migration.ts'
 
 const NOW = Date.now()
 const drain = (id, more = {}) => ({
@@ -48,7 +47,7 @@ async function open(): Promise<ServerFixture> {
 
 async function migrate(server, { url = undefined, ...health } = {}) {
   const stores = url === undefined ? [] : [{ url, label: 'the store' }]
-  await new Migration({ ...server, stores }, server.history, { stores, namespace: 'default', ...health }).tried
+  await migrateWith({ ...server, stores }, server.history, { stores, namespace: 'default', ...health })
 }
 
 function writeOverrides({ stateDir }, overrides) {
@@ -86,6 +85,19 @@ test('a file is migrated once, even if the state file is lost', async () => {
   await migrate(first)
   await migrate({ ...second, stateDir: first.stateDir, stateFile: first.stateFile })
   expect(inForce(second)).toEqual([])
+})
+
+test('the partial drains and revocations that only instructions.json has are taken once', async () => {
+  const [first, second] = [await open(), await open()]
+  const revoked = { made: [{ id: 'token', sha256: 'token', createdAt: NOW }], cleared: [] }
+  await first.stateFile('instructions.json').save(() => ({ partial: [drain('half', { percent: 50 })], revoked }))
+  await migrate(first)
+  await migrate({ ...second, stateDir: first.stateDir, stateFile: first.stateFile })
+  const seen = [first, second].map((server) => [inForce(server), server.fleet.revoked.inForce.length])
+  expect(seen).toEqual([
+    [['half'], 1],
+    [[], 0],
+  ])
 })
 
 test('a cleared drain stays cleared when its file has changed and is read again', async () => {
@@ -139,7 +151,7 @@ test('an endpoint that was down in health.json of the first release starts as do
   const { id } = endpointIndex.targets.find(({ address }) => address === '192.0.2.2')!
   const down = 'AefEq/aqNAESY29ubmVjdGlvbiByZWZ1c2VkAQoBBQEAAAFhCgEFAQAA'
   writeHealth(server, [], [[id, down]])
-  const verdicts = earlierState(server, endpointIndex)!.verdicts['']!
+  const verdicts = readFirstVerdicts(server.host.disk, server.stateDir, endpointIndex.endpoints)!.verdicts['']!
   expect([verdicts['web/iad/192.0.2.2']![0], verdicts['web/fra/192.0.2.1']![0]]).toEqual([
     TargetState.down,
     TargetState.none,

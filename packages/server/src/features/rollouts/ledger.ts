@@ -6,7 +6,7 @@ export interface Rollout extends RolloutFacts {
   readonly id: string
   /** The rollout that was in force when this one began. */
   readonly parent: string | null
-  /** The rollouts that had been done when it began, on any branch. Release 3ca5e60c does not write this. */
+  /** The rollouts that had been done when it began, on any branch. A stored rollout may have no record of them. */
   readonly knew?: readonly string[] | undefined
   /** Up to this generation the ledger had dropped its rollouts, so `knew` cannot name them. */
   readonly forgot?: number | undefined
@@ -25,7 +25,7 @@ export interface Rollout extends RolloutFacts {
   readonly heads?: Readonly<Record<string, string>> | undefined
   /** Without a content: servers read their own files again, instead of serving them as they last did. */
   readonly rereads?: boolean | undefined
-  /** Its author accepts that clients lose their last healthy address. Earlier releases pass this on, and ignore it. */
+  /** Its author accepts that clients lose their last healthy address. */
   readonly allowUnserved?: boolean | undefined
   readonly author: string
   readonly reason: string
@@ -125,7 +125,7 @@ function bySupport(a: Rollout, b: Rollout): number {
   return b.agreed.length - a.agreed.length || b.at - a.at || compare(a.id, b.id)
 }
 
-/** Whether the author of one rollout could see the other. Of release 3ca5e60c only the generation is known. */
+/** Whether the author of one rollout could see the other. Without `knew`, only the generations can tell. */
 function supersedes(later: Rollout, { id, generation, aborted }: Rollout): boolean {
   if (later.knew === undefined) return later.generation + Number(aborted !== undefined) > generation
   return later.knew.includes(id) || generation <= (later.forgot ?? 0)
@@ -146,7 +146,7 @@ function branchesOf(ledger: RolloutLedger): Branches {
   const done = finished.filter(({ aborted }) => aborted === undefined)
   const last = finished.filter((one) => !one.aborted?.isAsked && !done.some((other) => supersedes(other, one)))
   const tips = last.filter(({ aborted }) => aborted === undefined)
-  // Between branches of release 3ca5e60c its rule holds, so that an upgrade changes no head.
+  // Branches without `knew` were decided by rank, and the one that has won stays in force.
   const head = (tips.every(({ knew }) => knew !== undefined) ? tips.sort(bySupport) : tips)[0] ?? done[0]
   const isInForce = ({ id, team, ownContent }: Rollout): boolean => {
     const own = headIdOf(head, team)

@@ -47,7 +47,9 @@ export class OwnSettings {
     this.#mayBeSaved = true
     // With a full disk the way back lasts as long as this process. The driver reports that disk.
     if (lifecycle.ownsState.current)
-      await this.#file.save(() => revision && { files: revision.files, generation, hides }).catch(() => undefined)
+      await this.#file
+        .save(() => revision && { files: revision.files, filesFormat: revision.filesFormat, generation, hides })
+        .catch(() => undefined)
   }
 
   /** Forgets the copy if the files themselves are served. */
@@ -69,8 +71,15 @@ export function readOwnSettings(disk: Disk, stateDir: string, hash: string): Rev
 
 function readKept(content: SavedContent | undefined): Kept | undefined {
   const saved = SAVED.safeParse(content).data
-  return saved && { revision: { files: saved.files, isOwn: true }, generation: saved.generation, hides: saved.hides }
+  if (saved === undefined) return undefined
+  const { generation, hides, ...revision } = saved
+  return { revision: { ...revision, isOwn: true }, generation, hides }
 }
 
-const SAVED = z.object({ files: z.record(z.string(), z.string()), generation: z.int(), hides: z.string().optional() })
+const SAVED = z.object({
+  files: z.record(z.string(), z.string()),
+  filesFormat: z.int().min(1).optional(),
+  generation: z.int(),
+  hides: z.string().optional(),
+})
 const FILE = 'own-settings.json'

@@ -14,8 +14,8 @@ export interface PackedRevision {
 export const PACKED_OCTETS_MAX: number = 4 * 1024 * 1024
 const UNPACKED_OCTETS_MAX = 64 * 1024 * 1024
 
-function printRevision({ files, teams }: RevisionFiles): string {
-  return JSON.stringify({ files, teams }, (_, value) =>
+function printRevision({ files, filesFormat, teams }: RevisionFiles): string {
+  return JSON.stringify({ files, filesFormat, teams }, (_, value) =>
     typeof value === 'object' ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
   )
 }
@@ -24,7 +24,11 @@ const hashes = new WeakMap<RevisionFiles, string>()
 
 /** The same for the same files, in any order. */
 export function hashOf(revision: RevisionFiles): string {
-  const hash = hashes.get(revision) ?? createHash('sha256').update(printRevision(revision)).digest('hex')
+  const hash =
+    hashes.get(revision) ??
+    createHash('sha256')
+      .update(printRevision({ ...revision, filesFormat: undefined }))
+      .digest('hex')
   hashes.set(revision, hash)
   return hash
 }

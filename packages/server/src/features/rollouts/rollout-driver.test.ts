@@ -42,19 +42,14 @@ function hear(content, facts = {}) {
   peers = [peer({ ledger: [{ ...rollout, agreed: ['iad/ns2'], ...facts }], serving: content })]
 }
 
-test('only a living server that takes part holds up the turn of a team, or keeps teams out by its release', () => {
+test('only a living server that takes part holds up the turn of a team', () => {
   const { rollouts } = server
   const waiter = rollouts.turns.join('shop', server.fleet.clock.now())
   const seen = [{}, { isLost: true }, { takesPart: false }, { reported: undefined }].map((state) => {
-    peers = [peer({ waiting: [{}] }, state), peer({}, { server: 'ams/old', ...state })]
-    return [rollouts.isDue(waiter), rollouts.serversWithoutTeams]
+    peers = [peer({ waiting: [{}] }, state)]
+    return rollouts.isDue(waiter)
   })
-  expect(seen).toEqual([
-    [false, ['ams/old']],
-    [true, []],
-    [true, []],
-    [true, []],
-  ])
+  expect(seen).toEqual([false, true, true, true])
 })
 
 test('a rollout waits for no server that is lost or takes no part', async () => {

@@ -12,7 +12,7 @@ import { compressRevision, type PackedRevision, RevisionCache } from './revision
 import { RevisionFollower } from './revision-follower.ts'
 import { type RolloutPeer, RolloutPeers, type RolloutsPart } from './rollout-peers.ts'
 import { RolloutSaver } from './rollout-saver.ts'
-import { nextRollout, type RevisionFinding, stepRollouts } from './step-rollouts.ts'
+import { nextRollout, stepRollouts } from './step-rollouts.ts'
 import { Turns, type Waiter } from './turns.ts'
 
 /**
@@ -173,13 +173,6 @@ export class RolloutDriver {
     return this.turns.isDue(waiter, { ledger: this.#ledger, self, peers, now: fleet.clock.now() })
   }
 
-  /** The living servers whose release would refuse a revision with teams. */
-  get serversWithoutTeams(): readonly string[] {
-    return this.#peers.all.flatMap(({ server, takesPart, isLost, reported }) =>
-      takesPart && !isLost && reported !== undefined && reported.waiting === undefined ? server : [],
-    )
-  }
-
   /** Ends the problem of a lost rollout. Resolves when that is on the disk. */
   async dismiss(rollout: Rollout, dismissedBy: string): Promise<void> {
     this.#merge([{ ...rollout, dismissedBy }])
@@ -268,16 +261,10 @@ export class RolloutDriver {
     const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
-    const finding = running === undefined ? 'pending' : this.#evaluate(running)
+    const finding = running === undefined ? 'pending' : this.#follower.evaluate(running)
     const view = { self, members, finding, knownMs: now - this.#running.since, timeMs: fleet.clock.timeMs() }
     const next = stepRollouts(this.#ledger, view)
     if (next !== this.#ledger) this.#merge(next)
-  }
-
-  #evaluate(running: Rollout): RevisionFinding {
-    const losesTeams = running.heads === undefined && Object.keys(teamHeadsOf(headOf(this.#ledger))).length > 0
-    if (!losesTeams) return this.#follower.evaluate(running)
-    return { fault: `${running.first} runs an earlier release, and has left out the files of all teams` }
   }
 
   #merge(other: RolloutLedger): void {
@@ -301,7 +288,8 @@ export class RolloutDriver {
   }
 
   #ownPart(): RolloutsPart {
-    if (this.unavailable !== undefined) return { isOff: true, ledger: NO_ROLLOUTS, serving: null }
+    if (this.unavailable !== undefined)
+      return { isOff: true, ledger: NO_ROLLOUTS, serving: null, waiting: this.turns.waiting }
     const { serving, isSwitching, problem } = this.#follower
     return { ledger: this.#ledger, serving: isSwitching ? SWITCHING : serving, problem, waiting: this.turns.waiting }
   }
@@ -334,7 +322,7 @@ export class RolloutDriver {
 }
 
 const NO_ROLLOUTS: RolloutLedger = []
-/** No hash, so that all releases take this server for behind: its present revision may be replaced by one that is aborted already. */
+/** No hash, so that the others take this server for behind: its present revision may be replaced by one that is aborted already. */
 const SWITCHING = 'switching'
 const STEP_MS = 100
 /** A revision may take some beats longer to arrive than its rollout. */

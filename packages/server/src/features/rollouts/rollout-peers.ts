@@ -15,8 +15,8 @@ export interface RolloutsPart {
   readonly serving: string | null
   /** Why it does not serve what it should. */
   readonly problem?: string | undefined
-  /** The owners that wait there for their turn. A release without teams leaves it out. */
-  readonly waiting?: readonly Waiter[] | undefined
+  /** The owners that wait there for their turn. */
+  readonly waiting: readonly Waiter[]
 }
 
 const PART = z.object({
@@ -26,7 +26,6 @@ const PART = z.object({
   waiting: z
     .array(z.object({ team: z.string().max(64).optional(), isLast: z.boolean().optional() }))
     .max(2000)
-    .optional()
     .catch([]),
 })
 

@@ -72,7 +72,9 @@ export class RolloutSaver {
       await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
       await this.#ledgerFile.save(() => ({ ledger }))
       if (isGood && good !== before?.good)
-        await this.#revisionFile.save(() => applied && { files: applied.files, teams: applied.teams })
+        await this.#revisionFile.save(
+          () => applied && { files: applied.files, filesFormat: applied.filesFormat, teams: applied.teams },
+        )
       this.#saved = { ledger, good, offers }
       fleet.problems.set('revision_not_saved', [])
     } catch (error) {

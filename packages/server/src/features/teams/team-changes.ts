@@ -53,8 +53,16 @@ export async function refuseBulky(
 }
 
 /** The revision with other files of one team. Its present files become its previous ones, and it is no longer overruled. */
-export function withTeamTexts({ files, teams }: RevisionFiles, team: string, texts: TeamTexts): RevisionFiles {
-  return { files, teams: { ...teams, [team]: { files: texts, previous: filesOfTeam(teams, team)?.files ?? {} } } }
+export function withTeamTexts(
+  { files, filesFormat, teams }: RevisionFiles,
+  team: string,
+  texts: TeamTexts,
+): RevisionFiles {
+  return {
+    files,
+    filesFormat,
+    teams: { ...teams, [team]: { files: texts, previous: filesOfTeam(teams, team)?.files ?? {} } },
+  }
 }
 
 /**

@@ -280,26 +280,6 @@ test('a rollback whose files are refused does not end the running rollout', asyn
   await reply(waiting)
 })
 
-test('teams are refused while a living server has an earlier release', async () => {
-  const peer = { server: 'iad/ns2', takesPart: true, isLost: false, reported: { ledger: [], serving: null } }
-  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
-  const why = /^409 iad\/ns2 runs an earlier release, which has no teams; nothing has changed/
-  expect(refusal(await post('rollouts', platform(PLATFORM)))).toMatch(why)
-  expect(refusal(await put('mail', textOf('mail', 'm')))).toMatch(why)
-  expect(fleet().rollouts).toEqual([])
-})
-
-test('a rollout of an earlier release, which has no files of teams, is aborted', async () => {
-  const { id } = (await put('mail', textOf('mail', 'm'))).json()
-  const [head] = server.rollouts.ledger
-  const { team: _, heads: __, doneAt: ___, ...rest } = head
-  const earlier = { ...rest, id: 'old', parent: id, knew: [id], generation: 2, first: 'iad/ns2', agreed: [] }
-  const peer = { server: 'iad/ns2', takesPart: true, isLost: false, reported: { ledger: [earlier], serving: null } }
-  jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([peer])
-  await clock.until(() => fleet().rollouts[0].phase === 'aborted')
-  expect(fleet().rollouts[0].aborted.why).toContain('has left out the files of all teams')
-})
-
 test('a change that a split has lost can be fetched, and is a problem until its own owner acts or it is dismissed', async () => {
   const lost = (await put('mail', textOf('mail', 'lost'))).json()
   const [own] = server.rollouts.ledger

@@ -10,7 +10,7 @@ import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { ownRollouts } from '../rollouts/owners.ts'
-import { findLostEntries, refuseEarlierReleases } from '../rollouts/requests/guard-teams.ts'
+import { findLostEntries } from '../rollouts/requests/guard-teams.ts'
 import { refuseRemovedNames } from '../rollouts/requests/keep-names.ts'
 import { findLatestChange } from '../rollouts/requests/latest-change.ts'
 import { packOwn } from '../rollouts/requests/pack-own.ts'
@@ -64,7 +64,6 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     { isSent, keepNames }: { readonly isSent: boolean; readonly keepNames?: boolean | undefined },
     signal: AbortSignal,
   ): Promise<Required<Pick<PreparedChange, 'warnings'>> & { readonly revision: RevisionFiles }> {
-    refuseEarlierReleases(rollouts)
     const tried = await reloader.tryRevision(withTeamTexts(base, team, texts), {
       team,
       isSent,

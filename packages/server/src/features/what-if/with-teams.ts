@@ -5,18 +5,18 @@ import { ApiError } from '../../core/api-error.ts'
 
 /** The platform's files with the files that teams have in another revision. Throws an ApiError if a team to overrule has none. */
 export function withTeamsOf(
-  { files }: RevisionFiles,
+  { files, filesFormat }: RevisionFiles,
   other: RevisionFiles | undefined,
   overrule: readonly string[] = [],
 ): RevisionFiles {
   const unknown = overrule.find((team) => filesOfTeam(other?.teams, team) === undefined)
   if (unknown !== undefined) throw new ApiError(400, `no team "${unknown}" has applied files, so none is to overrule`)
-  if (other?.teams === undefined) return { files }
+  if (other?.teams === undefined) return { files, filesFormat }
   const teams = Object.entries(other.teams).map(([name, own]) => [
     name,
     overrule.includes(name) ? { ...own, isOverruled: true } : own,
   ])
-  return { files, teams: Object.fromEntries(teams) }
+  return { files, filesFormat, teams: Object.fromEntries(teams) }
 }
 
 /** The refusal of a change of the platform, with the way on if the errors are in the files of teams. */

@@ -1,7 +1,6 @@
 import { type Configuration, filesOfTeam, isBlank, type RevisionFiles } from '@windrose/config'
-import { printFirst, printList } from '@windrose/text'
+import { printFirst } from '@windrose/text'
 import { ApiError } from '../../../core/api-error.ts'
-import type { RolloutDriver } from '../rollout-driver.ts'
 
 /** Throws an ApiError if a change of the platform takes something from a team that it does not name. */
 export function guardTeams(
@@ -30,7 +29,7 @@ export function findLostEntries(before: Configuration, after: Configuration, tea
 
 /**
  * The revision without the files of former teams. Those of a team that has just been removed stay, so that a rollback brings them
- * back. Blank ones go at once: earlier releases cannot open a revision that has any.
+ * back. Blank ones have nothing to bring back.
  */
 export function withoutFormerTeams(
   revision: RevisionFiles,
@@ -41,12 +40,6 @@ export function withoutFormerTeams(
   const kept = Object.entries(revision.teams ?? {}).filter(
     ([name, own]) => has(after, name) || (has(before, name) && !isBlank(own)),
   )
-  return { files: revision.files, ...(kept.length > 0 && { teams: Object.fromEntries(kept) }) }
-}
-
-/** Throws an ApiError while a server of the fleet would refuse a revision with teams. */
-export function refuseEarlierReleases({ serversWithoutTeams: servers }: RolloutDriver): void {
-  if (servers.length === 0) return
-  const why = `${printList(servers)} ${servers.length === 1 ? 'runs' : 'run'} an earlier release, which has no teams`
-  throw new ApiError(409, `${why}; nothing has changed. Upgrade all servers first`)
+  const { files, filesFormat } = revision
+  return { files, filesFormat, ...(kept.length > 0 && { teams: Object.fromEntries(kept) }) }
 }

@@ -12,7 +12,7 @@ import { addPlanRoute, type Planner } from '../../what-if/plan-route.ts'
 import { adviseOverruling, withTeamsOf } from '../../what-if/with-teams.ts'
 import { lostRollouts } from '../ledger.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
-import { guardTeams, refuseEarlierReleases, withoutFormerTeams } from './guard-teams.ts'
+import { guardTeams, withoutFormerTeams } from './guard-teams.ts'
 import { refuseRemovedNames } from './keep-names.ts'
 import { findLatestChange } from './latest-change.ts'
 import { packOwn } from './pack-own.ts'
@@ -40,7 +40,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
       if (input.keepNames) refuseRemovedNames(served.current.compiled, tried)
       // The contents have the revision without comments and unused files.
       const stored = revisionIn(tried.contents, tried.configuration.file)!
-      return { ...(await guard(server, rollouts, tried, stored, input)), warnings: tried.warnings.map(flattenWarning) }
+      return { ...(await guard(server, tried, stored, input)), warnings: tried.warnings.map(flattenWarning) }
     }
     const about = { kind: 'apply', author: authorOf(caller, author), reason, plan, origin, allowUnserved } as const
     const begun = await rollOut(server, rollouts, { parent, about, prepare }, call)
@@ -92,7 +92,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange> => {
       const { revision, tried } = await tryWayBack(inForce)
       const stored = revision?.isOwn ? undefined : revision
-      return { ...(await guard(server, rollouts, tried, stored, input)), rereads: plan.rereads && stored === undefined }
+      return { ...(await guard(server, tried, stored, input)), rereads: plan.rereads && stored === undefined }
     }
     const about = { ...asked, kind: 'rollback', plan: `Back to ${what}.\n${input.plan}`.trimEnd() } as const
     const begun = await rollOut(server, rollouts, { parent, about, prepare }, call).catch((error: unknown) => {
@@ -122,13 +122,11 @@ interface Leave {
 /** Throws an ApiError if the change harms a team or a chain of trust without leave. */
 async function guard(
   server: Server,
-  rollouts: RolloutDriver,
   next: Compiled,
   revision: RevisionFiles | undefined,
   { allowBrokenChain = false, overrule }: Leave,
 ): Promise<PreparedChange> {
   const before = server.served.current.compiled
-  if (next.configuration.teams !== undefined && revision !== undefined) refuseEarlierReleases(rollouts)
   if (revision !== undefined) guardTeams(before.configuration, next.configuration, revision, overrule)
   const chains: readonly PlannedChainBody[] = allowBrokenChain
     ? []

@@ -1,6 +1,6 @@
 import type { Clearing, Override } from '@windrose/health'
 import type { Visit } from '@windrose/store'
-import { earlierKeyBases } from '../namespace.ts'
+import { earlierKeyBases } from './namespace.ts'
 import { isStoredOverride, readJson, type StoredOverrides, sortOut, withOwnId } from './stored-overrides.ts'
 
 /** An override that was made or removed. */

@@ -1,5 +1,7 @@
 import fc from 'fast-check'
-import { earlierKeyBases, joinNamespace } from './namespace.ts'
+import { earlierKeyBases } from './namespace.ts'
+
+const joinNamespace = (prefix, namespace) => (prefix === 'windrose' ? namespace : `${prefix}-${namespace}`)
 
 test('the keys of any prefix and namespace are found from the namespace that they became', () => {
   const name = fc.oneof(fc.constant('windrose'), fc.stringMatching(/^[a-c][a-c-]{0,6}$/))
