@@ -288,17 +288,6 @@ test.each(['ClusterIP', 'NodePort'])('Kubernetes accepts a Service of the type %
   expect(pod.spec.containers).toMatchObject([{ name: 'windrose' }])
 })
 
-test('the chart needs no value that version 0.2.0 lacks, as after helm upgrade --reuse-values', async () => {
-  const without = (values: object, kept: string) =>
-    Object.fromEntries(Object.keys(values).flatMap((key) => (kept.split(' ').includes(key) ? [] : [[key, null]])))
-  const earlier = {
-    ...without(DEFAULTS, 'image replicas configuration zones listen metrics secret storage resources'),
-    service: without(DEFAULTS.service, 'type annotations'),
-    geoUpdate: without(DEFAULTS.geoUpdate, 'enabled options'),
-  }
-  expect(await template(earlier)).toBe(await template({}))
-})
-
 test('the ConfigMap keeps the lines of a file, however it is indented and saved', async () => {
   const zone = '$TTL 1h\n@ SOA ns1 hostmaster 1 1h 15m 1w 30s\n\tNS ns1\n\nns1 TXT "# {{ ü }}: \\065"\n'
   const kept = {

@@ -8,9 +8,9 @@
 {{ dict "app.kubernetes.io/name" "windrose" "app.kubernetes.io/instance" .Release.Name | toJson }}
 {{- end }}
 
-{{/* Empty without name servers. The values of an earlier release lack the key. */}}
+{{/* Empty without name servers. */}}
 {{- define "windrose.hasServers" -}}
-{{ if dig "enabled" true (.Values.servers | default dict) }}true{{ end }}
+{{ if .Values.servers.enabled }}true{{ end }}
 {{- end }}
 
 {{/* Empty unless several replicas have no store, and so share nothing. */}}
@@ -27,7 +27,7 @@
 {{/* The annotations of a pod. A new checksum restarts it. */}}
 {{- define "windrose.podAnnotations" -}}
 {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
-{{- with (.Values.fleet | default dict).checksum }}
+{{- with .Values.fleet.checksum }}
 {{- $_ := set $annotations "checksum/secret" . }}
 {{- end }}
 {{- toJson $annotations }}

@@ -44,7 +44,7 @@ volumeMounts:
 {{- define "windrose.serverVolumes" -}}
 {{- $values := (first .).Values -}}
 - name: configuration
-  {{- if ($values.fleet | default dict).secret }}
+  {{- if $values.fleet.secret }}
   projected:
     defaultMode: 0440
     sources: [{ configMap: { name: {{ last . }} } }, { secret: { name: {{ quote $values.fleet.secret }} } }]

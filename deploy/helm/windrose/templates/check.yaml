@@ -1,5 +1,5 @@
 {{- /* Helm runs this before it changes anything. A pod that restarts would otherwise read a bad file, and could not start. */}}
-{{- if and (include "windrose.hasServers" .) (ne (toString .Values.checkBeforeUpgrade) "false") (not (include "windrose.readsVolume" .)) }}
+{{- if and (include "windrose.hasServers" .) .Values.checkBeforeUpgrade (not (include "windrose.readsVolume" .)) }}
 {{- $name := print (include "windrose.name" .) "-check" }}
 {{- /* Another name than that of the servers, or their Service would send queries here. */}}
 {{- $labels := dict "app.kubernetes.io/name" "windrose-check" "app.kubernetes.io/instance" .Release.Name }}

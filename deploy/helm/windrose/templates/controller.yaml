@@ -1,4 +1,4 @@
-{{- $controller := .Values.controller | default dict }}
+{{- $controller := .Values.controller }}
 {{- if $controller.enabled }}
 {{- range $key, $what := dict "site" "the site of this cluster" "api" "the URLs of the servers' control API" "secret" "a Secret with the key token" }}
 {{- if not (get $controller $key) }}

@@ -1,6 +1,6 @@
-{{- $store := .Values.store | default dict }}
+{{- $store := .Values.store }}
 {{- if $store.enabled }}
-{{- $fleet := .Values.fleet | default dict }}
+{{- $fleet := .Values.fleet }}
 {{- if not $fleet.secret }}
 {{- fail "store.enabled needs fleet.secret: use the values and the Secret of \"windrose init --kubernetes\"" }}
 {{- end }}
