@@ -19,7 +19,7 @@ services: { web: { policy: all, pools: { ams: [192.0.2.1] } } }
 zones: { gslb.example: { records: zone, steer: { www: web } } }
 `
 
-test('store acl makes a password in a private file, and the word PASSWORD is a login only after it was replaced', async () => {
+test('store acl makes a password in a private file, and prints only its hash', async () => {
   const redis = await RedisServer.start()
   const redisCli = (input: string) =>
     spawnSync('redis-cli', ['-p', `${redis.port}`], { input, encoding: 'utf8' }).stdout
@@ -30,10 +30,8 @@ test('store acl makes a password in a private file, and the word PASSWORD is a l
     expect(stdout + stderr).not.toContain(password)
     expect(statSync(file('windrose-server.password')).mode & 0o777).toBe(0o600)
     redisCli(stdout)
-    expect([works(password), works('PASSWORD')]).toEqual([true, false])
+    expect([works(password), works('wrong')]).toEqual([true, false])
     expect((await run('store', 'acl')).stdout).toBe(stdout)
-    redisCli(stdout.replace('PASSWORD', 'from-a-script'))
-    expect([works('from-a-script'), works('PASSWORD')]).toEqual([true, false])
   } finally {
     await redis.stop()
   }

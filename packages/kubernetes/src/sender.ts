@@ -1,4 +1,4 @@
-import type { ApiClient, ListingBody } from '@windrose/api'
+import type { ApiClient } from '@windrose/api'
 import type { Log } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { HostList } from './plan-lists.ts'
@@ -29,7 +29,6 @@ export class Sender {
   readonly #recipients: Recipient[]
   readonly #parts: SenderParts
   readonly #failures = new Map<Recipient, string>()
-  readonly #withoutReadiness = new Set<Recipient>()
 
   constructor(parts: SenderParts) {
     this.#parts = parts
@@ -38,12 +37,14 @@ export class Sender {
 
   /** Resolves with whether a server has taken the lists. */
   async send(lists: readonly HostList[], signal: AbortSignal): Promise<boolean> {
-    const { log } = this.#parts
+    const { site, source, log } = this.#parts
+    const request = { site, source, lists, staleAfter: '3m' }
     for (const recipient of [...this.#recipients]) {
       if (signal.aborted) return false
-      const { label: server } = recipient
+      const { label: server, client } = recipient
       try {
-        const { added = [], removed = [], refused, refusedAddresses = [] } = await this.#offer(recipient, lists, signal)
+        const listing = await client.call('PUT /api/v1/sites/{site}/sources/{source}', request, { signal })
+        const { added = [], removed = [], refused, refusedAddresses = [] } = listing
         if (!Array.isArray(refused)) throw new Error('the answer is not from windrose: check --api')
         this.refused = new Map([
           ...refused.map(({ host = '', problem }) => [host, problem] as const),
@@ -72,43 +73,5 @@ export class Sender {
     }
     this.problem = [...new Set(this.#failures.values())].join('; ')
     return false
-  }
-
-  /** Servers of earlier releases refuse the whole request if it has `lacksAddress` or `ready`, so they get the lists without. */
-  async #offer(recipient: Recipient, lists: readonly HostList[], signal: AbortSignal): Promise<ListingBody> {
-    const { site, source, log } = this.#parts
-    const { label: server, client } = recipient
-    const put = (sent: readonly HostList[]): Promise<ListingBody> =>
-      client.call(
-        'PUT /api/v1/sites/{site}/sources/{source}',
-        { site, source, lists: sent, staleAfter: '3m' },
-        { signal },
-      )
-    const filled = lists.filter(({ lacksAddress }) => !lacksAddress)
-    try {
-      return await put(lists).catch((error: Error) =>
-        filled.length < lists.length && /^invalid lists|"lacksAddress"/.test(error.message)
-          ? put(filled)
-          : Promise.reject(error),
-      )
-    } catch (error) {
-      if (!/^invalid lists\[\d+\]\.endpoints|"ready"/.test((error as Error).message)) throw error
-      const listing = await put(filled.map(withoutReadiness))
-      if (!this.#withoutReadiness.has(recipient)) {
-        const message = `readiness not sent to ${server}, so only checks notice applications without a ready pod: upgrade that server`
-        log.warn({ event: 'readiness_not_sent', server }, message)
-      }
-      this.#withoutReadiness.add(recipient)
-      return listing
-    }
-  }
-}
-
-function withoutReadiness({ host, endpoints }: HostList): HostList {
-  return {
-    host,
-    endpoints: endpoints.map((one) =>
-      typeof one === 'string' ? one : { address: one.address, weight: one.weight ?? 1 },
-    ),
   }
 }

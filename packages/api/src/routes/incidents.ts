@@ -102,7 +102,7 @@ export const drainObstacles = () =>
 export const IncidentsBody = named('IncidentsBody', () =>
   z.object({
     incidents: z.array(IncidentBody()).describe('newest first'),
-    notes: z.array(z.string()).optional().describe('sentences on why incidents may be missing'),
+    notes: z.array(z.string()).describe('sentences on why incidents may be missing'),
   }),
 )
 

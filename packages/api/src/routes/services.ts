@@ -26,10 +26,7 @@ const sight = () =>
     reason: z.string(),
     latencyMs: z.number().nullable(),
     beats: z.string().describe('the last ten minutes in steps of 15 s, oldest first: + success, - failure, . no data'),
-    probes: z
-      .string()
-      .optional()
-      .describe('as "beats", but ! for a success after a failed probe in the same step; absent up to version 0.5.0'),
+    probes: z.string().describe('as "beats", but ! for a success after a failed probe in the same step'),
   })
 
 const names = () => ({
@@ -80,9 +77,8 @@ export const ServiceBody = named('ServiceBody', () =>
         site().extend({
           latencyMs: z
             .array(z.number().nullable())
-            .optional()
             .describe(
-              'mean latency of the probes of endpoints that are up, per minute of the last hour, oldest first; null without any. Absent up to version 0.5.0',
+              'mean latency of the probes of endpoints that are up, per minute of the last hour, oldest first; null without any',
             ),
           answersPerSecond: z
             .array(z.number())
@@ -114,7 +110,7 @@ export const FoundBody = named('FoundBody', () =>
         z.object({
           id: z.string(),
           verdict: VerdictBody(),
-          isDown: z.boolean().optional().describe('true also if it is flapping, and down now'),
+          isDown: z.boolean().describe('true also if it is flapping, and down now'),
           isPassive: isPassive(),
         }),
       ),
@@ -133,8 +129,7 @@ export const SERVICE_ROUTES = {
   'GET /api/v1/services': {
     summary: 'List services with their names and sites',
     role: 'read',
-    // Earlier releases took any parameter.
-    input: z.object({ team: teamName.optional().describe('the name of a team: only its services') }),
+    input: z.strictObject({ team: teamName.optional().describe('the name of a team: only its services') }),
     output: ServicesBody,
     errors: [404],
   },

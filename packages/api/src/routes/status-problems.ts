@@ -13,7 +13,7 @@ const About = named('About', () =>
       machine: z.string().optional().describe('a server, agent or store; empty for this server'),
     })
     .describe(
-      'What a problem or note is about. Its messages go to the owners of the services, else to the team, else to the platform. Absent up to version 0.5.0.',
+      'What a problem or note is about. Its messages go to the owners of the services, else to the team, else to the platform.',
     ),
 )
 
@@ -28,7 +28,7 @@ export const problem = () =>
         .string()
         .optional()
         .describe('the team, if the subject is one of its rollouts, receivers or sources, or if its probes are late'),
-      about: About().optional(),
+      about: About(),
       failedShare: share
         .optional()
         .describe('only for requests_failing: that of the worst clients, estimated for new connections from probes'),
@@ -42,7 +42,7 @@ export const note = () =>
     kind: z.string().describe('such as receivers_differ'),
     service: z.string().optional().describe('the service that it is about, if any'),
     team: z.string().optional().describe('the team that it is about, if any'),
-    about: About().optional(),
+    about: About(),
     message: z.string(),
   })
 

@@ -48,7 +48,7 @@ const witness = () =>
       .enum(['voting', 'cut off', 'silent'])
       .describe('"cut off": fails the connectivity test, so not voting; "silent": no heartbeat'),
     version: z.string(),
-    commit: z.string().optional().describe('version 0.1.0 does not report it'),
+    commit: z.string().optional().describe('absent if its entry in the stores has none'),
     heardSecondsAgo: z
       .number()
       .nullable()
@@ -117,7 +117,6 @@ export const ReloadBody = named('ReloadBody', () =>
     changed: z.boolean().describe('whether the revision changed'),
     machineSettings: z
       .array(z.string())
-      .optional()
       .describe('the keys of the machine settings that changed, and the names of changed files of secrets'),
     loadedAt: time,
     restartNeeded: z.array(z.string()),
@@ -167,9 +166,7 @@ const endpointCounts = () =>
         .optional()
         .describe('those that are alive, but passive. They do not count as down; absent if there are none'),
       drained: count,
-      failing: count
-        .optional()
-        .describe('those that are down, that flap and are down now, or that have failed every probe'),
+      failing: count.describe('those that are down, that flap and are down now, or that have failed every probe'),
     })
     .describe('endpoints by health; a drained endpoint also counts under its health')
 
@@ -250,11 +247,11 @@ export const StatusBody = named('StatusBody', () =>
     team: z.string().optional().describe('present if this status is limited to a team'),
     causes: z.array(CauseBody()),
     problems: z.array(problem()).describe('the worst first'),
-    notes: z.array(note()).optional().describe('remarks that are not problems; absent up to version 0.4.0'),
+    notes: z.array(note()).describe('remarks that are not problems'),
     incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
     drainObstacles: drainObstacles().exactOptional(),
     losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
-    views: views().optional().describe('absent without health.views, in events, and up to version 0.3.0'),
+    views: views().optional().describe('absent without health.views, and in events'),
     servers: z.array(KnownServerBody()).describe('all known servers, this one first'),
     agents: z.array(KnownAgentBody()),
     stores: z.array(store()),
@@ -306,7 +303,7 @@ export const SetupBody = named('SetupBody', () =>
   z.object({
     receivers: count.describe('number of entries in "notify"'),
     receiverProblems: z.array(z.string()).describe('why commands, files or services in "notify" cannot be used'),
-    unnotified: z.array(z.string()).optional().describe('services whose outages go to no receiver'),
+    unnotified: z.array(z.string()).describe('services whose outages go to no receiver'),
     siteLosses: z
       .array(
         z.object({
@@ -316,7 +313,6 @@ export const SetupBody = named('SetupBody', () =>
           isCertain: z.boolean(),
         }),
       )
-      .optional()
       .describe('the impact of losing each site, with an entry for each service'),
     nameServers: z
       .array(
@@ -327,7 +323,6 @@ export const SetupBody = named('SetupBody', () =>
           isProxied: z.boolean().optional().describe('true if it also listens for the PROXY protocol'),
         }),
       )
-      .optional()
       .describe('the running servers, with up to 64 addresses that they listen on; none if unknown'),
     isOwnFileValid: z.boolean().describe('whether the configuration on the disk, which a restart needs, has no errors'),
     requiresSignatures: z.boolean().describe('whether only signed entries of the stores count'),
@@ -339,7 +334,6 @@ export const SetupBody = named('SetupBody', () =>
       .describe('the certificate files for the control API, stores and receivers'),
     otherCertificates: z
       .array(z.object({ title: z.string(), expires: time }))
-      .optional()
       .describe('the certificates of stores, agents and checks whose renewal is overdue'),
     tokens: z.array(z.object({ name: z.string(), expires: time })).describe('the tokens that have an end'),
   }),
@@ -377,8 +371,7 @@ export const STATUS_ROUTES = {
   'GET /api/v1/events': {
     summary: 'Stream the status, without endpoints, as server-sent events: after changes, and at least every 2 s',
     role: 'read',
-    // Earlier releases took any parameter.
-    input: z.object({ team }),
+    input: z.strictObject({ team }),
     output: () => z.string(),
     errors: [404],
     type: 'text/event-stream',
@@ -387,8 +380,7 @@ export const STATUS_ROUTES = {
   'POST /api/v1/reload': {
     summary: 'Reload the configuration',
     role: 'administer',
-    // Earlier releases took any body.
-    input: z.object({ allowBrokenChain }),
+    input: z.strictObject({ allowBrokenChain }),
     output: ReloadBody,
     errors: [422],
   },

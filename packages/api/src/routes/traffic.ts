@@ -20,11 +20,7 @@ export const TrafficBody = named('TrafficBody', () =>
         from: time.describe('start of the first step'),
         stepSeconds: z.number(),
         queries: rates(),
-        ownQueries: rates()
-          .optional()
-          .describe(
-            'estimated; the part of "queries" that server.check_name_servers sends. Absent up to version 0.5.0',
-          ),
+        ownQueries: rates().describe('estimated; the part of "queries" that server.check_name_servers sends'),
         sites: z
           .array(z.object({ site: z.string(), answers: rates() }))
           .describe('steered answers that point to the site'),

@@ -4,7 +4,7 @@ import { type Headline, statusHeadline, strandedBy } from './headline.ts'
 
 /** A site with two endpoints. */
 function site(name: string, down = 0, title: string = name): SiteBody {
-  const endpoints = { total: 2, up: 2 - down, flapping: 0, unknown: 0, down, drained: 0 }
+  const endpoints = { total: 2, up: 2 - down, flapping: 0, unknown: 0, down, drained: 0, failing: down }
   return { name, title, country: null, latitude: null, longitude: null, capacity: null, load: null, endpoints }
 }
 
@@ -13,6 +13,7 @@ function answer(status: Partial<StatusBody>): Headline {
     ready: true,
     waitingFor: [],
     problems: [],
+    notes: [],
     overrides: [],
     incidents: [],
     causes: [],
@@ -38,7 +39,7 @@ const neverUp = [{ name: 'api', endpoints: { total: 2, up: 0, unknown: 2 } }] as
 const drain = { target: 'site:fra', action: 'drain', author: 'alice', reason: 'new kernel', expiresAt: null }
 
 function problem(kind: string, subject: string): StatusBody['problems'] {
-  return [{ level: 'error', kind, subject, message: `${subject} is ill`, since: second(0) }]
+  return [{ level: 'error', kind, subject, about: {}, message: `${subject} is ill`, since: second(0) }]
 }
 
 test('a fenced area belongs to the service that its problem names', () => {

@@ -99,9 +99,9 @@ export function stageWords(stage: Stage, incident: IncidentBody, status: SiteFac
 
 export type SiteFacts = Pick<StatusBody, 'sites' | 'causes' | 'team'>
 
-/** Whether a site has endpoints, and all fail now. Servers of 0.3.0 do not count `failing`. */
+/** Whether a site has endpoints, and all fail now. */
 export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
-  return endpoints.unknown !== endpoints.total && (endpoints.failing ?? endpoints.down) === endpoints.total
+  return endpoints.unknown !== endpoints.total && endpoints.failing === endpoints.total
 }
 
 /** Whether the incident is ongoing, and its site is down for all services. */

@@ -69,21 +69,21 @@ export function listLosses(lost: readonly string[]): string {
   return printList(lost, 8, 'or')
 }
 
-/** The losses that can still happen: a site that is lost cannot be lost again. Servers of release b7b9a8c8 send no causes. */
-export function nextLosses({ losses, sites, causes = [] }: StatusBody): StatusBody['losses'] {
+/** The losses that can still happen: a site that is lost cannot be lost again. */
+export function nextLosses({ losses, sites, causes }: StatusBody): StatusBody['losses'] {
   const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isDown).map(({ name }) => name)])
   return losses.filter(({ of }) => !lost.has(of))
 }
 
-type Notes = NonNullable<StatusBody['notes']>
+type Notes = StatusBody['notes']
 
 /** The notes on failing or unreliable addresses in the answers. While there is any, nothing says "all healthy" (A8). */
-export function failingNotes({ notes = [] }: Pick<StatusBody, 'notes'>): Notes {
+export function failingNotes({ notes }: Pick<StatusBody, 'notes'>): Notes {
   return notes.filter(({ kind }) => kind === 'failing_addresses' || kind === 'unreliable' || kind === 'path_broken')
 }
 
 /** The notes that people see. An error about the same service says more. */
-export function shownNotes({ notes = [], problems }: Pick<StatusBody, 'notes' | 'problems'>): Notes {
+export function shownNotes({ notes, problems }: Pick<StatusBody, 'notes' | 'problems'>): Notes {
   const erring = new Set(
     problems.flatMap(({ level, subject, service = subject }) => (level === 'error' ? service : [])),
   )

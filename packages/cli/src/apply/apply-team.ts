@@ -22,7 +22,7 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
     inForce !== undefined &&
     fleet.settled &&
     plan.before.revision === plan.after.revision &&
-    fleet.lost?.length === 0
+    fleet.lost.length === 0
   ) {
     history.advance(inForce)
     if (input.json) printJson({ plan, notApplied: [], rollout: null })
@@ -35,7 +35,7 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
   const request = {
     team,
     files,
-    ...admitPlan(plan, fleet, {}),
+    ...admitPlan(plan, {}),
     allowUnserved,
     keepNames,
     parent: fleet.head,

@@ -31,11 +31,11 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const client = clientOf(input)
   const team = await chooseTeam(client, input)
   if (team !== undefined) return applyTeam(client, input, team)
-  const { file, overrule, keepNames } = input
+  const { file, allowUnserved, overrule, keepNames } = input
   const revision = await advisingTeam(file, () => pack(file))
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
-  const { head, settled, lost = [], rollouts } = fleet
+  const { head, settled, lost, rollouts } = fleet
   const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
   const history = new FolderHistory(fleetFile, fleet)
   progress('planning')
@@ -63,20 +63,25 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
       )
     return ExitCode.done
   }
-  // A server of an earlier release records no origin, and nothing can be pulled from it.
+  // Without a comparison the token may not apply, and the server refuses it below.
   const server = compared === undefined || input.force ? undefined : findServerOf(file, compared)
   if (server !== undefined) refuseUndoing({ ...server, fleetFile, pulled }, fleet)
   else if (!input.force) history.refuseOutdated(plan)
-  const admitted = admitPlan(plan, fleet, input)
+  const admitted = admitPlan(plan, input)
   refuseFailingChecks(plan, input)
   if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
     throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
   }
   await confirm('Apply this to all servers?', input)
-  const origin = compared && originOf(fleetFile)
-  // A server of an earlier release refuses a field that it does not know.
-  const allowed = input.allowUnserved && { allowUnserved: true }
-  const request = { ...revision, ...allowed, ...admitted, parent: head, origin, overrule, keepNames }
+  const request = {
+    ...revision,
+    ...admitted,
+    parent: head,
+    origin: originOf(fleetFile),
+    allowUnserved,
+    overrule,
+    keepNames,
+  }
   const options = { ...input, onDone: history.advance.bind(history) }
   return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { clientOf } from '../client/api-options.ts'
-import { NotFound } from '../client/request-failures.ts'
+import { Forbidden, NotFound } from '../client/request-failures.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { apply } from './apply-verb.ts'
 import { originOf } from './refuse-undoing.ts'
@@ -21,10 +21,10 @@ jest.mock('@windrose/terminal/progress/progress', () => ({
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-apply-'))
 const file = join(folder, 'new.yaml')
-const PLAN = { before: { revision: 'a' }, after: { revision: 'b' }, changed: true, failingChecks: 0 }
+const PLAN = { before: { revision: 'a' }, after: { revision: 'b' }, changed: true, failingChecks: 0, chains: [] }
 const OLD = { id: 'r1', parent: null, kind: 'apply', content: 'c', author: 'ann', reason: '', plan: '', phase: 'done' }
 const NEW = { ...OLD, id: 'r2', parent: 'r1', first: 'fra/ns1', servers: [{ server: 'fra/ns1', state: 'agrees' }] }
-const FLEET = { head: 'r1', settled: true, servers: [], rollouts: [OLD] }
+const FLEET = { head: 'r1', settled: true, lost: [], notes: [], servers: [], rollouts: [OLD] }
 const { isTTY } = process.stdin
 let output = ''
 
@@ -51,7 +51,7 @@ function useServer(before = {}, ending = {}) {
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
   const send = jest.fn().mockResolvedValue(NEW)
   const compare = jest.fn().mockResolvedValue({ differing: [], file: '/nowhere/windrose.yaml', stateDir: '/nowhere' })
-  const plan = jest.fn().mockRejectedValue(new NotFound('no such path: POST /api/v1/rollbacks/plan'))
+  const plan = jest.fn().mockRejectedValue(new NotFound('no files to compare'))
   const post = (key, input) =>
     (key.endsWith('/compare') ? compare : key.endsWith('/plan') ? plan : send.bind(null, key))(input)
   const client = { send, compare, plan, call: (key, input) => (key.startsWith('GET') ? get() : post(key, input)) }
@@ -76,10 +76,10 @@ test.each([
   expect(output.includes('no rollback is needed')).toBe(ending.phase === 'aborted')
 })
 
-test.each([true, false])('apply sends allowUnserved only if the option is given (%s)', async (allowUnserved) => {
+test.each([true, false])('apply sends the value of --allow-unserved (%s)', async (allowUnserved) => {
   const client = useServer()
   await apply({ file, yes: true, allowUnserved })
-  expect('allowUnserved' in client.send.mock.calls[0][1]).toBe(allowUnserved)
+  expect(client.send.mock.calls[0][1].allowUnserved).toBe(allowUnserved)
 })
 
 test.each([
@@ -117,11 +117,10 @@ test('apply names the machine settings that it does not apply, also if there is 
   expect(JSON.stringify(compare.mock.calls) + output).not.toContain('secret')
 })
 
-test('a server of an earlier release gets no origin, and all machine settings are named', async () => {
-  const { compare, send } = useServer()
-  compare.mockRejectedValue(new NotFound('no such route'))
+test('apply names all machine settings if its token may not compare them', async () => {
+  const { compare } = useServer()
+  compare.mockRejectedValue(new Forbidden('no'))
   expect(await apply({ file, yes: true })).toBe(0)
-  expect(send.mock.calls[0][1].origin).toBeUndefined()
   expect(output).toContain("could not be compared with the server's, and are not applied: state_dir")
 })
 
@@ -176,8 +175,7 @@ describe('on a machine whose server is not the one that is asked', () => {
 test('rollback names what it returns to, and refuses what was never applied', async () => {
   const client = useServer()
   expect(await rollback({ yes: true })).toBe(0)
-  expect(client.send.mock.calls[0][1]).toMatchObject({ to: undefined, parent: 'r1' })
-  expect(client.send.mock.calls[0][1]).not.toHaveProperty('running')
+  expect(client.send.mock.calls[0][1]).toMatchObject({ to: undefined, parent: 'r1', running: null })
   useServer()
   await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
   useServer({ head: null })
@@ -208,7 +206,9 @@ test('rollback goes on without a plan, and says what it undoes', async () => {
   const { send } = useServer({ rollouts: [{ ...OLD, plan: 'now signed' }] })
   send.mockResolvedValue({ ...NEW, chains: [{ outcome: 'unknown', message: 'its parent was not asked' }] })
   expect(await rollback({ yes: true })).toBe(0)
-  expect(output).toMatch(/no plan of this rollback: .*earlier release\nit undoes .*\n +now signed\nwarning: its parent/)
+  expect(output).toMatch(
+    /no plan of this rollback: no files to compare\nit undoes .*\n +now signed\nwarning: its parent/,
+  )
   expect(send.mock.calls[0][1]).not.toHaveProperty('plan')
 })
 
@@ -217,13 +217,10 @@ test.each([apply, rollback])('%p breaks a chain of trust only with the option', 
   jest.mocked(askPlan).mockResolvedValue(breaking)
   useServer().plan.mockResolvedValue(breaking)
   await expect(verb({ file, yes: true })).rejects.toThrow('--allow-broken-chain')
-  const { plan, send } = useServer({ guardsChains: true })
+  const { plan, send } = useServer()
   plan.mockResolvedValue(breaking)
   expect(await verb({ file, yes: true, allowBrokenChain: true })).toBe(0)
   expect(send.mock.calls[0][1].allowBrokenChain).toBe(true)
-  const earlier = useServer()
-  expect(await verb({ file, yes: true, allowBrokenChain: true })).toBe(0)
-  expect(earlier.send.mock.calls[0][1]).not.toHaveProperty('allowBrokenChain')
 })
 
 test.each([
@@ -232,7 +229,7 @@ test.each([
 ])('rollback ends a running rollout, and reports servers that are %s', async (state, code, text) => {
   const aborted = { ...NEW, phase: 'aborted', aborted: { by: 'fra/ns1', why: 'ann has ended it' } }
   const after = { ...FLEET, servers: [{ server: 'fra/ns1', state }], rollouts: [aborted, OLD] }
-  const call = jest.fn().mockResolvedValueOnce({ ...FLEET, lost: [], rollouts: [{ ...NEW, phase: 'rest' }, OLD] })
+  const call = jest.fn().mockResolvedValueOnce({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }, OLD] })
   jest.mocked(clientOf).mockReturnValue({ call: call.mockResolvedValueOnce(aborted).mockResolvedValue(after) })
   expect(await rollback({ yes: true })).toBe(code)
   expect(call.mock.calls[1][1]).toMatchObject({ parent: 'r1', running: 'r2' })

@@ -43,7 +43,7 @@ function refusalOf(base, ...rollouts) {
 
 function historyOf(rollouts, more = {}) {
   const head = rollouts.findLast(({ phase }) => phase === 'done')?.id ?? null
-  const fleet = { head, servers: [{ server: 'fra/ns1' }], rollouts: rollouts.toReversed(), plansSince: true }
+  const fleet = { head, servers: [{ server: 'fra/ns1' }], rollouts: rollouts.toReversed() }
   return new FolderHistory(file, { ...fleet, ...more })
 }
 
@@ -109,10 +109,6 @@ describe('a folder that was applied, but not pulled', () => {
   test('in git, it undoes what it likes', () => {
     mkdirSync(join(root, '.git'))
     expect(historyOf([A, rollout(2, 'b')]).findObjection(undoing('r2'))).toBeUndefined()
-  })
-
-  test('it asks a server of an earlier release only for the latest change', () => {
-    expect(historyOf([A, rollout(2, 'b')], { plansSince: undefined }).since).toBeUndefined()
   })
 })
 

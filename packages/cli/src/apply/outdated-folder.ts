@@ -33,7 +33,7 @@ export class FolderHistory {
 
   /** For the request of a plan: the first rollout that the folder may lack. */
   get since(): string | undefined {
-    const isWanted = this.#fleet.plansSince && this.#base?.isPulled === false
+    const isWanted = this.#base?.isPulled === false
     return isWanted ? this.#missed.findLast((one) => !this.#isOwn(one))?.id : undefined
   }
 

@@ -16,7 +16,7 @@ export function ownerView(fleet: RolloutsBody, team: string | undefined): Rollou
     ...fleet,
     head: team === undefined ? ofPlatform : (new Map(Object.entries(heads?.teams ?? {})).get(team) ?? null),
     settled: fleet.settled || isOthersTurn,
-    ...(lost && { lost: lost.filter((id) => own.some((one) => one.id === id)) }),
+    lost: lost.filter((id) => own.some((one) => one.id === id)),
     rollouts: own.map((one) => ({
       ...one,
       content: one.ownContent ?? one.content,

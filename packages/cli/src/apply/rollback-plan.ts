@@ -1,7 +1,6 @@
 import type { PlanBody } from '@windrose/api'
 import { CommandFailure, printNote, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
-import { NotFound } from '../client/request-failures.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
@@ -18,10 +17,7 @@ export async function askRollbackPlan(
     return await client.call('POST /api/v1/rollbacks/plan', { to, overrule }, { timeoutMs: PLAN_MS })
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
-    const isEarlierRelease = error instanceof NotFound && error.message.includes('/rollbacks/plan')
-    printNote(
-      `warning: no plan of this rollback: ${isEarlierRelease ? 'the server is of an earlier release' : error.message}`,
-    )
+    printNote(`warning: no plan of this rollback: ${error.message}`)
     return undefined
   }
 }

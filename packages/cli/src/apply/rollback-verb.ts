@@ -14,7 +14,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const { to, overrule } = input
   const team = await chooseTeam(client, input)
   const fleet = await checkFleet(client, { mayRun: true, team })
-  const { head, lost, rollouts } = fleet
+  const { head, rollouts } = fleet
   const running = rollouts.find(isRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
   if (current === undefined) {
@@ -31,10 +31,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
       `no rollout ${JSON.stringify(target)} was applied: "windrose history --since 7d" lists them`,
     )
   }
-  // An earlier release cannot end a rollout, and always reads the files again.
-  const isEarlierRelease = lost === undefined
-  const rereads =
-    isEarlierRelease || (to === 'files' && rollouts.some((one) => one.id === head && one.content !== null))
+  const rereads = to === 'files' && rollouts.some((one) => one.id === head && one.content !== null)
   const files = `each server's local configuration, as ${rereads ? 'it is now' : 'that server last served it'}`
   const before = team === undefined ? files : `the files that team ${team} had before`
   const back = earlier === undefined ? before : rolloutTitle(earlier)
@@ -48,10 +45,10 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   else if (!isJoined && to === undefined && current.plan !== '') {
     show(['it undoes what was planned as:', ...planLines(current).map((line) => `    ${line}`)].join('\n'))
   }
-  const admitted = admitPlan(plan, fleet, team === undefined ? input : {})
+  const admitted = admitPlan(plan, team === undefined ? input : {})
   await confirm('Roll back all servers?', input)
   const isEnded = running !== undefined && !isJoined
-  const request = { to, parent: head, ...admitted, ...(!isEarlierRelease && { running: running?.id ?? null }) }
+  const request = { to, parent: head, ...admitted, running: running?.id ?? null }
   const options = { ...input, ends: isEnded ? running.id : undefined, hasPlan: plan !== undefined }
   const more = { plan: plan ?? null }
   if (team !== undefined)

@@ -24,7 +24,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const PUT = 'PUT /api/v1/teams/shop/files'
 const DONE = { id: 'r1', team: 'shop', kind: 'apply', first: 'fra/ns1', phase: 'done', servers: [] }
-const BODY = { ...DONE, settled: true, rollouts: [DONE], warnings: [] }
+const BODY = { ...DONE, settled: true, lost: [], notes: [], rollouts: [DONE], warnings: [] }
 const answer = (response) => response.end(JSON.stringify(BODY))
 const drop = (response) => response.destroy()
 const refuse = (detail) => (response) => response.writeHead(503).end(JSON.stringify({ detail }))

@@ -37,7 +37,7 @@ interface Ending {
   readonly ends?: string | undefined
 }
 
-/** The server may have begun just then, and an earlier release does not notice that its caller has gone. */
+/** The server may have begun just then. */
 const CANCELLED = 'cancelled during the compilation; "windrose history" shows whether the rollout had begun'
 const NO_ROLLBACK =
   'no rollback is needed: the servers undo this change themselves, and "windrose rollback" would undo the one before it'
@@ -61,18 +61,16 @@ export async function checkFleet(
 /** What a request carries of the plan and of `--allow-broken-chain`. Throws a CommandFailure if that option is missing. */
 export function admitPlan(
   plan: PlanBody | undefined,
-  { guardsChains }: Pick<RolloutsBody, 'guardsChains'>,
   { allowBrokenChain }: Pick<InputOf<typeof ROLLBACK>, 'allowBrokenChain'>,
 ): { readonly plan?: string; readonly allowBrokenChain?: true } {
-  const broken = plan?.chains?.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? zone : [])) ?? []
+  const broken = plan?.chains.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? zone : [])) ?? []
   if (broken.length > 0 && !allowBrokenChain) {
     const remedy = 'change the DS record first, as the plan says, or add --allow-broken-chain'
     throw new CommandFailure(`nothing has changed: the chain of trust of ${printList(broken)} would break; ${remedy}`)
   }
-  // A server of an earlier release refuses a field that it does not know.
   return {
     ...(plan && { plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }),
-    ...(allowBrokenChain && guardsChains && { allowBrokenChain }),
+    ...(allowBrokenChain && { allowBrokenChain }),
   }
 }
 
@@ -123,7 +121,7 @@ export function runRollout<Key extends StartKey>(
       const { rollout, fleet } = await followRollout(client, begun, signal)
       if (rollout.phase === 'done') printAgreement(rollout)
       warnOfServers(fleet)
-      const notes = fleet.notes?.filter(({ team }) => team === rollout.team) ?? []
+      const notes = fleet.notes.filter(({ team }) => team === rollout.team)
       for (const { message } of notes) printNote(`warning: ${message}`)
       if (rollout.phase === 'done') onDone?.({ ...rollout, content: rollout.ownContent ?? rollout.content })
       if (rollout.kind === 'apply' && rollout.phase === 'aborted' && rollout.id !== ends) printNote(NO_ROLLBACK)

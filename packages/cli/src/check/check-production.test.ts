@@ -1,10 +1,8 @@
 import fc from 'fast-check'
-import { ControlClient } from '../client/control-client.ts'
-import { NotFound } from '../client/request-failures.ts'
 import { GROUPS } from '../verbs/groups.ts'
 import { checkProduction } from './check-production.ts'
 import { applyAcceptances, error, readAcceptances } from './finding.ts'
-import { judgeDelegation, nameServersOf } from './judge-delegation.ts'
+import { judgeDelegation } from './judge-delegation.ts'
 import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
 
 const voter = (vantage: string, state = 'voting') => ({ vantage, state })
@@ -32,6 +30,9 @@ const READY = {
   isOwnFileValid: true,
   requiresSignatures: true,
   unchecked: [],
+  unnotified: [],
+  siteLosses: [],
+  otherCertificates: [],
   certificates: [{ file: 'ns1.crt', expires: IN_30_DAYS }],
   tokens: [{ name: 'ci', expires: IN_30_DAYS }],
   sites: [{ name: 'fra' }],
@@ -45,7 +46,7 @@ function judge(changes: object) {
     ...judgeState(facts),
     ...judgeRedundancy(facts, facts),
     ...judgeSetup(facts, facts),
-    ...judgeDelegation('example.', facts.delegation, nameServersOf(facts, facts)),
+    ...judgeDelegation('example.', facts.delegation, facts.nameServers),
   ]
 }
 
@@ -60,7 +61,11 @@ test.each([
   ['few_places', '2 places', { agents: [voter('sin', 'silent')] }],
   ['few_stores', 'only one store', { stores: [{}] }],
   ['few_stores', 'no store', { stores: [], requiresSignatures: false }],
-  ['loss_not_survived', 'would not survive', { losses: [{ of: 'fra', missing: ['no name server'] }] }],
+  [
+    'loss_not_survived',
+    'would not survive',
+    { siteLosses: [{ of: 'fra', cause: 'dns', text: 'no name server', isCertain: true }] },
+  ],
   ['loss_not_survived', 'may not survive', { losses: [{ of: 'all stores', missing: [], unknown: 'why' }] }],
   ['not_ready', 'stopping', { ready: false, waitingFor: ['stopping'] }],
   ['clock_wrong', 'late', { problems: [{ kind: 'clock_wrong', message: 'late' }] }],
@@ -92,7 +97,6 @@ test.each([
     'loss of ns1.example.',
     { delegation: delegatedTo(IAD), nameServers: listening(['0.0.0.0'], ['10.0.0.1']) },
   ],
-  ['loss_not_survived', 'of fra: the parent', { delegation: delegatedTo(FRA), nameServers: undefined }],
   ['not_delegated', 'no server of this fleet', { delegation: delegatedTo(OTHER) }],
   ['own_file_invalid', 'cannot start again', { isOwnFileValid: false }],
   ['no_check', 'endpoints of web', { unchecked: ['web'] }],
@@ -182,11 +186,6 @@ describe('accepted findings', () => {
   })
 })
 
-test('check --production refuses a file, and a server that cannot show its settings', async () => {
+test('check --production refuses a file', async () => {
   await expect(checkProduction({ file: 'gslb.yaml' })).rejects.toThrow('leave out the file')
-  jest
-    .spyOn(ControlClient.prototype, 'send')
-    .mockResolvedValueOnce({ version: '0.2.0' })
-    .mockRejectedValue(new NotFound('no route'))
-  await expect(checkProduction({ api: 'http://127.0.0.1:1' })).rejects.toThrow('upgrade it first')
 })

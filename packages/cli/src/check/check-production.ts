@@ -3,12 +3,11 @@ import { readName } from '@windrose/dns'
 import { CommandFailure, ExitCode, print, printJson, progress } from '@windrose/terminal'
 import { printableText, printPlainCount } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { NotFound } from '../client/request-failures.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 import { checkServed, type Report, surroundingsOf } from './check-live.ts'
 import { applyAcceptances, readAcceptances } from './finding.ts'
-import { judgeDelegation, nameServersOf } from './judge-delegation.ts'
+import { judgeDelegation } from './judge-delegation.ts'
 import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
 
 /** `windrose check --production`: lists what stands between a running fleet and real traffic. Returns the exit code. */
@@ -19,15 +18,11 @@ export async function checkProduction(input: InputOf<typeof CHECK>): Promise<Exi
   const surroundings = surroundingsOf(input)
   const client = clientOf(input)
   const status = await client.call('GET /api/v1/status', { endpoints: 'off' })
-  const setup = await client.call('GET /api/v1/setup').catch((error: Error) => {
-    throw error instanceof NotFound
-      ? new CommandFailure(`version ${status.version} of the server cannot be checked: upgrade it first`)
-      : error
-  })
+  const setup = await client.call('GET /api/v1/setup')
   const all = [...judgeState(status), ...judgeRedundancy(status, setup), ...judgeSetup(setup, status)]
   for (const { apex } of status.zones) {
     progress(`checking the delegation of ${apex}`)
-    all.push(...judgeDelegation(apex, await askDelegation(apex, surroundings), nameServersOf(setup, status)))
+    all.push(...judgeDelegation(apex, await askDelegation(apex, surroundings), setup.nameServers))
   }
   const { findings, accepted } = applyAcceptances(all, reasons)
   const errors = findings.filter(({ level }) => level === 'error').length

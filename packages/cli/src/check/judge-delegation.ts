@@ -1,10 +1,10 @@
-import type { SetupBody, StatusBody } from '@windrose/api'
+import type { SetupBody } from '@windrose/api'
 import { isPrivateAddress, isWildcard, printAddress, readAddress } from '@windrose/ip'
 import { printFirst } from '@windrose/text'
 import type { Report } from './check-live.ts'
 import { error, type Finding } from './finding.ts'
 
-type NameServer = NonNullable<SetupBody['nameServers']>[number]
+type NameServer = SetupBody['nameServers'][number]
 
 /**
  * The findings of `check --live`, and whether the zone survives the loss of any one place. The status judges that by the servers
@@ -43,15 +43,6 @@ export function* judgeDelegation(
     const message = `${zone} is delegated to ${list}, and it is unknown which servers of this fleet are behind these addresses`
     yield { ...error('delegation', message, 'make sure that they lead to servers at two sites'), level: 'warn' }
   }
-}
-
-/** The running servers. Release bcc11872 knows only the addresses of the one that was asked. */
-export function nameServersOf({ nameServers }: SetupBody, { servers, listen }: StatusBody): readonly NameServer[] {
-  const own = listen.map((address) => address.replace(/^\[|\]?:\d+$/g, ''))
-  return (
-    nameServers ??
-    servers.filter(({ state }) => state !== 'silent').map((one, i) => ({ ...one, addresses: i === 0 ? own : [] }))
-  )
 }
 
 function listensOn({ addresses }: NameServer, address: string): boolean {

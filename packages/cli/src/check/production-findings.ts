@@ -26,10 +26,10 @@ export function* judgeRedundancy(
       `${stores.length}`,
     )
   }
-  for (const { of, cause, text, isCertain } of siteLosses ?? []) yield lossError(of, text, isCertain, `${of}:${cause}`)
+  for (const { of, cause, text, isCertain } of siteLosses) yield lossError(of, text, isCertain, `${of}:${cause}`)
   for (const { of, missing, unknown } of losses) {
-    // Release bcc11872 has the losses of sites only in its status.
-    if (siteLosses !== undefined && sites.some(({ name }) => name === of)) continue
+    // The losses of sites were listed above, with an entry for each service.
+    if (sites.some(({ name }) => name === of)) continue
     for (const text of missing) yield lossError(of, text, true)
     if (unknown !== undefined) yield lossError(of, unknown, false)
   }
@@ -79,7 +79,7 @@ export function* judgeSetup(setup: SetupBody, { now, stores, problems }: StatusB
       'add "notify" to windrose.yaml of each server, and reload',
       '',
     )
-  for (const service of setup.receivers === 0 ? [] : (setup.unnotified ?? [])) {
+  for (const service of setup.receivers === 0 ? [] : setup.unnotified) {
     const hint = 'add it to "services" of a receiver, or add a receiver without "services"'
     yield error('no_receiver', `this server pages nobody when ${service} fails`, hint, service)
   }
@@ -116,7 +116,7 @@ export function* judgeSetup(setup: SetupBody, { now, stores, problems }: StatusB
     else if (leftMs(expires) < SOON_MS)
       yield error('certificate_ends', `certificate ${file} ${ends(expires)}`, 'replace it with a new one')
   }
-  for (const { title, expires } of setup.otherCertificates ?? [])
+  for (const { title, expires } of setup.otherCertificates)
     yield error('certificate_ends', `${title} ${ends(expires)}`, 'replace it with a new one')
   for (const { name, expires } of setup.tokens) {
     if (leftMs(expires) < SOON_MS)

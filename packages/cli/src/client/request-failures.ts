@@ -55,7 +55,7 @@ export function failureOf(
   return new (detail.startsWith(NOT_READY) ? NotReady : CommandFailure)(detail, ExitCode.unreachable)
 }
 
-/** Only the text distinguishes this 503 from those after which a change may go on, also in earlier releases. */
+/** Only the text distinguishes this 503 from those after which a change may go on. */
 const NOT_READY = 'this server is starting or stopping'
 
 export function reasonOf({ code, message }: NodeJS.ErrnoException): string {
@@ -80,9 +80,4 @@ export function explainFailure(error: Error, { protocol, host, hostname }: URL):
   const isHere = hostname === 'localhost' || isLoopback({ address: hostname.replace(/^\[|\]$/g, '') })
   const advice = isHere ? 'start one with "windrose serve"' : 'check that it runs and that its port is open'
   return `no server at ${host} (${reason}): ${advice}, or name another with --api URL`
-}
-
-/** Whether a server has refused a request because its release does not have this field. */
-export function lacksParameter(error: unknown, name: string): boolean {
-  return (error as Error).message.startsWith(`unknown parameter "${name}"`)
 }

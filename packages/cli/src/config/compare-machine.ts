@@ -1,8 +1,8 @@
 import type { Output } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
-import { Forbidden, NotFound } from '../client/request-failures.ts'
+import { Forbidden } from '../client/request-failures.ts'
 
-/** Asks which machine settings differ from the server's. Undefined for an earlier release, and for a token that may plan but not apply. */
+/** Asks which machine settings differ from the server's. Undefined for a token that may plan but not apply. */
 export async function compareMachine(
   client: ControlClient,
   machineSettings: Readonly<Record<string, string>>,
@@ -10,7 +10,7 @@ export async function compareMachine(
   try {
     return await client.call('POST /api/v1/config/compare', { machineSettings }, { isReadOnly: true })
   } catch (error) {
-    if (error instanceof NotFound || error instanceof Forbidden) return undefined
+    if (error instanceof Forbidden) return undefined
     throw error
   }
 }

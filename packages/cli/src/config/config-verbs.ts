@@ -1,12 +1,11 @@
 import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
 import { FLEET_FILE, layOut, textsOf } from '@windrose/provisioning'
-import { CommandFailure, print, printJson, printNote, userName } from '@windrose/terminal'
+import { print, printJson, printNote, userName } from '@windrose/terminal'
 import { printCount } from '@windrose/text'
 import { rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
-import { NotFound } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import type { CONFIG_DISMISS, CONFIG_PULL, CONFIG_SHOW } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -68,15 +67,8 @@ async function askConfig(
   const { rollout } = input
   const [client, options] = [clientOf(input), { needsToken: true, timeoutMs: WHAT_IF_TIMEOUT_MS }]
   const team = await chooseTeam(client, input)
-  try {
-    if (team === undefined) return { team, body: await client.call('GET /api/v1/config', { rollout }, options) }
-    return { team, body: await client.call('GET /api/v1/teams/{team}/files', { team, rollout }, options) }
-  } catch (error) {
-    if (!(error instanceof NotFound && error.message.startsWith('no such path'))) throw error
-    throw new CommandFailure(
-      'this server is of an earlier release, and cannot show its configuration: ask an upgraded one',
-    )
-  }
+  if (team === undefined) return { team, body: await client.call('GET /api/v1/config', { rollout }, options) }
+  return { team, body: await client.call('GET /api/v1/teams/{team}/files', { team, rollout }, options) }
 }
 
 function describeSource(

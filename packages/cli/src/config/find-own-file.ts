@@ -39,7 +39,7 @@ export function findServerOf(file: string, asked?: ServerPaths): LocalServer | u
     try {
       found = match(readFileSync(note, 'utf8').trimEnd(), statSync(note).mtimeMs)
     } catch {
-      // A server of an earlier release leaves no note, and other users cannot read it. Servers of a fleet have the same paths.
+      // Other users cannot read the note. Servers of a fleet have the same paths.
       if (stateDir === asked?.stateDir && hasServer(stateDir)) found = match(asked.file, 0)
     }
     if (found !== undefined) return found

@@ -87,18 +87,9 @@ test('a deploy renews its drain until it ends, and says when its token is about 
   expect((await play(['a'], undefined, { tokenMs: 73_000 })).renewals).toEqual([false, false, false, true, true, true])
 })
 
-test.each([
-  ['it cannot renew its drain', throwing(/renew/, failureOf(503)), 'cannot renew the drain id-a'],
-  ['its server runs 0.5.0', throwing(/renew|check|take-over/, failureOf(404)), 'counts no failed probes'],
-  [
-    'its server runs 0.6.0',
-    (_request, _seconds, input) => {
-      if ('refuseOverload' in input) throw failureOf(400, 'unknown parameter "refuseOverload": expected target, reason')
-    },
-    'refuses no deploy for its load',
-  ],
-])('a deploy goes on if %s, and says so', async (_, differ, text) => {
-  expect(await play(['a'], differ)).toMatchObject({ end: 'done', notes: expect.stringContaining(text) })
+test('a deploy goes on if it cannot renew its drain, and says so', async () => {
+  const notes = expect.stringContaining('cannot renew the drain id-a')
+  expect(await play(['a'], throwing(/renew/, failureOf(503)))).toMatchObject({ end: 'done', notes })
 })
 
 /** The second in which the deploy begins to check its target. Without a linger, that is after 5 s of caches and 20 s of the command. */
@@ -116,15 +107,6 @@ test('a deploy runs its command after the longest linger of its servers, which d
   const without = await checksFrom(['a', 'b'], () => ({}))
   const lingers = { 'a deploys': 20, 'b deploys': 40 }
   expect(await checksFrom(['a', 'b'], (request) => ({ lingerSeconds: lingers[request] }))).toBe(without + 40)
-})
-
-test('a deploy keeps its --linger at a server of 0.6.0', async () => {
-  const refuseUnknown = (_, input) => {
-    const unknown = ['linger', 'refuseOverload'].find((key) => key in input)
-    if (unknown) throw failureOf(400, `unknown parameter "${unknown}": expected target, reason`)
-  }
-  const without = await checksFrom(['a'], refuseUnknown)
-  expect(await checksFrom(['a'], refuseUnknown, { request: { ...REQUEST, linger: '30s' } })).toBe(without + 30)
 })
 
 test('"deploy begin" waits for the linger too', async () => {

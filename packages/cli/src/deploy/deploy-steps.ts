@@ -1,15 +1,7 @@
 import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
 import { type Cancel, maxOf } from '@windrose/system'
-import { CommandFailure, progress } from '@windrose/terminal'
-import {
-  Forbidden,
-  lacksParameter,
-  NotConnected,
-  NotFound,
-  ResponseLost,
-  Unauthorized,
-} from '../client/request-failures.ts'
-import { sendWithLinger } from '../overrides/linger.ts'
+import { progress } from '@windrose/terminal'
+import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
 import { printTimeHere } from '../times.ts'
 import { awaitCaches, awaitHealth, type Healthy } from './follow-drain.ts'
 import { refuseUndrained, warnOfUndrained } from './other-servers.ts'
@@ -81,22 +73,11 @@ export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<
 async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<DeployMadeBody> {
   progress('moving the clients on all servers')
   // Only the response tells which drain to end after Ctrl-C.
-  const send = (wanted: Request): Promise<DeployMadeBody> =>
-    sendWithLinger(wanted, (body) =>
-      client.call('POST /api/v1/deploys', body, { ignoresCtrlC: true, timeoutMs: 30_000 }),
-    )
-  const made = await send(request)
-    .catch((error: Error) => {
-      if (!lacksParameter(error, 'refuseOverload')) throw error
-      note('warning: this server runs 0.6.0 or earlier, which refuses no deploy for its load')
-      const { refuseOverload: _, ...known } = request
-      return send(known)
-    })
+  const made = await client
+    .call('POST /api/v1/deploys', request, { ignoresCtrlC: true, timeoutMs: 30_000 })
     .catch((error: unknown) => {
       if (error instanceof ResponseLost) note('the override may be in force: see "windrose override list"')
-      throw error instanceof NotFound
-        ? new CommandFailure('this server runs a release without deploys: upgrade it')
-        : error
+      throw error
     })
   for (const warning of made.warnings) note(`warning: ${warning}`)
   if (request.dryRun) return made
@@ -156,15 +137,9 @@ async function finish(
 
 async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy): Promise<OverridesClearedBody> {
   const [{ note }, { id, client }] = [pipeline, own]
-  const { cleared: earlier } = await client
-    .call('POST /api/v1/deploys/{id}/take-over', { id }, { ignoresCtrlC: true })
-    .catch((error: unknown) => {
-      // A server of 0.5.0 does not have the route.
-      if (error instanceof NotFound) return { cleared: [] }
-      throw error
-    })
+  const { cleared: earlier } = await client.call('POST /api/v1/deploys/{id}/take-over', { id }, { ignoresCtrlC: true })
   for (const one of earlier) note(`ended the abandoned drain ${one.id} (${one.author}: ${one.reason})`)
-  const ended = await clear(pipeline, own, healthy.authors.get(id))
+  const ended = await clear(pipeline, own)
   for (const warning of ended.warnings) note(`warning: ${warning}`)
   note(`${healthy.summary}, and the drain ${id} has ended`)
   return { ...ended, cleared: [...ended.cleared, ...earlier] }
@@ -188,10 +163,9 @@ function argumentsFor({ id, api }: DrainHandle): string {
   return api === undefined ? id : `${id} --api ${api}`
 }
 
-/** Without its `author`, a server may pass over another caller's drain, for the sake of the `undrain` of 0.4.0. */
-function clear({ user }: Pipeline, { id, client }: DrainHandle, author?: string): Promise<OverridesClearedBody> {
+function clear({ user }: Pipeline, { id, client }: DrainHandle): Promise<OverridesClearedBody> {
   return client
-    .call('DELETE /api/v1/overrides/{target}', { target: id, author, by: user }, { ignoresCtrlC: true })
+    .call('DELETE /api/v1/overrides/{target}', { target: id, by: user }, { ignoresCtrlC: true })
     .catch((error: unknown) => {
       if (!(error instanceof NotFound)) throw error
       throw new NotFound(`the target is healthy, but the drain ${id} had ended already: "windrose history" shows when`)

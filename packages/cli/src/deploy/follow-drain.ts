@@ -1,7 +1,6 @@
 import type { DeployCheckBody } from '@windrose/api'
 import { CommandFailure, ExitCode, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { NotFound } from '../client/request-failures.ts'
 import { printLinger } from '../overrides/linger.ts'
 import { describeObstacles } from '../overrides/obstacles.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
@@ -46,8 +45,6 @@ const ROUNDING_SECONDS = 2
 export interface Healthy {
   /** Such as `web/fra is healthy`. */
   readonly summary: string
-  /** The author of each drain, by its id. */
-  readonly authors: ReadonlyMap<string, string>
   readonly excused: readonly string[]
 }
 
@@ -94,23 +91,11 @@ function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
   const untold = unproven.length === 0 ? [] : [`${printFirst(unproven, 5)}; --timeout leaves no time for more`]
   const excused = distinct([...bodies.flatMap((one) => one.excused), ...untold])
   const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
-  const authors = new Map(bodies.map((one) => [one.override.id, one.override.author]))
-  return { summary: `${override.target} ${state}`, authors, excused }
+  return { summary: `${override.target} ${state}`, excused }
 }
 
-async function check({ signal }: Pipeline, { id, client }: DrainHandle, isFirst: boolean): Promise<DeployCheckBody> {
-  try {
-    return await client.call('POST /api/v1/deploys/{id}/check', { id, isFirst }, { signal, isReadOnly: true })
-  } catch (error) {
-    if (!(error instanceof NotFound)) throw error
-    const drain = await client.call('GET /api/v1/drains/{id}', { id }, { signal })
-    return {
-      ...drain,
-      unproven: [],
-      excused: ['this server runs 0.5.0, which counts no failed probes'],
-      silentSeconds: [],
-    }
-  }
+function check({ signal }: Pipeline, { id, client }: DrainHandle, isFirst: boolean): Promise<DeployCheckBody> {
+  return client.call('POST /api/v1/deploys/{id}/check', { id, isFirst }, { signal, isReadOnly: true })
 }
 
 /** The deploy may restart the name server of its site. Any server of a fleet can follow a drain. */

@@ -1,5 +1,5 @@
 import type { Cancel } from '@windrose/system'
-import { NotFound, Unauthorized } from '../client/request-failures.ts'
+import { Unauthorized } from '../client/request-failures.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
 
 /** Tells the servers that the deploy still runs, until the result is called (T11). A failure does not stop the deploy. */
@@ -21,8 +21,8 @@ export function keepRenewing({ after, note }: Pipeline, { id, client }: DrainHan
     } catch (error) {
       if (ended.signal.aborted) return
       if (!(error instanceof Unauthorized)) client.forgetServer()
-      // A server of 0.5.0 does not have the route, and one failure may be a change of server.
-      if (!(error instanceof NotFound) && ++failures === 2)
+      // One failure may be a change of server.
+      if (++failures === 2)
         note(`warning: cannot renew the drain ${id}, but the deploy goes on: ${(error as Error).message}`)
     }
     if (!ended.signal.aborted) cancel = after(RENEW_MS, renew)

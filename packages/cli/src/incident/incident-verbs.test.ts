@@ -36,9 +36,11 @@ test('the list covers a year, and says who had no healthy address and what may b
 })
 
 test('the list says if it is empty, or cut off', async () => {
-  const { stdout } = await incident('list --since 999999999d', { incidents: [] })
+  const { stdout } = await incident('list --since 999999999d', { incidents: [], notes: [] })
   expect(stdout).toBe('no incident is recorded in the last 999999999d\n')
-  expect((await incident('list', { incidents: Array(1000).fill(incidentAt()) })).stderr).toContain('newest 1,000')
+  expect((await incident('list', { incidents: Array(1000).fill(incidentAt()), notes: [] })).stderr).toContain(
+    'newest 1,000',
+  )
 })
 
 test('the report of 1,000 services is short in a terminal, and whole as Markdown and JSON', async () => {
@@ -67,13 +69,15 @@ test.each([
   expect((await incident(line, report)).stdout.split(shown)).toHaveLength(5)
 })
 
-test.each([
-  ['list', 400, 'unknown parameter "from": expected limit', 'a release without incident reports'],
-  ['show a', 404, 'no such path: GET /api/v1/incidents/a', 'a release without incident reports'],
-  ['show a', 404, 'no incident "a"', 'no incident "a"'],
-])('"incident %s" explains the response %i, %s', async (line, status, detail, message) => {
-  expect(await incident(line, { detail }, status)).toMatchObject({ code: 1, stderr: expect.stringContaining(message) })
-})
+test.each([['show a', 404, 'no incident "a"', 'no incident "a"']])(
+  '"incident %s" explains the response %i, %s',
+  async (line, status, detail, message) => {
+    expect(await incident(line, { detail }, status)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining(message),
+    })
+  },
+)
 
 test.each([
   ['list --since 7', 2, 'add a unit'],
@@ -85,5 +89,5 @@ test.each([
 
 test('the list gives only a lower bound for an incident whose record breaks off', async () => {
   const incidents = [incidentAt('fra', { upAt: second(64), isEndUnknown: true })]
-  expect((await incident('list', { incidents })).stdout).toContain('at least 60 s')
+  expect((await incident('list', { notes: [], incidents })).stdout).toContain('at least 60 s')
 })

@@ -14,10 +14,8 @@ const LISTED_MAX = 1000
 export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promise<void> {
   const { service, team, since } = input
   const from = new Date(Math.max(0, Date.now() - readDurationOption('--since', since))).toISOString()
-  const body = await clientOf(input)
-    .call('GET /api/v1/incidents', { limit: LISTED_MAX, from, service, team })
-    .catch((error: Error) => explainOldServer(error, team === undefined ? undefined : NO_TEAMS))
-  const { incidents, notes = [] } = body
+  const body = await clientOf(input).call('GET /api/v1/incidents', { limit: LISTED_MAX, from, service, team })
+  const { incidents, notes } = body
   if (input.json) printJson(body)
   else if (incidents.length === 0)
     print(
@@ -58,17 +56,7 @@ export async function showIncident(input: InputOf<typeof INCIDENT_SHOW>): Promis
   const { id } = input
   // In a URL, these would lead to another path.
   if (/^\.{0,2}$/.test(id)) throw new CommandFailure(`invalid id "${id}": take one from "windrose incident list"`)
-  const report = await clientOf(input).call('GET /api/v1/incidents/{id}', { id }).catch(explainOldServer)
+  const report = await clientOf(input).call('GET /api/v1/incidents/{id}', { id })
   if (input.json) printJson(report)
   else print(input.markdown ? reportMarkdown(report) : reportText(report))
-}
-
-const NO_REPORTS =
-  'this server runs a release without incident reports: upgrade it, name another with --api, or run "windrose history"'
-const NO_TEAMS = 'this server runs a release without teams: upgrade it, or name another with --api'
-
-/** Version 0.3.0 has neither the route of the report nor the filters of the list. */
-function explainOldServer(error: Error, message: string = NO_REPORTS): never {
-  if (!/^(?:no such path|unknown parameter)/.test(error.message)) throw error
-  throw new CommandFailure(message)
 }

@@ -18,9 +18,10 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   const { user: usual, rules } = userOf(input)
   const user = input.user ?? usual
   const file = input.passwordFile ?? `${user}.password`
-  const passwords = input.passwordFile === undefined ? defaultPasswords(file) : `#${hashOf(obtainPassword(file))}`
   // Each selector is one argument.
-  print(`ACL SETUSER ${user} ${passwords} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`)
+  print(
+    `ACL SETUSER ${user} #${hashOf(obtainPassword(file))} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`,
+  )
   print(`CONFIG SET ${STORE_LIMITS}`)
   print('ACL SAVE')
   print('CONFIG REWRITE')
@@ -32,20 +33,6 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   if (input.agent === undefined) printNote('# For an agent: windrose store acl --agent VANTAGE/NAME')
   else if (input.user === undefined && input.agent.endsWith('/agent'))
     printNote(`# If "windrose init" made this agent, add: --user ${usual.replace(/-agent$/, '')}`)
-}
-
-/**
- * Scripts for release b7b9a8c8 replace the word PASSWORD by their own, and may run in a folder that they cannot write to. The rules
- * after the word remove it again if nobody has replaced it. The word can go when that release is no longer supported.
- */
-function defaultPasswords(file: string): string {
-  const placeholder = `>PASSWORD #${hashOf('PASSWORD')} !${hashOf('PASSWORD')}`
-  try {
-    return `#${hashOf(obtainPassword(file))} ${placeholder}`
-  } catch (error) {
-    printNote(`# warning: the user gets no password: ${(error as Error).message}`)
-    return placeholder
-  }
 }
 
 function hashOf(password: string): string {

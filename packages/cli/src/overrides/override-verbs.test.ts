@@ -1,9 +1,9 @@
 import { CommandFailure, withSurroundings } from '@windrose/terminal'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
-import { NotFound, ResponseLost } from '../client/request-failures.ts'
+import { ResponseLost } from '../client/request-failures.ts'
 import { beginDeploy } from '../deploy/deploy-verbs.ts'
-import { clearOverrides, drain, undrain } from './override-verbs.ts'
+import { drain, undrain } from './override-verbs.ts'
 
 afterEach(() => jest.restoreAllMocks())
 
@@ -113,14 +113,4 @@ test.each([drain, beginDeploy])('after a lost response, %p says that the drain m
   const input = { api: 'http://127.0.0.1:1', target: 'fra', reason: 'why' }
   await expect(withSurroundings(given, () => verb(input))).rejects.toThrow('no answer')
   expect(captured.stderr).toContain('may be in force')
-})
-
-test('override clear fails if the server has passed over the drain', async () => {
-  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({ cleared: [], warnings: [] })
-  await expect(clearOverrides({ api: 'http://127.0.0.1:1', which: 'a' })).rejects.toThrow('nothing was cleared')
-})
-
-test('a deploy asks for an upgrade of a server that lacks its route', async () => {
-  jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new NotFound('no such route'))
-  await expect(beginDeploy({ api: 'http://127.0.0.1:1', target: 'fra', reason: 'why' })).rejects.toThrow('upgrade it')
 })

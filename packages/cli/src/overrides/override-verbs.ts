@@ -1,5 +1,4 @@
 import type {
-  ClientsBody,
   EffectBody,
   Input,
   OverrideBody,
@@ -12,7 +11,7 @@ import { CommandFailure, ExitCode, pause, print, printJson, printNote, progress,
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { NotFound, ResponseLost } from '../client/request-failures.ts'
+import { ResponseLost } from '../client/request-failures.ts'
 import { overrideTable } from '../status/status-tables.ts'
 import { printTime, printTimeHere, readDurationOption, readMoment } from '../times.ts'
 import type {
@@ -25,7 +24,7 @@ import type {
   UNDRAIN,
 } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { printLinger, readLinger, sendWithLinger } from './linger.ts'
+import { printLinger, readLinger } from './linger.ts'
 import { describeObstacles, describeStaying } from './obstacles.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
@@ -69,9 +68,7 @@ export async function setOverride(
   const share = input.share === undefined ? {} : { share: readShareOption(input.share) }
   const request = { ...readRequest(input), action, ...(from && { from: readMoment(from, new Date()) }), ...share }
   const client = clientOf(input)
-  const effect = await sendWithLinger(request, (body) => client.call('POST /api/v1/overrides', body)).catch(
-    noteLostResponse,
-  )
+  const effect = await client.call('POST /api/v1/overrides', request).catch(noteLostResponse)
   const { override, ttlSeconds, lingerSeconds = 0, warnings } = effect
   for (const warning of warnings) printNote(`warning: ${warning}`)
   if (json) printJson(effect)
@@ -141,8 +138,7 @@ async function listObstacles(
     return isWaiting ? describeObstacles(drain, []) : describeStaying(drain.staying)
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
-    // A server of 0.4.0 does not have the route.
-    return error instanceof NotFound ? [] : [`cannot tell whether new connections go elsewhere: ${error.message}`]
+    return [`cannot tell whether new connections go elsewhere: ${error.message}`]
   }
 }
 
@@ -154,15 +150,12 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     progress('computing which clients would move')
     const query = { service, drain }
-    // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
-    // The response need not be partial once that release is no longer supported.
-    const { weighted } = await client
+    // A busy server may refuse: the dry run is complete without the moves.
+    const clients = await client
       .call('GET /api/v1/clients', query, { timeoutMs: PREVIEW_TIMEOUT_MS })
-      .catch((error: Error): Partial<ClientsBody> => {
-        printNote(`no preview for ${service}: ${error.message}`)
-        return {}
-      })
-    if (weighted === undefined) return
+      .catch((error: Error) => printNote(`no preview for ${service}: ${error.message}`))
+    if (clients === undefined) return
+    const { weighted } = clients
     const targets = weighted.moves.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
     print(
       `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
@@ -185,7 +178,7 @@ function printEffect(
 ): void {
   const { startsAt, createdAt, expiresAt } = override
   const isPlanned = startsAt !== createdAt
-  // Earlier releases confirm the start in ISO 8601, and scripts compare it with what they asked for.
+  // The start is in ISO 8601, so that scripts can compare it with what they asked for.
   const from = isPlanned ? ` from ${printTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
   const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
@@ -215,11 +208,6 @@ export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, auth
   const { which, json } = input
   const effect = await client.call('DELETE /api/v1/overrides/{target}', { target: which, by: userName(), author })
   for (const warning of effect.warnings) printNote(`warning: ${warning}`)
-  // For the sake of the `undrain` of 0.4.0, a server may pass over a drain without an error.
-  if (effect.cleared.length === 0)
-    throw new CommandFailure(
-      'nothing was cleared: your team has not made this drain; for a hold, use "windrose failback"',
-    )
   if (json) printJson(effect)
   else printCleared(effect)
 }
@@ -275,10 +263,10 @@ export async function undrain(input: InputOf<typeof UNDRAIN>): Promise<void> {
     throw new CommandFailure(parts.join('; '))
   }
   const effects: OverridesClearedBody[] = []
-  for (const { id, author } of drains) {
-    effects.push(await client.call('DELETE /api/v1/overrides/{target}', { target: id, author, by: userName() }))
+  for (const { id } of drains) {
+    effects.push(await client.call('DELETE /api/v1/overrides/{target}', { target: id, by: userName() }))
   }
-  // Earlier answers warn of the drains that were cleared after them.
+  // The other responses warn of the drains that were cleared after them.
   const last = effects.at(-1)!
   const effect = { ...last, cleared: effects.flatMap(({ cleared }) => cleared), warnings: [...last.warnings, ...notes] }
   for (const warning of effect.warnings) printNote(`warning: ${warning}`)

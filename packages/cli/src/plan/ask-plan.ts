@@ -3,7 +3,7 @@ import type { PlanBody, PlanRequest } from '@windrose/api'
 import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type TeamTexts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
-import { CommandFailure, ExitCode, reportProblems, userName } from '@windrose/terminal'
+import { reportProblems, userName } from '@windrose/terminal'
 import { originOf } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
@@ -61,14 +61,8 @@ async function findMachineChanges(client: ControlClient, file: string): Promise<
   return keys.length === 0 ? [] : ((await compareMachine(client, machineSettings))?.differing ?? keys)
 }
 
-/** A server of an earlier release does not have this route. */
 async function takesRevisions(client: ControlClient): Promise<boolean> {
-  try {
-    return (await client.call('GET /api/v1/rollouts')).unavailable === undefined
-  } catch (error) {
-    if (error instanceof CommandFailure && error.code === ExitCode.refused) return false
-    throw error
-  }
+  return (await client.call('GET /api/v1/rollouts')).unavailable === undefined
 }
 
 async function revisionOf(file: string): Promise<PlanRequest> {

@@ -2,7 +2,17 @@ import { planHeadline } from './plan-headline.ts'
 
 const EMPTY = {
   ...{ changed: true, failingChecks: 0, names: [], checks: [], moves: [], loads: [], losses: [], records: [] },
-  ...{ namesGone: [], leftOut: { names: 0, records: 0, settings: 0 } },
+  ...{
+    comparedAll: true,
+    knowsMoves: true,
+    namesGone: [],
+    zonesGone: [],
+    chains: [],
+    sources: [],
+    shifts: [],
+    orphans: [],
+  },
+  leftOut: { names: 0, namesGone: 0, shifts: 0, orphans: 0, records: 0, settings: 0 },
 }
 const chain = (change, outcome) => ({ chains: [{ zone: 'test.', change, outcome, message: '' }] })
 const removed = (name, type) => ({ name, type, before: ['x'], after: [], isRemoved: true })

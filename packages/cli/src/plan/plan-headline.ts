@@ -3,20 +3,20 @@ import { printAlignedPercent, printCount, printList } from '@windrose/text'
 
 /** The plan in one sentence, the worst first. Many people read nothing else. */
 export function planHeadline(body: PlanBody): string {
-  if (!body.changed) return body.comparedAll === false ? 'No changes in what was compared.' : 'No changes.'
+  if (!body.changed) return body.comparedAll ? 'No changes.' : 'No changes in what was compared.'
   const moves = [movesText(body), ...shiftsText(body)]
   return `Plan: ${[...harms(body), ...doubts(body), ...(body.moves.length > 0 ? moves : moves.reverse())].join('; ')}.`
 }
 
 /** What users notice at once. Each part names the first of its subjects. */
 function harms(body: PlanBody): readonly string[] {
-  const { names, records, leftOut, chains = [], zonesGone = [] } = body
+  const { names, records, leftOut, chains, zonesGone } = body
   const zones = (outcome: string, change?: string): string[] =>
     chains.flatMap((one) => (one.outcome === outcome && (change ?? one.change) === one.change ? one.zone : []))
   const unserved = names.flatMap(({ name, change, clients }) =>
     change === 'unserved' ? `${name}${isOfIpv6(clients) ? ' over IPv6' : ''}` : [],
   )
-  const gone = namesGone(body)
+  const gone = body.namesGone
   const isGone = new Set(gone)
   const added = new Set(names.flatMap(({ name, change }) => (change === 'added' ? name : [])))
   const isSteeredNow = (name: string, type: string): boolean => added.has(name) && /^(A|AAAA|CNAME)$/.test(type)
@@ -41,11 +41,6 @@ function isOfIpv6(clients: readonly string[]): boolean {
   return clients.length > 0 && clients.every((one) => one.includes(' over IPv6'))
 }
 
-/** A server of an earlier release knows this only of steered names. */
-function namesGone({ names, namesGone: gone }: PlanBody): readonly string[] {
-  return gone ?? names.flatMap(({ name, change }) => (change === 'removed' ? name : []))
-}
-
 function withoutAddress({ moves }: PlanBody): readonly string[] {
   const [worst, ...others] = moves
     .map((body) => ({ ...body, lost: body.moves.reduce((sum, { to, share }) => (to === null ? sum + share : sum), 0) }))
@@ -60,7 +55,7 @@ function withoutAddress({ moves }: PlanBody): readonly string[] {
 }
 
 /** What may do harm, or does so at the next failure. */
-function doubts({ failingChecks, checks, losses, loads, orphans = [], sources = [] }: PlanBody): readonly string[] {
+function doubts({ failingChecks, checks, losses, loads, orphans, sources }: PlanBody): readonly string[] {
   const orphaned = (kind: OrphanBody['kind']): number =>
     new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
   const lost = losses.map(({ of }) => of)
@@ -76,7 +71,7 @@ function doubts({ failingChecks, checks, losses, loads, orphans = [], sources = 
   ]
 }
 
-function shiftsText({ shifts = [], leftOut }: PlanBody): readonly string[] {
+function shiftsText({ shifts, leftOut }: PlanBody): readonly string[] {
   const [largest] = shifts
   if (largest === undefined) return []
   const { moved, service, site, isForAll } = largest
@@ -91,7 +86,7 @@ function movesText({ moves, names, knowsMoves }: PlanBody): string {
   const largest = moves.find((one) => one.moves.length === 0 || one.moves.some(({ to }) => to !== null))
   if (largest === undefined) {
     const hasOthers = moves.length > 0 || names.some(({ change }) => change === 'removed')
-    return `no ${hasOthers ? 'other ' : ''}clients ${knowsMoves === false ? 'are known to move' : 'move'} between sites`
+    return `no ${hasOthers ? 'other ' : ''}clients ${knowsMoves ? 'move' : 'are known to move'} between sites`
   }
   const { service, moved, by } = largest
   return moved === 0

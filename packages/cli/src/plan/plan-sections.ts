@@ -41,16 +41,16 @@ export function planSections(body: PlanBody, max: number): readonly PlanSection[
   ]
   const settings = body.settings.map((text): PlanLine => ({ mark: markOf(text), text }))
   const isEstimate = body.moves.some(({ by }) => by !== 'queries')
-  const orphans = (body.orphans ?? []).map(({ message }): PlanLine => ({ mark: '!', text: message }))
+  const orphans = body.orphans.map(({ message }): PlanLine => ({ mark: '!', text: message }))
   return [
-    ...section('Chain of trust', (body.chains ?? []).map(chainLine)),
+    ...section('Chain of trust', body.chains.map(chainLine)),
     ...section('Undone', body.undoes === undefined ? [] : [undoneLine(body.undoes)]),
     ...section('Names', body.names.map(nameLine), body.leftOut.names),
     ...section('Failing checks', failing.map(checkLine)),
-    ...section('Sources', (body.sources ?? []).map(sourceLine)),
+    ...section('Sources', body.sources.map(sourceLine)),
     ...section('Orphans', orphans, body.leftOut.orphans),
     ...section('Moves', body.moves.map(moveLine)),
-    ...section('Moves within sites', (body.shifts ?? []).map(shiftLine), body.leftOut.shifts),
+    ...section('Moves within sites', body.shifts.map(shiftLine), body.leftOut.shifts),
     ...section(
       'Load',
       body.loads.map((load) => loadLine(load, isEstimate)),

@@ -8,7 +8,17 @@ const side = { file: 'a.yaml', revision: '1', verdicts: 'present' } as const
 const EMPTY: PlanBody = {
   ...{ before: side, after: side, notes: [], seconds: 0, changed: false, failingChecks: 0, moved: 0, warnings: [] },
   ...{ names: [], checks: [], moves: [], loads: [], losses: [], records: [], settings: [] },
-  leftOut: { names: 0, records: 0, settings: 0 },
+  ...{
+    comparedAll: true,
+    knowsMoves: true,
+    namesGone: [],
+    zonesGone: [],
+    chains: [],
+    sources: [],
+    shifts: [],
+    orphans: [],
+  },
+  leftOut: { names: 0, namesGone: 0, shifts: 0, orphans: 0, records: 0, settings: 0 },
 }
 const failures = [{ endpoint: 'web/fra/192.0.2.1', reason: 'status 404', isDownNow: false }]
 const FULL: PlanBody = {
@@ -16,6 +26,7 @@ const FULL: PlanBody = {
   changed: true,
   failingChecks: 1,
   moved: 0.25,
+  namesGone: ['old.test.'],
   names: [{ name: 'old.test.', change: 'removed', service: 'web', serviceAfter: null, clients: [] }],
   checks: [
     { check: 'health', passed: 1, failed: 1, notRun: 0, whyNotRun: [], failures },

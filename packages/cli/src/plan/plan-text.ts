@@ -50,7 +50,7 @@ export function problemText({ file, line, column, message, hint }: ProblemBody):
 /** A plan in at most 20 lines of at most 200 characters, without styles or control characters, to keep with a revision. */
 export function planSummary(body: PlanBody): string[] {
   // Every reader of the history sees it, so it only counts the tokens.
-  const orphans = body.orphans?.filter(({ kind }) => kind !== 'token') ?? []
+  const orphans = body.orphans.filter(({ kind }) => kind !== 'token')
   const sections = planSections({ ...body, orphans }, SUMMARY_LINES)
   const lines = sections.flatMap(({ lines: some }) => some.map(({ mark, text }) => `${mark} ${text}`))
   const shown = lines.slice(0, SUMMARY_LINES - 2)

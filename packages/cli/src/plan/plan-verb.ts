@@ -34,7 +34,7 @@ export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
 
 /** Why a plan must stop a pipeline; empty if it may go on. */
 export function planFailures(
-  { failingChecks, moved, changed, chains = [] }: PlanBody,
+  { failingChecks, moved, changed, chains }: PlanBody,
   { failIfMoved = 1, failIfChanged = false }: Partial<InputOf<typeof PLAN>> = {},
 ): readonly string[] {
   return [

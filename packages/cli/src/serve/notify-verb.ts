@@ -1,7 +1,6 @@
 import { CommandFailure, ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
-import { NotFound } from '../client/request-failures.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { NOTIFY_TEST } from '../verbs/start.ts'
 
@@ -17,21 +16,14 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
     )
   const client = clientOf(input)
   const team = heartbeats ? undefined : await chooseTeam(client, input)
-  // Release 0.5.0 refuses the field "heartbeats", even if it is false.
-  const fields = heartbeats ? { heartbeats } : { commands, holdSeconds: hold, receiver }
+  const fields = { commands, holdSeconds: hold, receiver }
   const options = { timeoutMs: hold * 1000 + SENDING_MS }
   const response =
     team === undefined
-      ? client.call('POST /api/v1/notify/test', fields, options)
+      ? client.call('POST /api/v1/notify/test', { ...fields, heartbeats }, options)
       : client.call('POST /api/v1/teams/{team}/notify/test', { team, ...fields }, options)
   const ofTeam = team === undefined ? '' : ` of team ${team}`
-  const { server, receivers } = await response.catch((error: Error) => {
-    if (heartbeats && /unknown.*heartbeats/i.test(error.message))
-      throw new CommandFailure('this server cannot test its heartbeats: upgrade it first')
-    throw error instanceof NotFound && error.message.startsWith('no such path')
-      ? new CommandFailure(`this server cannot test its receivers${ofTeam}: upgrade it first`)
-      : error
-  })
+  const { server, receivers } = await response
   const accepted = receivers.filter(({ result }) => result === 'accepted')
   const ok = accepted.length > 0 && receivers.every(({ result }) => result !== 'failed')
   if (json) printJson({ ok, server, receivers })

@@ -13,7 +13,7 @@ test.each([
     { changed: false, machineSettings: ['notify', 'server.nsid'] },
     'changed: notify, server.nsid; still serving revision r',
   ],
-  [{ changed: true }, 'serving revision r'],
+  [{ changed: true, machineSettings: [] }, 'serving revision r'],
 ])('reload reports %j as "%s"', async (outcome, text) => {
   const write = jest.spyOn(process.stdout, 'write').mockImplementation(() => true)
   await reload({}, { call: async () => ({ ...outcome, revision: 'r', warnings: [], restartNeeded: [] }) })

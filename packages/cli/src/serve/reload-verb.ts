@@ -16,7 +16,7 @@ export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(in
   for (const { file, line, column, message } of outcome.warnings)
     printNote(`${file}:${line}:${column}: warning: ${message}`)
   if (outcome.restartNeeded.length > 0) printNote(`restart needed to apply ${outcome.restartNeeded.join(', ')}`)
-  const { changed, revision, machineSettings = [] } = outcome
+  const { changed, revision, machineSettings } = outcome
   const read = machineSettings.length > 0 ? [`changed: ${machineSettings.join(', ')}`] : []
   if (changed || read.length > 0) print([...read, `${changed ? '' : 'still '}serving revision ${revision}`].join('; '))
   else print(`no change: still serving revision ${revision}`)

@@ -101,8 +101,7 @@ test('notes say what is missing, and that hours are widened to days', async () =
 test.each([
   ['401d', 2, 'use at most 400d'],
   ['30', 2, 'add a unit'],
-  ['400d', 1, 'a release without availability'],
-])('--since %s against an earlier release exits with %i: %s', async (since, code, text) => {
-  const result = await availability(['--since', since], { detail: 'no such path: GET /api/v1/availability' }, 404)
+])('--since %s exits with %i: %s', async (since, code, text) => {
+  const result = await availability(['--since', since], {})
   expect(result).toMatchObject({ code, stderr: expect.stringContaining(text) })
 })

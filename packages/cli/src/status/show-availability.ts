@@ -1,5 +1,5 @@
 import { type AvailabilityBody, availabilityWords, estimateWords, secondsWords } from '@windrose/api'
-import { CommandFailure, numberTable, print, printJson, printNote, table } from '@windrose/terminal'
+import { numberTable, print, printJson, printNote, table } from '@windrose/terminal'
 import { printCount, printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { printTime } from '../times.ts'
@@ -20,19 +20,12 @@ export async function showAvailability(input: InputOf<typeof AVAILABILITY>): Pro
   const [from, to] = [range.from, range.to].map((time) =>
     time === undefined ? undefined : new Date(time).toISOString(),
   )
-  const body = await clientOf(input)
-    .call('GET /api/v1/availability', { from, to, service, team })
-    .catch(explainOldServer)
+  const body = await clientOf(input).call('GET /api/v1/availability', { from, to, service, team })
   if (input.json) printJson(body)
   else print(input.csv ? printCsv(body) : reportText(body))
   for (const note of body.notes.concat(range.note ?? [])) printNote(`note: ${note}`)
   if (body.servicesLeftOut > 0)
     printNote(`note: the list leaves out ${printCount(body.servicesLeftOut, 'service')}; name a service or a --team`)
-}
-
-function explainOldServer(error: Error): never {
-  if (!error.message.startsWith('no such path')) throw error
-  throw new CommandFailure('this server runs a release without availability: upgrade it, or name another with --api')
 }
 
 function reportText(body: AvailabilityBody): string {

@@ -19,6 +19,7 @@ test("the history leaves out another server's load during a rollout, but shows o
   })
   jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({
     incidents: [],
+    sources: [],
     actions: [load('during', ago(295)), load('later', ago(100))],
     rollouts: [{ ...rollout, startedAt: ago(300), endedAt: ago(290) }],
   })

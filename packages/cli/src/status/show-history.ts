@@ -1,5 +1,5 @@
 import { type ActionBody, actionWords, type LoadHistoryBody, type RolloutBody, rolloutOutcome } from '@windrose/api'
-import { CommandFailure, ExitCode, numberTable, paint, print, printJson, table } from '@windrose/terminal'
+import { numberTable, paint, print, printJson, table } from '@windrose/terminal'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
@@ -20,7 +20,7 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
     return
   }
   const query = { from: start, limit: ROWS_MAX }
-  const [{ incidents }, { actions, sources = [] }, { transitions }, rollouts] = await Promise.all([
+  const [{ incidents }, { actions, sources }, { transitions }, rollouts] = await Promise.all([
     client.call('GET /api/v1/incidents', { limit: ROWS_MAX }),
     client.call('GET /api/v1/audit', query),
     verdicts ? client.call('GET /api/v1/transitions', query) : { transitions: [] },
@@ -84,15 +84,10 @@ function changesOf({ id }: RolloutBody, actions: readonly ActionBody[]): readonl
   )
 }
 
-/** The rollouts since `start`. A server of an earlier release refuses the request, and has none. */
+/** The rollouts since `start`. */
 async function askRollouts(client: ControlClient, start: string): Promise<readonly RolloutBody[]> {
-  try {
-    const { rollouts } = await client.call('GET /api/v1/rollouts')
-    return rollouts.filter(({ endedAt }) => endedAt === undefined || endedAt >= start)
-  } catch (error) {
-    if (error instanceof CommandFailure && error.code === ExitCode.refused) return []
-    throw error
-  }
+  const { rollouts } = await client.call('GET /api/v1/rollouts')
+  return rollouts.filter(({ endedAt }) => endedAt === undefined || endedAt >= start)
 }
 
 /** The mean load of each site by hour, newest first; for a site without a capacity its answers a second. */

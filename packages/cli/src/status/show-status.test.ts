@@ -29,6 +29,7 @@ const HEALTHY: StatusBody = {
   waitingFor: [],
   causes: [],
   problems: [],
+  notes: [],
   incidents: [],
   losses: [
     { of: 'fra', missing: [] },
@@ -74,7 +75,7 @@ test('status begins with "all healthy" where nothing is wrong, and with the loss
 
 test('status says that a failover moves only new connections, and warns instead if the site responds with errors', () => {
   const incidents = [incidentAt('fra', { services: [{ service: 'web', moved: null, leftAt: NOW }] })]
-  const site = { name: 'fra', title: 'Frankfurt', load: null, endpoints: { total: 1, up: 0, down: 1 } }
+  const site = { name: 'fra', title: 'Frankfurt', load: null, endpoints: { total: 1, up: 0, down: 1, failing: 1 } }
   const about = (more): readonly string[] =>
     firstLines({ ...HEALTHY, incidents, sites: [{ ...site, ...more }] }).filter((line) => /connect/.test(line))
   expect(about({})).toEqual(['DNS moves only new connections'])
@@ -144,7 +145,7 @@ test('status begins with a lost site, and lists its consequences under it', () =
 
 test.each([
   { causes: [{ level: 'warn', subject: 'fra', message: 'site fra is lost', since: NOW, problems: [] }] },
-  { sites: [{ name: 'fra', load: null, endpoints: { total: 1, up: 0, down: 1 } }] },
+  { sites: [{ name: 'fra', load: null, endpoints: { total: 1, up: 0, down: 1, failing: 1 } }] },
 ])('status does not say that it would survive the loss of a site that is already lost (%#)', (lost) => {
   expect(firstLines({ ...HEALTHY, ...lost }).at(-1)).toBe('survives the loss of all stores')
 })
@@ -255,7 +256,15 @@ test('with a service or --down only such endpoints are asked for and shown', asy
   expect(text).toMatch(/^ENDPOINT +STATUS.*\nweb\/fra\/192.0.2.10 +up .*\n(?:.*\n)+no endpoints down\n/)
 })
 
-const counts = (total, up, drained = 0) => ({ total, up, down: total - up, flapping: 0, unknown: 0, drained })
+const counts = (total, up, drained = 0) => ({
+  total,
+  up,
+  down: total - up,
+  failing: total - up,
+  flapping: 0,
+  unknown: 0,
+  drained,
+})
 const site = (name, endpoints) => ({ name, endpoints, load: null, capacity: null })
 const down = (i) => ({ ...ENDPOINT, id: `web/iad/198.51.100.${i}`, site: 'iad', verdict: 'down' })
 const OUTAGE = {

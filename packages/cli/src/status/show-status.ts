@@ -49,7 +49,7 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
   const lacksActive = status.problems.some(
     (one) =>
       one.kind === 'service_unhealthy' &&
-      status.endpoints.some(({ service, isPassive }) => isPassive && one.about?.services?.includes(service)),
+      status.endpoints.some(({ service, isPassive }) => isPassive && one.about.services?.includes(service)),
   )
   // Scripts rely on the exit code, which is the same as with `--json`.
   const isHealthy = isFiltered

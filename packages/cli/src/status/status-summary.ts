@@ -35,12 +35,9 @@ export function wrongLines(status: StatusBody): readonly string[] {
   return lines
 }
 
-/**
- * Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes: the default can go
- * when that release is no longer supported.
- */
-function problemLines({ causes = [], problems, incidents, sites, team, now }: StatusBody): readonly string[] {
-  const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
+/** Each cause with its consequences below it, then the other problems. */
+function problemLines({ causes, problems, incidents, sites, team, now }: StatusBody): readonly string[] {
+  const line = ({ level, message, since }: Pick<CauseBody, 'level' | 'message' | 'since'>): string =>
     paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
   const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
     ...problems
@@ -58,7 +55,7 @@ function problemLines({ causes = [], problems, incidents, sites, team, now }: St
 }
 
 /** Where the manual has the remedies for what `problemLines` shows. */
-export function remedyLines({ causes = [], problems, incidents }: StatusBody): readonly string[] {
+export function remedyLines({ causes, problems, incidents }: StatusBody): readonly string[] {
   const kinds = [...[...causes, ...problems].map(({ kind }) => kind), ...incidents.map(() => 'site_down')]
   return kinds.length === 0 ? [] : [`what to do: ${seeRemedies(kinds)}`]
 }

@@ -20,13 +20,11 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCod
   progress('simulating all client networks')
   const simulated =
     current === undefined
-      ? withWeights(
-          await fromServer(
-            client,
-            request,
-            (...sent) => client.call('POST /api/v1/simulate', ...sent),
-            'or simulate a file with --current FILE',
-          ),
+      ? await fromServer(
+          client,
+          request,
+          (...sent) => client.call('POST /api/v1/simulate', ...sent),
+          'or simulate a file with --current FILE',
         )
       : await fromConfiguration(() => simulateFromFile(current, request))
   const { demand } = simulated
@@ -36,21 +34,6 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCod
   if (input.json === true) printJson(body)
   else print(simulationText(body))
   return code
-}
-
-/** A server of release b7b9a8c8 counts only networks, and knows no regions. This can go when that release is no longer supported. */
-function withWeights(body: SimulationBody): SimulationBody {
-  const services = body.services.map((service) => {
-    if (service.weighted !== undefined) return service
-    const { ipv4, capacity } = service
-    const countries = service.countries.map((one) => ({
-      ...one,
-      movedWeight: (one.ipv4.units * one.ipv4.moved) / (ipv4.units || 1),
-      regions: [],
-    }))
-    return { ...service, weighted: { by: 'networks' as const, ...ipv4, capacity }, countries }
-  })
-  return { ...body, services }
 }
 
 function requestOf({ service, name, type, kill, drain, set, candidate }: InputOf<typeof SIMULATE>): SimulationRequest {

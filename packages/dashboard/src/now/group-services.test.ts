@@ -10,7 +10,7 @@ function rowsOf(upAtFra: readonly number[], problems = []): readonly string[] {
     ],
   }))
   const services = upAtFra.map((up, i) => ({ name: `s${i}`, policy: [], endpoints: { up: up + 1, total: 3 } }))
-  return groupServices(listed, { services, problems }).map(({ state, members, endpoints, harm }) =>
+  return groupServices(listed, { services, problems, notes: [] }).map(({ state, members, endpoints, harm }) =>
     `${STATES[state]}: ${members.map(({ service }) => service)} ${endpoints.up}/${endpoints.total} ${harm}`.trim(),
   )
 }

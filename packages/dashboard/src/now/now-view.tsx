@@ -60,7 +60,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
   const forced = [...overrides, ...status.planned]
-  const hasProblems = problems.length + (status.notes?.length ?? 0) > 0 || status.config.lastError !== undefined
+  const hasProblems = problems.length + status.notes.length > 0 || status.config.lastError !== undefined
   const headline = statusHeadline(status)
   const staying = connectedClientsIn(status)
   return (

@@ -40,7 +40,18 @@ const RELOAD_FAILED = 'The previous revision is still active. Fix the file, then
 
 type Ranked = ProblemLine & { readonly severity: number }
 
-function lineOf({ level, kind, subject, message, since, about, failedShare }: StatusBody['problems'][number]): Ranked {
+type Problem = StatusBody['problems'][number]
+
+/** A cause has no `about`. */
+function lineOf({
+  level,
+  kind,
+  subject,
+  message,
+  since,
+  about,
+  failedShare,
+}: Omit<Problem, 'about'> & Partial<Problem>): Ranked {
   return {
     key: `${kind} ${subject}`,
     label: level === 'error' ? 'Critical' : 'Warning',

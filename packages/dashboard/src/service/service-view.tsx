@@ -176,7 +176,7 @@ function VantageCell({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
     seen.find(({ verdict }) => verdict !== 'unknown') ??
     seen[0]
   if (worst === undefined) return <small>no data</small>
-  const { verdict, reason, latencyMs, beats, probes = beats } = worst
+  const { verdict, reason, latencyMs, probes } = worst
   return (
     <>
       <Beats beats={probes} />

@@ -92,7 +92,7 @@ test('the heading of the timeline names the last failure, and the change before 
 })
 
 test('the heading of the timeline names a lost site before one that failed later for one service', () => {
-  const sites = [{ name: 'fra', title: 'Frankfurt', endpoints: { total: 2, down: 2 } }]
+  const sites = [{ name: 'fra', title: 'Frankfurt', endpoints: { total: 2, down: 2, failing: 2 } }]
   const incidents = [incidentAt('ams', { downAt: second(28) }), incidentAt()]
   expect(timelineHeadline({ incidents, actions: [] }, 'hour', end, { sites, causes: [] })).toEqual({
     heading: 'Frankfurt went down at 11:12:14.',

@@ -1,6 +1,11 @@
 import { rateTicks, stackRates } from './stack-rates.ts'
 
-const series = { from: '', stepSeconds: 60, sites: [{ site: 'fra', answers: [null, 2, 3.333] }] }
+const series = {
+  from: '',
+  stepSeconds: 60,
+  ownQueries: [null, 0, 0],
+  sites: [{ site: 'fra', answers: [null, 2, 3.333] }],
+}
 
 test('queries that led to no site lie on top of the sites', () => {
   expect(stackRates({ ...series, queries: [null, 5, 3.333] })).toEqual([

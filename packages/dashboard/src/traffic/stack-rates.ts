@@ -24,7 +24,7 @@ export function stackRates({ queries, sites, ownQueries }: TrafficBody['series']
   )
   // The rates are rounded, so a difference of a thousandth is none.
   const rest = queries.map((rate, i) => {
-    const others = (rate ?? 0) - tops[i]! - (ownQueries?.[i] ?? 0)
+    const others = (rate ?? 0) - tops[i]! - (ownQueries[i] ?? 0)
     return rate !== null && others > rate / 1000 ? others : 0
   })
   return rest.some((rate) => rate > 0) ? [...layers, stack(undefined, rest)] : layers

@@ -98,7 +98,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
             {nameOf(layer)} <span class="faint">{queryRate(layer.rates.at(-1)!)}/s</span>
           </span>
         ))}
-        {series.ownQueries?.some(Boolean) && (
+        {series.ownQueries.some(Boolean) && (
           <span class="faint">Without windrose's own checks of its name servers</span>
         )}
         {marks.length > 0 && (

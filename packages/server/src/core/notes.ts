@@ -37,6 +37,6 @@ function collect(lists: ReadonlyMap<NoteKind, List>): readonly Note[] {
   )
 }
 
-export function noteBody({ kind, about, message }: Note): NonNullable<StatusBody['notes']>[number] {
+export function noteBody({ kind, about, message }: Note): StatusBody['notes'][number] {
   return { kind, service: about.services?.[0], team: about.team, about, message }
 }

@@ -108,7 +108,7 @@ export const PlannedRecordsBody = () =>
     type: z.string(),
     before: z.array(z.string()).describe('TTL and data of the records that go'),
     after: z.array(z.string()).describe('TTL and data of the records that come'),
-    isRemoved: z.boolean().optional().describe('no record of this type is left at the name'),
+    isRemoved: z.boolean().describe('no record of this type is left at the name'),
   })
 
 export type OrphanBody = BodyOf<typeof OrphanBody>
@@ -124,23 +124,22 @@ export const PlanBody = () =>
   z.object({
     ...compared(),
     changed: z.boolean().describe('whether anything differs'),
-    comparedAll: z.boolean().optional().describe('false if something could not be compared; the notes say what'),
+    comparedAll: z.boolean().describe('false if something could not be compared; the notes say what'),
     failingChecks: count.describe('failed probes, without those of endpoints that are down already'),
     moved: share.describe("the largest share of one service's clients that moves; 1 if a name is removed or unserved"),
     names: z.array(PlannedNameBody()).describe('steered names, the most dangerous change first'),
-    namesGone: z.array(z.string()).optional().describe('names that lose all records and their service'),
-    zonesGone: z.array(z.string()).optional(),
-    chains: z.array(PlannedChainBody()).optional(),
+    namesGone: z.array(z.string()).describe('names that lose all records and their service'),
+    zonesGone: z.array(z.string()),
+    chains: z.array(PlannedChainBody()),
     checks: z.array(PlannedCheckBody()).describe('most failures first'),
-    sources: z.array(PlannedSourceBody()).optional().describe('failed ones first'),
+    sources: z.array(PlannedSourceBody()).describe('failed ones first'),
     moves: z.array(PlannedMoveBody()).describe('largest first'),
-    shifts: z.array(PlannedShiftBody()).optional().describe('largest first; they do not count for "moved"'),
-    knowsMoves: z.boolean().optional().describe('false if other clients may move too; the notes say why'),
+    shifts: z.array(PlannedShiftBody()).describe('largest first; they do not count for "moved"'),
+    knowsMoves: z.boolean().describe('false if other clients may move too; the notes say why'),
     loads: z.array(PlannedLoadBody()).describe('sites whose load or limit changes; empty without a running server'),
     losses: z.array(PlannedLossBody()).describe('losses that are survived before the change, but not after it'),
     orphans: z
       .array(OrphanBody())
-      .optional()
       .describe('what was set at run time and loses what it names; tokens need the role administer'),
     records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
     settings: z.array(z.string()).describe('each setting that differs, by its path, and each changed file, in words'),
@@ -157,9 +156,9 @@ export const PlanBody = () =>
     leftOut: z
       .object({
         names: count,
-        namesGone: count.optional(),
-        shifts: count.optional(),
-        orphans: count.optional(),
+        namesGone: count,
+        shifts: count,
+        orphans: count,
         records: count,
         settings: count,
       })

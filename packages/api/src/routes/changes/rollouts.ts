@@ -66,20 +66,13 @@ export const RolloutsBody = () =>
       .describe('once a team has applied: the last rollout of each owner that the head contains'),
     lost: z
       .array(z.string())
-      .exactOptional()
       .describe(
         'rollouts that were applied and have lost after a split, until their owner applies again or they are dismissed',
       ),
-    guardsChains: z
-      .boolean()
-      .optional()
-      .describe('this server takes "allowBrokenChain"; earlier releases leave it out'),
-    plansSince: z.boolean().optional().describe('its plans take "since"; earlier releases leave it out'),
-    notes: z.array(note()).optional().describe('on addresses in the answers that most vantages have never reached'),
-    awaitsVantages: z
-      .boolean()
-      .optional()
-      .describe('more notes may come: some vantages have not reported a first probe'),
+    guardsChains: z.literal(true).describe('always true: this server takes "allowBrokenChain"'),
+    plansSince: z.literal(true).describe('always true: its plans take "since"'),
+    notes: z.array(note()).describe('on addresses in the answers that most vantages have never reached'),
+    awaitsVantages: z.boolean().describe('more notes may come: some vantages have not reported a first probe'),
     settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
     servers: z.array(
       z.object({

@@ -41,11 +41,10 @@ export class Admission {
     const { host, fleet } = this.#server
     const isLater = ({ deploy, createdAt, id }: Override): boolean =>
       deploy !== undefined && (createdAt === drain.createdAt ? id > drain.id : createdAt > drain.createdAt)
-    const advice = drain.target.kind === 'team' ? 'if it runs 0.4.0, deploy each pool by itself' : undefined
     for (const endsAt = fleet.clock.now() + CONFIRM_MS; ; await host.clock.sleep(POLL_MS)) {
       const target = readTarget(fleet, drain.target)
       const harm = this.#findHarm(drain, target, inForceAnywhere(fleet), load)
-      const obstacle = harm ?? printUnreached(this.serversWith(drain).servers.missing, advice)
+      const obstacle = harm ?? printUnreached(this.serversWith(drain).servers.missing)
       if (obstacle === undefined) return
       const earlier = fleet.overrides.inForce.filter((one) => !isLater(one))
       const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier, load) !== undefined

@@ -32,9 +32,8 @@ export async function clearOverrides(
   const by = authorOf(caller, asked.by)
   const meant = findMeant(server, asked, caller?.team)
   const refusals = meant.map((one) => findRefusal(served.current.compiled.configuration, caller, one))
-  const isPassedOver = isEarlierUndrain(server, asked, caller, meant[0]!)
-  const cleared = isPassedOver ? [] : meant.filter((_, i) => refusals[i] === undefined)
-  if (cleared.length === 0 && !isPassedOver) throw new ApiError(403, refusals[0]!)
+  const cleared = meant.filter((_, i) => refusals[i] === undefined)
+  if (cleared.length === 0) throw new ApiError(403, refusals[0]!)
   const { affected, ttlSeconds } = predictOverride(fleet, meant)
   const areKept = cleared
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
@@ -74,7 +73,7 @@ function findMeant(
       (one.id === target || names.includes(printOverrideTarget(one.target))) && one.author === (author ?? one.author),
   )
   if (meant.length > 0) return meant
-  // The pipelines of 0.5.0 end the drain of a failed deploy themselves, after a successful second attempt.
+  // A failed deploy prints the command that ends its drain. That command still succeeds after a second attempt has ended the drain.
   const { set } = fleet.overrides
   if (isTakenOver(set, target) && set.made.has(target)) return [set.made.get(target)!]
   const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
@@ -100,33 +99,6 @@ export function findRefusal(
     `"${caller.name}" is limited to the team ${caller.team}; this override belongs to ${printOwner(override)}, so ask ${override.author} to end it: ${describeOverride(override)}`
   )
 }
-
-/**
- * The `undrain` of 0.4.0 clears all drains of a target one by one, and stops at the first refusal. So a hold and another owner's
- * drain are passed over with a warning, before and just after the caller's own. That command sends an id with `by` and no `author`.
- */
-function isEarlierUndrain(
-  { fleet, host }: Server,
-  asked: Asked,
-  caller: Caller | undefined,
-  foreign: Override,
-): boolean {
-  if (caller?.team === undefined || asked.by === '' || asked.target !== foreign.id || foreign.action !== 'drain')
-    return false
-  if (asked.author !== undefined || teamOfAuthor(foreign.author) === caller.team) return false
-  const { inForce, set } = fleet.overrides
-  const ended = [...set.cleared.values()].flatMap(({ id, at }) =>
-    host.clock.wallMs() - at < UNDRAIN_MS ? (set.made.get(id) ?? []) : [],
-  )
-  return [...inForce, ...ended].some(
-    ({ action, author, target }) =>
-      action === 'drain' &&
-      teamOfAuthor(author) === caller.team &&
-      printOverrideTarget(target) === printOverrideTarget(foreign.target),
-  )
-}
-
-const UNDRAIN_MS = 5000
 
 /** Two drains of one site can be in force. After one is cleared, warns that the other remains. */
 function warnOfRemaining({ fleet }: Server, endpoints: readonly string[]): readonly string[] {

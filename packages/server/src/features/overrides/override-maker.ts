@@ -128,7 +128,7 @@ export class OverrideMaker {
     const reached = awaitServers(server, fleet.overrides, ({ made }) => made.has(id))
     const response = Promise.all([described, reached, isKept]).then(([body, servers]) => ({
       ...body,
-      warnings: [...body.warnings, ...warnOfEarlierReleases(server, override, servers.missing), ...warnOfDisk(server)],
+      warnings: [...body.warnings, ...warnOfDisk(server)],
       servers,
     }))
     return { override, response }
@@ -170,24 +170,6 @@ function warnOfPlatform({ fleet }: Server, made: Override, { affected }: Preview
   const met = new Set(affected.endpoints.flatMap(matchOverrides(opposed, teamsIn(fleet.endpointIndex.configuration))))
   const what = made.action === 'up' ? "the platform's override wins" : "this suspends a team's override"
   return [...met].map((one) => `${what}: ${describeOverride(one)} (${one.author})`)
-}
-
-/** Release b7b9a8c8, the one that sends no commit, ignores partial drains. This can go when it can no longer be in a fleet. */
-function warnOfEarlierReleases(
-  { fleet }: Server,
-  { percent, target, deploy }: Override,
-  missing: readonly string[],
-): readonly string[] {
-  // A deploy is refused if a server ignores its target.
-  if (target.kind === 'team' && deploy === undefined && missing.length > 0)
-    return [`if ${printFirst(missing, 5)} runs 0.4.0 or earlier, it ignores this target: name each pool instead`]
-  if (percent === undefined) return []
-  return fleet.peers
-    .filter(({ vantage, name, body }) => body.commit === undefined && missing.includes(`${vantage}/${name}`))
-    .map(
-      ({ vantage, name, body }) =>
-        `server ${vantage}/${name} runs ${body.version}, which ignores a drain with a share: upgrade it`,
-    )
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */

@@ -31,14 +31,11 @@ test("a team ends and replaces its own overrides, and not the platform's", async
   expect(authors()).toEqual(['administrator'])
 })
 
-test("the undrain of 0.4.0 meets no refusal before or after the team's drain, but is refused without one", async () => {
-  const clear = ({ override }) => fixture.send('ci', `DELETE /overrides/${override.id}?by=root`)
-  const first = await set('own', 'shop/fra')
-  expect((await clear(first)).statusCode).toBe(403)
-  jest.spyOn(fixture.server.host.clock, 'wallMs').mockReturnValue(Date.now())
-  for (const one of [first, await set('ci', 'shop/fra'), await set('own', 'shop/fra')])
-    expect((await clear(one)).statusCode).toBe(200)
-  expect(authors()).toEqual(['administrator', 'administrator'])
+test("a team cannot end the platform's drain by its id, even beside its own drain of that pool", async () => {
+  const { override } = await set('own', 'shop/fra')
+  await set('ci', 'shop/fra')
+  expect((await send('ci', `DELETE /overrides/${override.id}?by=root`)).status).toBe(403)
+  expect(authors()).toHaveLength(2)
 })
 
 test('the hold of a pool belongs to the owner of the service', async () => {
@@ -47,10 +44,7 @@ test('the hold of a pool belongs to the owner of the service', async () => {
   })
   const { fleet } = fixture.server
   await fleet.override(drainAfterFall({ service: 'shop', site: 'fra' }, fleet.overrides.set, Date.now()))
-  const [hold] = fixture.server.fleet.overrides.inForce
   await set('ci', 'shop/fra')
-  // This is how the undrain of 0.4.0 asks.
-  expect((await send('ci', `DELETE /overrides/${hold.id}?by=root`)).cleared).toEqual([])
   expect((await send('mailer', 'DELETE /overrides/shop/fra?author=windrose')).status).toBe(403)
   expect((await send('ci', 'DELETE /overrides/shop/fra?author=windrose')).cleared).toHaveLength(1)
 })

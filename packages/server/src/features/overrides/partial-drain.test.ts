@@ -46,7 +46,7 @@ test('a partial drain lifts neither the full drain of another author nor a wider
   expect(kept()).toBe(0.5)
 })
 
-test('a partial drain reaches other servers, in a list that earlier releases do not read', async () => {
+test('a partial drain reaches other servers, in a list of its own', async () => {
   await drain({ share: 0.25 })
   expect(server.fleet.state.overrides).toMatchObject({ made: [], partial: [{ percent: 25 }] })
   const other = await openFixture(CONFIG, { memory, name: 'ns2' })

@@ -22,7 +22,7 @@ export function describeRollouts(
   all: readonly RolloutPeer[],
   unavailable: string | undefined,
   timeMs: number,
-): RolloutsBody {
+): Omit<RolloutsBody, 'notes' | 'awaitsVantages'> {
   const servers = all.map((peer) => {
     const { server, reported } = peer
     const isCurrent =

@@ -126,7 +126,7 @@ export class RolloutDriver {
   }
 
   /** All rollouts and servers, as the control API shows them. */
-  list(): RolloutsBody {
+  list(): Omit<RolloutsBody, 'notes' | 'awaitsVantages'> {
     const { host, id: server } = this.#server
     const { unavailable } = this
     const self = { server, takesPart: unavailable === undefined, isLost: false, reported: this.#ownPart() }

@@ -60,7 +60,6 @@ const PAGE = z.object({
     .refine((url) => /^https?:\/\//.test(url) && URL.canParse(url))
     .nullable()
     .catch(null),
-  // Release bcc11872 does not publish them.
   addresses: z.array(z.string()).catch([]),
   isProxied: z.literal(true).optional().catch(undefined),
 })

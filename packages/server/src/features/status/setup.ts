@@ -19,7 +19,11 @@ export function addSetupRoute(server: Server, dashboards: Dashboards, readEnds: 
   })
 }
 
-async function setupBody({ served, host }: Server, readEnds: ReadEnds, isOwnFileValid: boolean): Promise<SetupBody> {
+async function setupBody(
+  { served, host }: Server,
+  readEnds: ReadEnds,
+  isOwnFileValid: boolean,
+): Promise<Omit<SetupBody, 'siteLosses' | 'nameServers'>> {
   const { configuration } = served.current.compiled
   const { notify, health, endpoints, services } = configuration
   // A name may lead to a service that has checks. The predicted losses say if it does not.
@@ -57,7 +61,7 @@ function listUnnotified(configuration: Configuration): readonly string[] {
 }
 
 /** Unlike the status, it has an entry for each service, so that accepting one hides no other. */
-function listSiteLosses(server: Server): NonNullable<SetupBody['siteLosses']> {
+function listSiteLosses(server: Server): SetupBody['siteLosses'] {
   return listGaps(server).flatMap(({ site, missing, doubts }) =>
     [...missing, ...doubts].flatMap((gap) => {
       const { cause, text, names } = gap

@@ -48,7 +48,7 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
       used.has(cause.subject) ? limitCause(cause, whole, problems, incidents) : [],
     ),
     problems,
-    notes: whole.notes?.filter((note) => concerns(share, note)),
+    notes: whole.notes.filter((note) => concerns(share, note)),
     incidents: incidents.map(printIncident),
     sites,
     losses: listLosses(server, share),

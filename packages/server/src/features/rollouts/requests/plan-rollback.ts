@@ -49,7 +49,7 @@ export function planRollback(ledger: RolloutLedger, request: RollbackRequest): R
       rereads: false,
     }
   }
-  // The command of 0.3.0 knows no owners. It has announced that it undoes `parent`.
+  // A caller that names a team's rollout as `parent` expects that one to be undone, not the platform's last change.
   const seen = ledger.find(({ id }) => id === request.parent)
   if (to === undefined && ending === undefined && seen?.team !== undefined) return refuseTeamsRollout(seen)
   const id = to ?? (head && (ending === undefined ? previousOf(head) : head.id)) ?? 'files'
@@ -64,7 +64,7 @@ export function planRollback(ledger: RolloutLedger, request: RollbackRequest): R
 
 function refuseTeamsRollout({ id, team }: Rollout): Refusal {
   const why = `rollout ${id} belongs to team ${team}, but this request would undo the platform's last change`
-  const remedy = `Upgrade the command, and run "windrose rollback" with or without --team ${team}`
+  const remedy = `Run "windrose rollback" with or without --team ${team}`
   return refuse(409, `${why}; nothing has changed. ${remedy} (in the API: send "heads.platform" as "parent")`)
 }
 
