@@ -379,11 +379,6 @@ export class Fleet {
     if (hasInstructions) await this.save()
   }
 
-  /** Call it when the previous process of a takeover has exited. */
-  outbidPredecessor(): void {
-    this.#replicator.outbidPredecessor()
-  }
-
   /** Resolves when the present state is in the state file, or cannot be written. */
   save(): Promise<void> {
     return this.#saver.save()

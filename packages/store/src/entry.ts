@@ -28,42 +28,39 @@ export interface Beat extends Version, Body {
 export interface EntryPart extends Body {
   readonly incarnation: number
   readonly part: number
+  /** The format in which the body was written. `body` is upgraded already. */
+  readonly bodyFormat: number
 }
+
+/**
+ * Pure functions that take the body of a part from each format to the next, beginning with 1. They get unchecked JSON. A body of a later
+ * format is read as it is, so a new format must stay readable for the program before it. Any other change needs a new FORMAT.
+ */
+export type BodyUpgrades = readonly ((body: unknown) => unknown)[]
+
+/** The format of the entry around the body. */
+export const FORMAT = 1
+/** The reason for refusing an entry that a later release has written. Such an entry is never overwritten. */
+export const NEWER_FORMAT = 'it has a newer format than this version of windrose reads'
 
 /** Reads a beat, or returns a sentence that says why it is not one. `like` are known beats whose body this one may repeat. */
 export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
   return readEntry(json, like, ({ life: incarnation, beat, start, parts, more }, published) => {
     if (!isCount(incarnation) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
+    // A writer may list some of its parts in `more`.
     const listed = [...Object.entries(parts), ...Object.entries(isObject(more) ? more : {})]
     const versions = listed.filter(isPartVersion).slice(0, PARTS_MAX)
     return { incarnation, beat, start, versions: new Map(versions), ...published }
   })
 }
 
-/** The fields of a beat that list the versions of its parts, as JSON without braces. */
-export function printVersions(versions: readonly PartVersion[]): string {
-  const parts = Object.fromEntries(versions.filter(([name]) => isReadByAllReleases(name)))
-  const more = versions.filter(([name]) => !isReadByAllReleases(name))
-  return JSON.stringify({ parts, more: more.length === 0 ? undefined : Object.fromEntries(more) }).slice(1, -1)
-}
-
-/**
- * Release b7b9a8c8 refuses a beat with more than eight names in `parts`. So only its own eight stand there, and all others in
- * `more`, which it ignores. It does not copy those to other stores either. The split is needed while that release may share
- * a fleet with this one.
- */
-export function isReadByAllReleases(part: string): boolean {
-  return FIRST_PARTS.has(part)
-}
-
-const FIRST_PARTS = new Set(['checks', 'detail', 'overrides', 'challenges', 'pushes', 'told', 'page', 'serials'])
-
-type PartVersion = readonly [name: string, version: number]
-
-export function readPart(json: Buffer, like: readonly Body[]): EntryPart | string {
-  return readEntry(json, like, ({ life: incarnation, part }, published) =>
-    isCount(incarnation) && isCount(part) ? { incarnation, part, ...published } : undefined,
-  )
+export function readPart(json: Buffer, like: readonly EntryPart[], upgrades: BodyUpgrades): EntryPart | string {
+  return readEntry(json, like, ({ life: incarnation, part, bodyFormat = 1 }, { body, tail }, same) => {
+    if (!isCount(incarnation) || !isCount(part) || !isCount(bodyFormat) || bodyFormat === 0) return undefined
+    if (same !== undefined && same.bodyFormat !== bodyFormat) return undefined
+    const due = same === undefined ? upgrades.slice(bodyFormat - 1) : []
+    return { incarnation, part, bodyFormat, body: due.reduce((before, upgrade) => upgrade(before), body), tail }
+  })
 }
 
 type Fields = Readonly<Record<string, unknown>>
@@ -72,16 +69,16 @@ type Fields = Readonly<Record<string, unknown>>
  * Most beats repeat the last body of their writer, and most servers want the same targets probed. So a body that is already known
  * is reused, and only the short head is parsed.
  */
-function readEntry<T extends Body>(
+function readEntry<T extends Body, Like extends Body>(
   json: Buffer,
-  like: readonly Body[],
-  read: (fields: Fields, published: Body) => T | undefined,
+  like: readonly Like[],
+  read: (fields: Fields, published: Body, same?: Like) => T | undefined,
 ): T | string {
   const at = json.indexOf(BODY)
   const tail = at < 0 ? undefined : json.subarray(at)
   const same = tail && like.find((one) => one.tail?.equals(tail))
   const head = same && parseFields(`${json.toString('utf8', 0, at)}}`)
-  const known = typeof head === 'object' ? read(head, { body: same!.body, tail }) : undefined
+  const known = typeof head === 'object' ? read(head, { body: same!.body, tail }, same) : undefined
   if (known !== undefined) return known
   const fields = parseFields(json.toString())
   return typeof fields === 'string'
@@ -94,6 +91,7 @@ function parseFields(json: string): Fields | string {
     const fields: unknown = JSON.parse(json)
     if (typeof fields !== 'object' || fields === null) return 'not an object'
     const { format } = fields as { readonly format?: unknown }
+    if (isCount(format) && format > FORMAT) return NEWER_FORMAT
     return format === FORMAT ? (fields as Fields) : `format ${String(format).slice(0, 20)}, not ${FORMAT}`
   } catch {
     return 'not JSON'
@@ -114,6 +112,5 @@ function isCount(value: unknown): value is number {
 
 /** These octets cannot occur inside a JSON string, where quotes are escaped. */
 const BODY = ',"body":'
-const FORMAT = 1
 /** Further parts of a beat are skipped. */
 const PARTS_MAX = 256

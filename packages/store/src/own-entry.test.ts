@@ -107,7 +107,7 @@ describe('a process that finds an entry under its name that it did not write', (
 
   test('ignores garbage under its name', async () => {
     const [a, b] = [start('a'), world.start(ORD)]
-    for (const text of ['', '{', 'null', '[]', '{"format":1}', '{"format":2,"life":1}']) {
+    for (const text of ['', '{', 'null', '[]', '{"format":1}']) {
       for (const memory of world.memories) memory.values.set(AMS, Buffer.from(text))
       await world.beats(2, a, b)
       expect(b.entryOf(AMS)?.body).toEqual({ who: 'a' })
@@ -244,35 +244,7 @@ describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
     expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
   })
 
-  test.each(DISTURBANCES)(
-    'the new process outbids the last write of an earlier release, even if %s',
-    async (_, disturb) => {
-      const remembered = { ...old.replicator.memory(), incarnation: undefined }
-      next = start('next', { remembered, mayWrite: () => owner === 'next' })
-      await world.beats(1, next, old, reader)
-      owner = 'next'
-      await world.beats(1, next, reader)
-      owner = 'old'
-      await world.beats(1, old, reader)
-      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'old' })
-      owner = 'next'
-      next.replicator.outbidPredecessor()
-      disturb()
-      await world.beats(1, next, reader)
-      expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
-    },
-  )
-
-  test('after a takeover from this release, readers do not have to read the parts a second time', async () => {
-    owner = 'next'
-    await world.beats(1, next, reader)
-    const { incarnation } = reader.entryOf(AMS)
-    next.replicator.outbidPredecessor()
-    await world.beats(1, next, reader)
-    expect(reader.entryOf(AMS)).toMatchObject({ incarnation, body: { who: 'next' } })
-  })
-
-  test('it is no conflict if an old process of an earlier release writes once more after the takeover', async () => {
+  test('it is no conflict if the old process writes once more after the takeover', async () => {
     for (owner of ['next', 'old', 'next']) await world.beats(1, next, old, reader)
     expect(reader.entryOf(AMS)?.body).toEqual({ who: 'next' })
     expect([old.problems, next.problems]).toEqual([[], []])

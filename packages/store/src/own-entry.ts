@@ -1,6 +1,15 @@
 import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { type EntryPart, isNewer, printVersions, readBeat, readPart, type Version } from './entry.ts'
+import {
+  type BodyUpgrades,
+  type EntryPart,
+  FORMAT,
+  isNewer,
+  NEWER_FORMAT,
+  readBeat,
+  readPart,
+  type Version,
+} from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { Predecessor } from './predecessor.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
@@ -13,10 +22,18 @@ export interface OwnPlace {
   readonly parts: Map<string, Uint8Array>
   /** The version that another process wrote there under the same name. */
   other: Version | undefined
+  /** The store has an entry of a newer format under this name. */
+  isNewerFormat: boolean
 }
 
 export function newOwnPlace(): OwnPlace {
-  return { written: { incarnation: 0, beat: 0 }, octets: undefined, parts: new Map(), other: undefined }
+  return {
+    written: { incarnation: 0, beat: 0 },
+    octets: undefined,
+    parts: new Map(),
+    other: undefined,
+    isNewerFormat: false,
+  }
 }
 
 /**
@@ -28,6 +45,7 @@ export class OwnEntry {
   readonly #start: number
   readonly #predecessor: Predecessor
   readonly #signer: EntrySigner
+  readonly #upgradesOf: (part: string) => BodyUpgrades
   readonly #parts = new Map<string, { readonly part: number; readonly body: string; octets?: Uint8Array }>()
   #partsSignedAt = Number.NEGATIVE_INFINITY
   #partsSigner: KeyObject | undefined
@@ -39,11 +57,18 @@ export class OwnEntry {
   /** Another process that wrote under this name, and when it was seen. `writes`: how often its entry has grown. */
   #other: (Version & { readonly at: number; readonly writes: number }) | undefined
 
-  constructor(key: string, start: number, predecessor: Predecessor, signer: EntrySigner) {
+  constructor(
+    key: string,
+    start: number,
+    predecessor: Predecessor,
+    signer: EntrySigner,
+    upgradesOf: (part: string) => BodyUpgrades,
+  ) {
     this.#key = key
     this.#start = start
     this.#predecessor = predecessor
     this.#signer = signer
+    this.#upgradesOf = upgradesOf
     // Readers ignore a version below the one that they remember, which the stores may have lost. The start time covers
     // the loss of the state file, and the saved incarnation covers a clock that has gone back.
     this.#incarnation = Math.max(Math.floor(start), predecessor.incarnation + 1)
@@ -91,7 +116,7 @@ export class OwnEntry {
   /** Reads a part that a process of this name wrote; undefined if it is missing or invalid. */
   openPart(name: string, value: ReadValue): EntryPart | undefined {
     const json = value instanceof Uint8Array ? this.#signer.open(`${this.#key}:${name}`, this.#key, value) : ''
-    const part = typeof json === 'string' ? json : readPart(json, [])
+    const part = typeof json === 'string' ? json : readPart(json, [], this.#upgradesOf(name))
     return typeof part === 'string' ? undefined : part
   }
 
@@ -103,9 +128,11 @@ export class OwnEntry {
   /** Checks what a store has under this name. `asked` is what this process had written when the read began. */
   check(place: OwnPlace, asked: Pick<OwnPlace, 'written' | 'octets'>, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
+    place.isNewerFormat = false
     if (octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets))) return
     const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)
     const entry = typeof json === 'string' ? json : readBeat(json, [])
+    place.isNewerFormat = entry === NEWER_FORMAT
     const found = typeof entry === 'string' ? undefined : entry
     const isOwn = found?.start === this.#start
     // The store was emptied or restored, or another process wrote to it: the parts may be lost too.
@@ -129,14 +156,6 @@ export class OwnEntry {
     }
   }
 
-  /**
-   * A release before 0.5.0, which saves no incarnation, writes until it exits. It may have risen one above this process, and
-   * readers may have that version although no store has it any more.
-   */
-  outbidPredecessor(): void {
-    if (this.#predecessor.incarnation === 0) this.#riseAbove(this.#incarnation + 1)
-  }
-
   /** The entries that a store lacks: parts first, then the beat that names them. */
   write(place: OwnPlace, now: number): readonly StoreEntry[] {
     // Parts expire. And after a change of keys, new processes know only the new key.
@@ -146,10 +165,7 @@ export class OwnEntry {
     const entries: StoreEntry[] = []
     for (const [name, part] of this.#parts) {
       const key = `${this.#key}:${name}`
-      part.octets ??= this.#signer.close(
-        key,
-        `{"format":1,"life":${this.#incarnation},"part":${part.part},"body":${part.body}}`,
-      )
+      part.octets ??= this.#signPart(key, part.part, 1 + this.#upgradesOf(name).length, part.body)
       if (place.parts.get(name) === part.octets) continue
       place.parts.set(name, part.octets)
       entries.push([key, part.octets])
@@ -161,11 +177,16 @@ export class OwnEntry {
     return entries
   }
 
+  #signPart(key: string, version: number, bodyFormat: number, body: string): Buffer {
+    const head = `"format":${FORMAT},"life":${this.#incarnation},"part":${version},"bodyFormat":${bodyFormat}`
+    return this.#signer.close(key, `{${head},"body":${body}}`)
+  }
+
   #signBeat(): Buffer {
     this.#beat++
-    const parts = printVersions([...this.#parts].map(([name, { part }]) => [name, part]))
-    const head = `"format":1,"life":${this.#incarnation},"beat":${this.#beat},"start":${this.#start}`
-    return this.#signer.close(this.#key, `{${head},${parts},"body":${this.#body}}`)
+    const parts = JSON.stringify(Object.fromEntries([...this.#parts].map(([name, { part }]) => [name, part])))
+    const head = `"format":${FORMAT},"life":${this.#incarnation},"beat":${this.#beat},"start":${this.#start}`
+    return this.#signer.close(this.#key, `{${head},"parts":${parts},"body":${this.#body}}`)
   }
 
   #riseAbove(incarnation: number): void {

@@ -1,6 +1,6 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { type EntryWriter, readWriterKey } from '@windrose/system'
-import { type Beat, type EntryPart, isNewer, isReadByAllReleases, readBeat, readPart } from './entry.ts'
+import { type Beat, type BodyUpgrades, type EntryPart, isNewer, NEWER_FORMAT, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
@@ -35,6 +35,7 @@ interface LastRead {
   readonly octets: Uint8Array | undefined
   /** Undefined if there is no entry, or no valid one. */
   readonly beat: Beat | undefined
+  readonly isNewerFormat: boolean
   /** Milliseconds of LivedClock. */
   polledAt: number
   readonly changedAt: number
@@ -49,10 +50,7 @@ interface Known extends PeerEntry, Beat {
    * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.
    */
   readonly readAgainAt: Map<string, number>
-  /**
-   * Parts that a store lacked, maybe because release b7b9a8c8 copied the beat without them. They may never arrive while that
-   * release is in the fleet.
-   */
+  /** Parts that a store lacked. They may never arrive: a server copies only the parts that it knows, and a store may deny some. */
   readonly leftBehind: Set<string>
 }
 
@@ -65,6 +63,7 @@ export interface PeerEntriesOptions {
   /** A store that was read within this time, in milliseconds of LivedClock, counts as recently read. */
   readonly recentMs: number
   readonly wants: (part: string) => boolean
+  readonly upgradesOf: (part: string) => BodyUpgrades
   readonly onRefused: (key: string, problem: string) => void
 }
 
@@ -112,8 +111,10 @@ export class PeerEntries {
     // Copy it: the value is a slice of a larger buffer, which would otherwise stay in memory.
     const octets = isKnown ? known.octets : found && Buffer.from(found)
     const like = known === undefined ? [] : [known]
-    const beat = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
-    cache.set(key, { octets, beat, polledAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
+    const read = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
+    const beat = typeof read === 'string' ? undefined : read
+    const missingUntil = before?.missingUntil ?? new Map()
+    cache.set(key, { octets, beat, isNewerFormat: read === NEWER_FORMAT, polledAt: now, changedAt: now, missingUntil })
     if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
     // An entry that is seen for the first time may be old, from a process that is gone.
     const isRecent = before?.beat !== undefined && now - before.polledAt <= this.#options.recentMs
@@ -149,7 +150,7 @@ export class PeerEntries {
     const known = this.#known.get(key)
     if (known === undefined || !this.#lacks(known, name)) return undefined
     known.readAgainAt.delete(name)
-    if (!isReadByAllReleases(name)) known.leftBehind.add(name)
+    known.leftBehind.add(name)
     if (value === undefined) {
       cache.get(key)?.missingUntil.set(name, now + MISSING_MS)
       return undefined
@@ -183,7 +184,7 @@ export class PeerEntries {
       if (only?.includes(key) === false) continue
       const sight = cache.get(key)
       // Writers that reach the store write there within a beat.
-      if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
+      if (sight === undefined || sight.isNewerFormat || now - sight.changedAt < BEAT_MS / 2) continue
       const found = sight.beat
       const isMissing = found === undefined && now - known.receivedAt < CARRY_MS
       // Readers take a change for a sign of life, so the last entry of a silent writer does not replace an older one.
@@ -203,8 +204,11 @@ export class PeerEntries {
       }
       entries.push([key, known.octets])
       if (found === undefined) unknown.push(key)
+      // A part that was left out is copied with a later beat.
+      const copied = [...known.parts].filter(([, part]) => part.incarnation === known.incarnation)
+      const beat = { ...known, versions: new Map(copied.map(([name, { part }]) => [name, part])) }
       // `changedAt` stays, because a copy is no sign that the writer reaches the store.
-      cache.set(key, { ...sight, octets: known.octets, beat: known, polledAt: now, missingUntil: new Map() })
+      cache.set(key, { ...sight, octets: known.octets, beat, polledAt: now, missingUntil: new Map() })
     }
     return { entries, unknown, awaited }
   }
@@ -225,7 +229,11 @@ export class PeerEntries {
         caches.length > 0 && caches.every((cache) => cache.has(key) && cache.get(key)!.octets === undefined)
       if (isGone && now - receivedAt > GONE_MS) this.#known.delete(key)
     }
-    for (const cache of caches) for (const key of cache.keys()) if (!this.#known.has(key)) cache.delete(key)
+    for (const cache of caches) {
+      for (const [key, { isNewerFormat, polledAt }] of cache) {
+        if (!this.#known.has(key) && !(isNewerFormat && now - polledAt < LISTED_MS)) cache.delete(key)
+      }
+    }
   }
 
   /** All entries in the format of the stores, with the parts named in `parts`. */
@@ -328,8 +336,9 @@ export class PeerEntries {
       this.#options.onRefused(partKey, 'there is no room for it')
       return undefined
     }
-    const part = this.#open(partKey, key, octets, (json) => readPart(json, parts))
-    return part && { ...part, octets }
+    const like = [...this.#known.values()].flatMap((known) => known.parts.get(name) ?? [])
+    const part = this.#open(partKey, key, octets, (json) => readPart(json, like, this.#options.upgradesOf(name)))
+    return typeof part === 'string' ? undefined : { ...part, octets }
   }
 
   #octetsOf(key: string, value: ReadValue): Uint8Array | undefined {
@@ -343,12 +352,11 @@ export class PeerEntries {
     writer: string,
     octets: Uint8Array,
     read: (json: Buffer) => T | string,
-  ): T | undefined {
+  ): T | string {
     const json = this.#options.signer.open(key, writer, octets)
     const entry = typeof json === 'string' ? json : read(json)
-    if (typeof entry !== 'string') return entry
-    this.#options.onRefused(key, entry)
-    return undefined
+    if (typeof entry === 'string') this.#options.onRefused(key, entry)
+    return entry
   }
 }
 
@@ -359,6 +367,8 @@ function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
 const WRITERS_MAX = 2000
 /** A writer may be forgotten after this many milliseconds of LivedClock without a new entry. */
 const GONE_MS = 10 * BEAT_MS
+/** An entry that is still in a store is found again within this time, even if its writer is unknown. */
+const LISTED_MS = 120_000
 /** How long after its last write a writer's entry is still copied to a store that does not have it. */
 const CARRY_MS = 3_600_000
 /** How long to wait after a missing part; other stores are read meanwhile. */

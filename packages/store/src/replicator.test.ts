@@ -321,7 +321,7 @@ describe('a quiet agent', () => {
   })
 })
 
-describe('more than eight parts', () => {
+describe('parts that not every process knows', () => {
   const unknown = [...'abcdefghijklmnopqrst'].map((letter) => `later${letter}`)
 
   test('a writer with twenty unknown parts is received, and only its known parts are read', async () => {
@@ -334,19 +334,34 @@ describe('more than eight parts', () => {
     expect(b.problems).toEqual([])
   })
 
-  test('a beat lists only the parts of release b7b9a8c8 where that release counts them', async () => {
-    const a = world.start(AMS)
-    for (const name of [...unknown, 'checks', 'revoked']) a.replicator.publishPart(name, {})
-    await world.beats(1, a)
-    const [octets] = await a.stores[0]!.read([AMS], 10_000)
-    const { parts, more } = JSON.parse(Buffer.from(octets as Uint8Array).toString())
-    expect(parts).toEqual({ checks: 1 })
-    expect(Object.keys(more)).toEqual([...unknown, 'revoked'])
+  test('a beat may list some of its parts in "more"', async () => {
+    const b = world.start(ORD)
+    await b.stores[0]!.write([
+      [`${AMS}:revoked`, Buffer.from('{"format":1,"life":1,"part":1,"body":{"id":7}}')],
+      [AMS, Buffer.from('{"format":1,"life":1,"beat":1,"start":1,"parts":{},"more":{"revoked":1},"body":{}}')],
+    ])
+    await world.beats(1, b)
+    expect(part(b, AMS, 'revoked')).toEqual({ id: 7 })
+  })
+
+  test('a part that could not be read when its beat was copied follows with a later beat', async () => {
+    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    a.reach(0)
+    c.reach(1)
+    a.replicator.publishPart('checks', { list: 'one' })
+    const store = b.stores[0]!
+    const read = store.read.bind(store)
+    store.read = (keys, max) => (keys.includes(`${AMS}:checks`) ? Promise.resolve([undefined]) : read(keys, max))
+    await world.beats(6, a, b, c)
+    expect([isAlive(c, AMS), part(c, AMS, 'checks')]).toEqual([true, undefined])
+    store.read = read
+    await world.beats(10, a, b, c)
+    expect(part(c, AMS, 'checks')).toEqual({ list: 'one' })
   })
 
   test('a part that was left behind by a server that copies entries delays neither other parts nor copying', async () => {
     world = new World(3)
-    // ord reads no "revoked", so it copies the entry of ams without it, as release b7b9a8c8 does.
+    // ord reads no "revoked", so it copies the entry of ams without it.
     const [a, old] = [world.start(AMS), world.start(ORD, { parts: { overrides: PARTS.overrides } })]
     const [c, d] = [world.start(SIN), world.start('server:syd/ns4')]
     a.reach(0)

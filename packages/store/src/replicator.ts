@@ -12,6 +12,7 @@ import {
   within,
   writerKey,
 } from '@windrose/system'
+import { type BodyUpgrades, NEWER_FORMAT } from './entry.ts'
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
 import { PeerEntries, type PeerEntry, type StoreCache } from './peer-entries.ts'
@@ -46,6 +47,8 @@ export interface ReplicatorOptions {
   readonly onProblem: (problem: StoreProblem) => void
   /** The parts that this process knows, by name. It skips all others: a later release may publish them. */
   readonly parts: PartLimits
+  /** By the name of a part. They are applied when it is read, and their number gives the format in which it is written. */
+  readonly upgrades?: Readonly<Record<string, BodyUpgrades>>
 }
 
 export type PartLimits = Readonly<Record<string, { readonly maxOctets: number }>>
@@ -60,8 +63,8 @@ export interface StoreProblem {
 /** State that survives a restart, as plain JSON. */
 export interface ReplicatorMemory {
   readonly start: number
-  /** The next process begins above it. Releases before 0.5.0 did not save it. */
-  readonly incarnation?: number | undefined
+  /** The next process begins above it. */
+  readonly incarnation: number
   /**
    * Entries by key, in the format of the stores. After a restart they let an agent continue with its checks, and older entries
    * are refused.
@@ -85,16 +88,19 @@ export class Replicator {
 
   constructor(options: ReplicatorOptions) {
     const { self, stores, clock, startedAt, remembered, parts, onReceived } = options
-    const { onOwnPart = () => undefined, mayWrite = () => true } = options
+    const { onOwnPart = () => undefined, mayWrite = () => true, upgrades = {} } = options
     this.#options = options
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
     const signer = new EntrySigner(options)
-    this.#own = new OwnEntry(this.#key, startedAt, new Predecessor(remembered?.start, remembered?.incarnation), signer)
+    const upgradesOf = (part: string): BodyUpgrades => (Object.hasOwn(upgrades, part) ? upgrades[part]! : [])
+    const predecessor = new Predecessor(remembered?.start, remembered?.incarnation)
+    this.#own = new OwnEntry(this.#key, startedAt, predecessor, signer, upgradesOf)
     this.#entries = new PeerEntries({
       signer,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
       wants: (part) => Object.hasOwn(parts, part),
+      upgradesOf,
       onRefused: (key, problem) =>
         this.#report({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
@@ -173,14 +179,13 @@ export class Replicator {
     if (count % MINUTE_BEATS === 0) this.#tidy(caches)
     this.#own.renew()
     await Promise.all(this.#sessions.map((session) => session.beat(count)))
+    if (this.#sessions.some(({ isOwnEntryNewer }) => isOwnEntryNewer)) {
+      const message = `${this.#key} is not overwritten, because ${NEWER_FORMAT}: upgrade this machine, or delete that key in the store`
+      this.#report({ event: 'entry_refused', key: this.#key, message })
+    }
     if (!this.isDisplaced) return
     const message = `another process writes as ${this.#key}, so others ignore this one: give it another name`
     this.#report({ event: 'name_in_use', key: this.#key, message })
-  }
-
-  /** Call it when the old process of a takeover has exited. The next beat is then above all that it can have written. */
-  outbidPredecessor(): void {
-    this.#own.outbidPredecessor()
   }
 
   /** State to save for the next start. `parts` are the parts to include: an agent's `checks`. */

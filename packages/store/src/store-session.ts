@@ -91,10 +91,20 @@ export class StoreSession {
     return this.#store.link.up && !this.#isRefusing
   }
 
+  /** Whether the store has an entry of a newer format under this process's name. */
+  get isOwnEntryNewer(): boolean {
+    return this.#place.isNewerFormat
+  }
+
+  /** What such an entry holds is unknown, so the store counts as lost, and not as empty. */
+  get #hasNewerServer(): boolean {
+    return this.isOwnEntryNewer || [...this.cache].some(([key, one]) => one.isNewerFormat && key.startsWith('server:'))
+  }
+
   /** Whether everything in the store was read once, or the store is lost. */
   get isReadOrLost(): boolean {
     const { up, reason } = this.#store.link
-    return this.#isRead || this.#isRefusing || (!up && reason !== CONNECTING)
+    return this.#isRead || this.#isRefusing || (!up && reason !== CONNECTING) || this.#hasNewerServer
   }
 
   /** Writes now, and sends a hint. Does nothing until a beat has made the first write. */
@@ -107,7 +117,7 @@ export class StoreSession {
   /** What a store that answers has not given after SILENCE_MS, it does not have: it was evicted, is invalid or is too large. */
   #noteRead(): void {
     const { entries, clock } = this.#context
-    if (this.#isRead || this.#isReadingParts || this.#answersSince === undefined) return
+    if (this.#isRead || this.#isReadingParts || this.#answersSince === undefined || this.#hasNewerServer) return
     const isLate = clock.monotonicMs() - this.#answersSince >= SILENCE_MS
     this.#isRead = isLate || (this.#isListed && entries.hasServersOf(this.cache))
   }
@@ -167,7 +177,7 @@ export class StoreSession {
 
   async #write(sendsHint: boolean): Promise<void> {
     const { own, mayWrite, clock, key } = this.#context
-    if (!mayWrite()) return
+    if (!mayWrite() || this.isOwnEntryNewer) return
     const written = this.#store.write(own.write(this.#place, clock.monotonicMs()))
     if (sendsHint) this.#store.hint(key)
     // Later beats name the parts that this failed write contained, so write them again.

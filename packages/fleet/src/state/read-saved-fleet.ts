@@ -90,7 +90,7 @@ const SAVED_FLEET = z.object({
   exchange: z
     .object({
       start: z.number().catch(Number.NaN),
-      incarnation: z.int().optional().catch(undefined),
+      incarnation: z.int().catch(0),
       entries: goodFields(z.string()),
     })
     .optional()

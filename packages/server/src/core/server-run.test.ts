@@ -32,7 +32,7 @@ test('a new process writes to the stores once it has told the old one to end, wi
   const during = await startOfWriter()
   void old.lifecycle.leave()
   const oldOwnsEntry = old.lifecycle.ownsEntry
-  run.takeEntry(new Promise(() => undefined))
+  run.takeEntry()
   await old.fleet.beat()
   const after = await startOfWriter()
   await lifecycle.stop()

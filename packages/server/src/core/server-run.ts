@@ -55,13 +55,12 @@ export class ServerRun {
 
   /**
    * Begins to write this server's entry. Call it as soon as the previous process was told to end: that one stops its beats, but
-   * may wait for its disk for longer than the fleet waits for a beat. `exited` resolves when it is gone.
+   * may wait for its disk for longer than the fleet waits for a beat.
    */
-  takeEntry(exited: Promise<void>): void {
+  takeEntry(): void {
     const { lifecycle, fleet } = this.server
     lifecycle.ownsEntry = true
     void fleet.beat()
-    void exited.then(() => fleet.outbidPredecessor())
   }
 
   /**

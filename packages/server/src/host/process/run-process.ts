@@ -104,7 +104,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     const { feedWatchdog } = await supervisor
     await control.listen(held)
     const ended = before.end()
-    run.takeEntry(before.exited)
+    run.takeEntry()
     const last = await ended
     feedWatchdog()
     standBeside()
