@@ -6,9 +6,9 @@ import { addressAt, layoutOf } from './world/layout.ts'
 import { ask } from './world/user.ts'
 
 /** Seconds from a fault until ns2 no longer answers with Amsterdam; undefined if it always does. */
-async function secondsUntilLeft(seed, fault, { forMs = undefined, isOld = false } = {}) {
+async function secondsUntilLeft(seed, fault, { forMs = undefined } = {}) {
   const plain = layoutOf(['ams', 'ord'], { agents: ['nrt'], isSigned: false })
-  const layout = { ...plain, agents: [{ ...plain.agents[0], isOld }], hasDownAfter: true }
+  const layout = { ...plain, hasDownAfter: true }
   const history = beginHistory(seed, layout, 0)
   const pools = Object.fromEntries(layout.sites.map((site) => [site, [1, 2].map((i) => addressAt(layout, site, 0, i))]))
   history.settings.checks.init = INIT_CHECK
@@ -35,11 +35,6 @@ test.each(['dead', 'burn'])(
     for (const seed of SEEDS) expect(await secondsUntilLeft(seed, { kind, at: 'ams' })).toBeLessThanOrEqual(7)
   },
 )
-
-test('two servers leave a dead site as quickly beside an agent that does not know down_after', async () => {
-  for (const seed of SEEDS)
-    expect(await secondsUntilLeft(seed, { kind: 'dead', at: 'ams' }, { isOld: true })).toBeLessThanOrEqual(7)
-})
 
 test('neither a silence of one second nor a lying place moves anybody', async () => {
   for (const seed of SEEDS) {

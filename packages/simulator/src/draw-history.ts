@@ -15,12 +15,10 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
   )
   const alone = drawn.find(({ isAlone }) => isAlone)
   const subjects = drawn.filter((subject) => alone === undefined || subject === alone || subject.share === 1)
-  const drawnLayout = drawLayout(draw.fork('layout'))
   const layout = {
-    ...drawnLayout,
+    ...drawLayout(draw.fork('layout')),
     hasDownAfter: draw.fork('down_after').chance(0.5),
     keepsConnections: draw.fork('keep_connection').chance(0.5),
-    agents: drawnLayout.agents.map((agent) => ({ ...agent, isOld: draw.fork(`old ${agent.name}`).chance(0.4) })),
     ...(subjects.some(({ isSigned }) => isSigned) && { isSigned: true }),
   }
   const history = beginHistory(seed, layout, draw.pick([60_000, 90_000, 150_000]))

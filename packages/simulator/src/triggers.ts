@@ -174,7 +174,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'pool-stays-down': () => ({ ...standbyHistory(3, 0), endMs: 300_000 }),
   'half-of-the-requests-fail': () =>
     withRecovery(
-      withScenes(shareFleet(1, 260_000, ['new', 'old']), [
+      withScenes(shareFleet(1, 260_000, 2), [
         withStandby({ ...DEAD, override: 'up' }, {}),
         { ...withStandby(DEAD), ttlSeconds: 300, isQuiet: true },
         { pools: [[DEAD, {}]], keepsAll: true, isQuiet: true },

@@ -1,5 +1,5 @@
 import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
-import { type Check, hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
+import { hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
 import type { ProberOptions } from '@windrose/server'
 import { OUTSIDE } from '../world/layout.ts'
 import { lossyProbe } from '../world/lossy-probe.ts'
@@ -23,7 +23,7 @@ export function startSimulatedProber(
   }
   // A server's prober runs in a thread, so it never calls back during a call.
   const notify = (): void => void clock.after(0, onStateChange)
-  const prober = startProber(
+  return startProber(
     {
       name,
       vantage: member.site,
@@ -35,22 +35,6 @@ export function startSimulatedProber(
     },
     host,
   )
-  if (member.isOld || member.countsNoProbes) prober.counted = () => undefined
-  if (!member.isOld) return prober
-  const { setTargets, changeTargets } = prober
-  prober.setTargets = (targets, control) => setTargets(targets.map(withoutDownAfter), control)
-  prober.changeTargets = (added, gone) => changeTargets(added.map(withoutDownAfter), gone)
-  return prober
-}
-
-function withoutDownAfter(target: ProbeTarget): ProbeTarget {
-  const {
-    downAfterMs: _ms,
-    keepConnectionMs: _kept,
-    ownTiming: _timing,
-    ...check
-  } = target.check as Check & { readonly ownTiming?: object }
-  return { ...target, check }
 }
 
 type Signal = Parameters<ProberHost['probe']>[2]

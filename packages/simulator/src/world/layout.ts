@@ -6,10 +6,6 @@ export interface Member {
   readonly name: string
   /** One of the sites of its layout, or a place without endpoints. */
   readonly site: string
-  /** An agent that ignores `down_after`, as release 3ca5e60c does. */
-  readonly isOld?: boolean
-  /** An agent whose beat has no counted probes, as in 0.5.0. `isOld` includes this. */
-  readonly countsNoProbes?: boolean
 }
 
 /** What stands where. */
@@ -69,10 +65,7 @@ export function drawLayout(draw: Draw): Layout {
 }
 
 export function printLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
-  const members = [...servers, ...agents, ...stores].map(
-    ({ name, site, isOld, countsNoProbes }) =>
-      `${name} at ${site}${isOld ? ' (ignores down_after)' : ''}${countsNoProbes ? ' (counts no probes)' : ''}`,
-  )
+  const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
   return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`
 }
 

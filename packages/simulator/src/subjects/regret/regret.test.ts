@@ -8,8 +8,7 @@ const sum = (values) => values.reduce((all, one) => all + one, 0)
 
 test.each([
   ['their goals', false, sum(SCENES.map(({ goal }) => goal))],
-  // This is the sum of the means in bench/SIMULATOR.md.
-  ['with version 0.6.0, if half keep their connections', true, 298],
+  ['298 s, if half keep their connections', true, 298],
 ])('users of the first nine scenes together lose no more than %s', async (_, keepsConnections, most) => {
   const watchers = await playScenes(
     1,

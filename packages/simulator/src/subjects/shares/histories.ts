@@ -9,20 +9,17 @@ import { judgeShares, type Observed, resolvedMs } from './judge-shares.ts'
 import { FAILS_AT, repairedAt, type Scene, stage } from './scene.ts'
 import { Users } from './users.ts'
 
-/** An `old` agent sends no counted probes, like one of 0.5.0. */
-export type Agents = readonly ('new' | 'old')[]
-
-/** A fleet with three vantages. Each of `kinds` replaces one server with an agent. The history ends with the repair. */
-export function shareFleet(seed: number, failingMs: number, kinds: Agents = []): History {
+/** A fleet with three vantages. `agentCount` of them have an agent instead of a server. The history ends with the repair. */
+export function shareFleet(seed: number, failingMs: number, agentCount = 0): History {
   const history = initFleet(seed, FAILS_AT - WARM_MS + failingMs)
   const { layout } = history
-  const servers = layout.servers.slice(0, layout.servers.length - kinds.length)
-  const agents = kinds.map(
-    (kind, i): Member => ({
+  const servers = layout.servers.slice(0, layout.servers.length - agentCount)
+  const agents = Array.from(
+    { length: agentCount },
+    (_, i): Member => ({
       role: 'agent',
       name: `agent${i + 1}`,
       site: layout.sites[servers.length + i]!,
-      countsNoProbes: kind === 'old',
     }),
   )
   return { ...history, layout: { ...layout, servers, agents }, endMs: repairedAt(history) }
@@ -47,14 +44,14 @@ export function withScenes(history: History, scenes: readonly Scene[]): History 
 
 /** Lets a history go on until its alert must be resolved. */
 export function withRecovery(history: History): History {
-  return { ...history, endMs: repairedAt(history) + resolvedMs(history.layout) + 10_000 }
+  return { ...history, endMs: repairedAt(history) + resolvedMs() + 10_000 }
 }
 
 /** A9: three services in trouble and three that must stay quiet. Servers may restart meanwhile. */
 export function shareHistory(seed: number): History {
   const draw = new Draw(seed)
-  const agents = draw.pick<Agents>([[], [], [], ['new'], ['old'], ['new', 'old'], ['old', 'old']])
-  const history = shareFleet(seed, draw.pick([600_000, 900_000, 1_500_000]), agents)
+  const agentCount = draw.pick([0, 0, 0, 1, 1, 2, 2])
+  const history = shareFleet(seed, draw.pick([600_000, 900_000, 1_500_000]), agentCount)
   const drawTtl = (): number | undefined => draw.pick([undefined, undefined, 60, 300])
   const scenes = draw.some(Object.keys(QUIET_PLOTS), 3).flatMap((plot): Scene[] => [
     {

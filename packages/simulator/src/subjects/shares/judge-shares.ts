@@ -2,7 +2,6 @@ import type { StatusBody } from '@windrose/api'
 import { type History, printTime } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
-import type { Layout } from '../../world/layout.ts'
 import type { World } from '../../world/world.ts'
 import { statusOf } from '../health/truth.ts'
 import { type Notice, namesService, noticesOf, openPages, RANK_MS } from '../notices/notice.ts'
@@ -32,7 +31,7 @@ export function judgeShares(history: History, services: readonly Observed[]): vo
       if (status !== undefined) problems.set(server, status.problems)
     }
     for (const judge of judges) judge.judge(world, problems)
-    if (now < repairedAt(history) + resolvedMs(world.layout)) return
+    if (now < repairedAt(history) + resolvedMs()) return
     const open = openPages(world).findLast(({ kind }) => kind === KIND)
     world.rule('A9 resolved', brokenBy(open && `all is repaired, but nobody has ended "${open.text}"`))
   })
@@ -78,7 +77,7 @@ class ShareJudge {
       if (errors.some(({ kind }) => kind === KIND || kind === 'answers_failing')) this.#errorAt.set(server, now)
       const flaw = errors.some(({ kind }) => kind === KIND) && `${server.name} has the error ${KIND} for ${name}`
       if (isQuiet) world.rule('A9 quiet', brokenBy(flaw))
-      else if (now >= this.#repairedAt + endedMs(world.layout, this.#service.intervalMs))
+      else if (now >= this.#repairedAt + endedMs(this.#service.intervalMs))
         world.rule('A9 ends', brokenBy(flaw && `${flaw}, long after the repair`))
     }
     this.#standing = this.#standing.filter(
@@ -137,14 +136,14 @@ export function tellsOfErrors(notice: Notice, name: string): boolean {
   return [KIND, 'answers_failing', 'pool_unreliable'].includes(kind) && namesService(notice, name)
 }
 
-/** The error is gone so long after the repair. A vantage of 0.5.0 counts by its score, which takes minutes to show a repair. */
-function endedMs({ agents }: Layout, intervalMs: number): number {
-  return ENDED_MS + CALM_PROBES * intervalMs + (agents.some(({ countsNoProbes }) => countsNoProbes) ? OLD_SCORE_MS : 0)
+/** The error is gone so long after the repair. */
+function endedMs(intervalMs: number): number {
+  return ENDED_MS + CALM_PROBES * intervalMs
 }
 
 /** The alert is resolved so long after the repair, even by the last server. No scene with a slower check pages. */
-export function resolvedMs(layout: Layout): number {
-  return endedMs(layout, CHECKS.default.intervalMs) + 2 * RANK_MS
+export function resolvedMs(): number {
+  return endedMs(CHECKS.default.intervalMs) + 2 * RANK_MS
 }
 
 /** `12.5 %`. */
@@ -169,5 +168,4 @@ const CAUSE_MS = 600_000
 const START_MS = 45_000
 const ENDED_MS = 180_000
 const CALM_PROBES = 36
-const OLD_SCORE_MS = 300_000
 const EVERY_MS = 10_000

@@ -29,9 +29,9 @@ test('the true share follows caches, weights and shuffled answers, and ignores a
 })
 
 test.each([
-  ['three servers', []],
-  ['one vantage of 0.5.0', ['old']],
-  ['two vantages of 0.5.0', ['old', 'old']],
+  ['three servers', 0],
+  ['two servers and an agent', 1],
+  ['one server and two agents', 2],
 ])('with %s, each written scene that keeps failing 12 percent is paged', async (_, agents) => {
   const history = shareFleet(1, 900_000, agents)
   // With the check of init, the clients would leave most of these machines.
