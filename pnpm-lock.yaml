@@ -371,6 +371,9 @@ importers:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering

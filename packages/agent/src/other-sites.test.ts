@@ -47,7 +47,7 @@ test('the connectivity test probes the endpoint that has responded last, at thre
 
 test.each([
   ['is at its own site', { site: 'fra' }],
-  ['an older server has published without a site', { site: undefined }],
+  ['has no site', { site: undefined }],
   ['was silent at its last probe', { kind: 'silent' }],
   ['has a host name', { address: 'lb.internal', family: 'name' }],
   ['a command checks', { check: { type: 'command' } }],

@@ -4,7 +4,6 @@ import {
   type EarlyScores,
   earlyScoreOf,
   findPredecessors,
-  fromPublishedTarget,
   type ProbeResult,
   type ProbeTarget,
   type SampleCounts,
@@ -280,7 +279,7 @@ export function startProber(
 
   return {
     setTargets: (all, control) => {
-      const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
+      const probed = all.filter(({ check }) => check.type !== 'push')
       const ofEndpoints = probed.filter(isOfEndpoint)
       for (const [id, earlier] of findPredecessors([...targets.values()], ofEndpoints)) {
         reporter.inherit(id, earlier)
@@ -297,7 +296,7 @@ export function startProber(
       void askControls()
     },
     changeTargets: (all, gone) => {
-      const added = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
+      const added = all.filter(({ check }) => check.type !== 'push')
       for (const id of gone) {
         targets.delete(id)
         forget(id)

@@ -325,14 +325,11 @@ export interface ReporterMemory {
   readonly seenUp: readonly string[]
   /** Control targets that have ever answered. */
   readonly control: readonly string[]
-  /** Hash of the list of targets, and their packed states. */
+  /** The targets that are down, by id: sources may change the list at any time. */
+  readonly down?: readonly string[] | undefined
+  /** Hash of the list of targets, and their packed states. They count if `down` is missing and the list is still the same. */
   readonly list: string
   readonly words: string
-  /**
-   * The targets that are down, by id: sources may change the list at any time. Optional until upgrades from release b7b9a8c8
-   * end, because that release hands over only `words`.
-   */
-  readonly down?: readonly string[] | undefined
 }
 
 export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind'>

@@ -79,7 +79,6 @@ export const PROBLEMS = {
   source_failing: { ...TICKET, remedy: 'Fix the source. Its last list of endpoints is still in use.' },
   outside_networks: { ...TICKET, remedy: "Use addresses in the team's networks, or ask the platform to grant more." },
   host_left_out: { ...TICKET, remedy: 'Remove the name from the zone, or from the source that lists it.' },
-  server_lacks_endpoints: { ...TICKET, remedy: 'Upgrade that server.' },
   endpoints_unconfirmed: {
     ...PAGE,
     groupBy: 'subject',

@@ -61,11 +61,8 @@ export class AuxiliaryTargets {
   }
 
   #agentResult(key: string, id: string): boolean | undefined {
-    const votes = this.#peers.keyedVotes(key)
-    const state = votes?.state(id) ?? TargetState.none
-    if (state !== TargetState.none) return state === TargetState.up
-    // An agent of version 0.4.0 has no state for an address that it has never reached.
-    return votes?.detail(id)?.hasFailed ? false : undefined
+    const state = this.#peers.keyedVotes(key)?.state(id) ?? TargetState.none
+    return state === TargetState.none ? undefined : state === TargetState.up
   }
 
   #publish(): void {

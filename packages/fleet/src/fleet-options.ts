@@ -22,9 +22,9 @@ export interface SavedFleet extends SavedInstructions, SavedRecords {
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
   readonly roster: SavedRoster
-  /** When a process that had read the stores last saved the state, in epoch milliseconds. Release 0.5.0 does not save it. */
+  /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt: number | undefined
-  /** Only until the server has heard its fleet, so that the files of earlier releases count as heard. */
+  /** Only until the server has heard its fleet. */
   readonly unheard?: true
 }
 

@@ -13,6 +13,7 @@ import {
   type Revocation,
   startClocks,
 } from '@windrose/health'
+import { PART_UPGRADES } from '@windrose/migrations'
 import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import { AuxiliaryTargets } from './auxiliary-targets.ts'
@@ -121,6 +122,7 @@ export class Fleet {
       namespace,
       stores,
       parts: PARTS,
+      upgrades: PART_UPGRADES,
       clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,

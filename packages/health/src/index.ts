@@ -137,7 +137,6 @@ export { EARLY_MAX, type EarlyScores, earlyScoreOf, SUSPICION } from './targets/
 export { findPredecessors } from './targets/patience.ts'
 export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'
-export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
 export { COMPARISON, SAMPLED_MAX, type SampleCount, type SampleCounts, sumFailures } from './targets/sample-counts.ts'
 export { StateRow } from './targets/state-row.ts'
 export {

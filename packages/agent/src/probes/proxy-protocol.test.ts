@@ -1,4 +1,3 @@
-import { CHECK_DEFAULTS, fromPublishedTarget, makeProbeTarget, toPublishedTarget } from '@windrose/health'
 import { runProbe, useServers } from '../testing/served.ts'
 
 const { serve } = useServers()
@@ -45,12 +44,3 @@ test.each([
     expect(received).toBe(expected)
   },
 )
-
-test('only checks that earlier agents would run without their PROXY header are published under another type', () => {
-  const targets = [{ type: 'http', proxyProtocol: 'v2' }, { type: 'tcp', proxyProtocol: 'v2' }, { type: 'http' }].map(
-    (check) => makeProbeTarget('192.0.2.1', 'ipv4', { ...CHECK_DEFAULTS, name: 'c', ...check }),
-  )
-  const published = targets.map(toPublishedTarget)
-  expect(published.map(({ check }) => check.type)).toEqual(['http with proxy_protocol', 'tcp', 'http'])
-  expect(published.map(fromPublishedTarget)).toEqual(targets)
-})

@@ -1,4 +1,3 @@
-import { readDetails } from '@windrose/health'
 import { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 
@@ -13,11 +12,9 @@ test.each([
     undefined,
     (attempt) => Object.assign(attempt, { waitingFor: 'no answer' }).endConnect(),
   ],
-])('a probe that %s has the kind %s, and a reason that older servers understand', async (_, expected, end) => {
+])('a probe that %s has the kind %s', async (_, expected, end) => {
   const attempt = new Attempt(1, new AbortController().signal)
   attempt.beginConnect()
   end(attempt)
-  const { kind, reason } = await attempt.result
-  expect(kind).toBe(expected)
-  expect(readDetails({ reasons: [[reason, 0, [0]]] }, 1)(0).isSilent === true).toBe(kind === 'silent')
+  expect((await attempt.result).kind).toBe(expected)
 })

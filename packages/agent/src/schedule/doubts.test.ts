@@ -1,4 +1,4 @@
-import { CHECK_DEFAULTS, makeProbeTarget, TargetState, toPublishedTarget } from '@windrose/health'
+import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
 import { realClock } from '@windrose/system'
 import { startProber } from '../prober.ts'
 import { Doubts } from './doubts.ts'
@@ -39,7 +39,7 @@ async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
   )
   started.push(prober)
   prober.takeTurn(turn)
-  prober.setTargets(targets.map(toPublishedTarget), [])
+  prober.setTargets(targets, [])
   await pass(30_000)
   const states = () => [...prober.states({ ids: targets.map(({ id }) => id) })]
   return Object.assign(world, {
@@ -259,7 +259,7 @@ test('a check that becomes more patient keeps its results, and uses its new timi
   await pass(10_000)
   for (const [i, { address, check }] of world.targets.entries())
     world.targets[i] = makeProbeTarget(address, 'ipv4', { ...check, downAfterMs: 30_000 })
-  world.prober.setTargets(world.targets.map(toPublishedTarget), [])
+  world.prober.setTargets(world.targets, [])
   expect(world.states()).toEqual([TargetState.up, TargetState.down])
   expect(world.prober.detail(world.targets[1].id)).toMatchObject({ reason: 'failure' })
   await world.change(() => REFUSED)

@@ -6,7 +6,6 @@ import {
   makeProbeTarget,
   type ProbedCheck,
   type ProbeResult,
-  readDetails,
 } from '@windrose/health'
 import { CheckFiles } from '../probes/check-files.ts'
 import { probe } from '../probes/probe.ts'
@@ -115,9 +114,11 @@ export async function expectFailure<Type extends ProbedCheck['type']>(
     const expected = reason.replace('in time', `within ${timeoutMs} ms`)
     if (result.reason !== expected && timeoutMs < TIMEOUT_MS) continue
     expect(result).toMatchObject({ outcome: 'failure', reason: expected })
-    // Older servers go by the reason, and must come to the same result.
-    expect(result.kind === 'silent').toBe(readDetails({ reasons: [[expected, 0, [0]]] }, 1)(0).isSilent === true)
+    expect(result.kind === 'silent').toBe(SILENT_REASONS.test(expected))
     expect(result.kind === 'closed').toBe(/^connection (refused|reset|closed)/.test(expected))
     return
   }
 }
+
+const SILENT_REASONS =
+  /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/

@@ -293,7 +293,7 @@ const STATE = z.object({
   sites: z.record(z.string(), SITE),
 })
 
-/** Checks the shares, because another server wrote them, maybe with another release. Most servers send none. */
+/** Checks the shares, because another server wrote them. Most servers send none. */
 function isCapacityState(shares: unknown): shares is CapacityState {
   return shares !== undefined && STATE.safeParse(shares).success
 }

@@ -3,7 +3,7 @@ import type { PartName } from './parts.ts'
 
 /** How the owner of a part reads what other servers publish under its name. */
 export interface PartOptions<Body> {
-  /** Takes what another process or release wrote, and drops what is malformed. It runs at most once for each body. */
+  /** Takes what another process wrote, and drops what is malformed. It runs at most once for each body. */
   readonly read: (body: unknown) => Body
   /** Gets each new body of another server once, in `Fleet.step` before the verdicts are computed. */
   readonly onReceived?: (body: Body, server: PeerEntry) => void

@@ -41,7 +41,7 @@ interface PartKind {
  * bodies: see `SharedParts.share`. Agents have no features, so the parts of targets and votes, which they read or write,
  * are handled by `keyed/` and `verdicts/peers.ts`.
  *
- * A new part is a new row. Releases that do not know it skip it.
+ * A new part is a new row. Readers that do not know it skip it. A new form of a part needs a function in PART_UPGRADES.
  */
 export const PARTS: Readonly<Record<PartName, PartKind>> = {
   // The targets that the server wants to have probed.

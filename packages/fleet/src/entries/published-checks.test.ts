@@ -15,9 +15,13 @@ function publish(count, place = {}) {
   return { targets, list, text: JSON.stringify(printPublished(list, targets)) }
 }
 
-test('a list of the usual size has a check in each target, as agents of b7b9a8c8 need it', () => {
+test('each check is published once, and targets have its position', () => {
   const { targets, list, text } = publish(4)
-  expect(JSON.parse(text)).toEqual({ list: list.hash, targets })
+  expect(JSON.parse(text)).toEqual({
+    list: list.hash,
+    targets: targets.map((target, i) => ({ ...target, check: i & 1 })),
+    checks: [targets[0].check, targets[1].check],
+  })
 })
 
 test('the targets of 65,000 endpoints with two checks fit into their part, and are read back whole', () => {

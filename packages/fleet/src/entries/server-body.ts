@@ -45,7 +45,7 @@ export interface ServerBody {
   readonly words: Readonly<Record<string, string>>
   /** The passive targets among its "down". Absent if there are none. */
   readonly passive?: PackedMarks | undefined
-  /** Absent while all its targets pass. Version 0.5.0 does not send it. */
+  /** Absent while all its targets pass. */
   readonly counted?: CountedProbes | undefined
   /** Absent unless quick samples have found something. */
   readonly early?: EarlyScores | undefined
@@ -53,40 +53,38 @@ export interface ServerBody {
   readonly sampled?: SampleCounts | undefined
   /** The version of windrose. */
   readonly version: string
-  /** Release b7b9a8c8 does not send it. */
   readonly commit?: string | undefined
-  /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
+  /** Only of agents: due probes that were skipped in the last hour. */
   readonly skipped?: number | undefined
   /** Only of agents, and absent if no store denies it anything. */
   readonly denied?: readonly Denial[] | undefined
-  /** Only of agents: certificates whose renewal is overdue, with the end that each states. Version 0.5.0 does not send it. */
+  /** Only of agents: certificates whose renewal is overdue, with the end that each states. */
   readonly expiring?:
     | readonly { readonly subject: string; readonly title: string; readonly endsAt: number }[]
     | undefined
-  /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
+  /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. */
   readonly time?: number | undefined
   /** Absent if it can run all its checks. */
   readonly blind?: BlindChecks | undefined
-  /** Absent if its probes are on time. Version 0.3.0 does not send it. */
+  /** Absent if its probes are on time. */
   readonly behind?: Behind | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string
-  /** Equal where only comments differ. Release 3ca5e60c does not send it. */
+  /** Equal where only comments differ. */
   readonly bareRevision?: string | undefined
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
-  /** When the digest last changed, in epoch milliseconds. Older releases do not send it. */
+  /** When the digest last changed, in epoch milliseconds. */
   readonly digestAt?: number | undefined
-  /** The `SourceDigest`. Release b7b9a8c8 does not send it. */
+  /** The `SourceDigest`. */
   readonly sources?: string | undefined
   /** The time of its LivedClock, from which others compute the age of its pushes. */
   readonly lived: number
-  /** The time of its monotonic clock: see `PeerUptimes`. Release 3ca5e60c does not send it. */
+  /** The time of its monotonic clock: see `PeerUptimes`. */
   readonly uptime?: number | undefined
-  /** Older releases do not send it. */
   readonly queries?: QueryRates | undefined
-  /** The servers whose entries it reads: see `ServerTrust`. Absent without `health.keys`. Version 0.6.0 does not send it. */
+  /** The servers whose entries it reads: see `ServerTrust`. Absent without `health.keys`. */
   readonly trusts?: string | undefined
   /** Its answer rates by site. */
   readonly load: Readonly<Record<string, SiteFlow>>

@@ -22,7 +22,7 @@ function open(): { readonly set: FleetSet<Override>; readonly published: unknown
   return { set: new FleetSet(context, 'overrides', isOverride), published }
 }
 
-test('a planned override is sent in a separate field until it begins, because older servers would apply it at once', () => {
+test('a planned override is sent in a separate field until it begins', () => {
   const { set, published } = open()
   set.merge({ made: [drain] }, 10)
   expect(published).toEqual([{ made: [], planned: [drain], cleared: [] }])
@@ -62,7 +62,7 @@ test('100,000 cleared drains fit into the part that other servers read, together
   expect(other.inForce).toEqual([made])
 })
 
-test('a server of 3ca5e60c gets a clearing for a drain that is long gone, for as long as it has that in force', () => {
+test('a drain that is long gone does not come back from a server that still has it', () => {
   const received = new Map()
   let published: { cleared: unknown[]; made: unknown[]; gone: string[] }
   const parts = new SharedParts({ received, publishPart: (_, body) => (published = body) })
@@ -76,13 +76,10 @@ test('a server of 3ca5e60c gets a clearing for a drain that is long gone, for as
     received.set('server:ord/ns2', { kind: 'server', key: 'server:ord/ns2', parts: new Map([['overrides', { body }]]) })
     parts.step()
   }
-  const [old, clearing] = [
-    { ...drain, id: '0000000007' },
-    { id: '0000000007', by: '', at: 0 },
-  ]
+  const old = { ...drain, id: '0000000007' }
   set.begin({ gone: ['0000000001-0000000009'] }, 200)
   hear({ made: [old], cleared: [] })
-  expect([set.inForce, published.cleared]).toEqual([[], [clearing]])
-  hear({ made: [old, drain], cleared: [clearing] })
+  expect(set.inForce).toEqual([])
+  hear({ made: [old, drain], cleared: [] })
   expect(published).toEqual({ made: [drain], cleared: [], gone: ['0000000001-0000000009'] })
 })

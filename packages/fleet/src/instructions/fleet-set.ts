@@ -2,7 +2,6 @@ import {
   type Clearing,
   EMPTY_SET,
   type GrowingSet,
-  hasId,
   type Instruction,
   isExpired,
   listInForce,
@@ -24,17 +23,14 @@ import { isClearing } from './read-instruction.ts'
 /** The form in which servers exchange a set and keep it on disk. */
 export interface SavedSet<T extends Instruction> {
   readonly made: readonly T[]
-  /**
-   * Entries that begin later. They have their own field because releases before 0.2 would apply them at once; those releases get
-   * them when they begin.
-   */
+  /** Entries that begin later. They move to `made` when they begin. */
   readonly planned?: readonly T[]
-  /** Partial drains, begun or not. They have their own field because releases before 0.2 would take them for full drains. */
+  /** Partial drains, begun or not. */
   readonly partial?: readonly T[]
   /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
   readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
-  /** The ids of entries that were cleared long ago, as `printRange` prints them. Release 3ca5e60c ignores them. */
+  /** The ids of entries that were cleared long ago, as `printRange` prints them. */
   readonly gone?: readonly string[]
 }
 
@@ -204,7 +200,7 @@ export class FleetSet<T extends Instruction> {
     if (lead !== undefined) this.#learnt.set(ends!, lead.from)
     const hasEnds = lead !== undefined && this.#countdowns.learn(ends!, lead, set)
     if (this.#merge(set, this.#context.timeMs())) this.#context.onReceived()
-    else if (hasEnds || this.#findRevived(set).length > 0) this.#publish(true)
+    else if (hasEnds) this.#publish(true)
   }
 
   #leadFor(ends: PublishedEnds | undefined, key: string): Lead | undefined {
@@ -228,18 +224,9 @@ export class FleetSet<T extends Instruction> {
     this.#context.onReceived()
   }
 
-  /** Release 3ca5e60c does not read `gone`: it gets a clearing for each of these for as long as it has them in force. */
-  #findRevived({ made, cleared }: GrowingSet<T>): readonly string[] {
-    const { gone } = this.#set
-    return gone === undefined ? [] : [...made.keys()].filter((id) => !cleared.has(id) && hasId(gone, id))
-  }
-
   #publish(isUrgent: boolean): void {
-    const { saved } = this
-    const revived = new Set(this.#part.all().flatMap(({ body }) => this.#findRevived(body.set)))
-    const more = [...revived].flatMap((id) => (this.#set.cleared.has(id) ? [] : { id, by: '', at: 0 }))
     const ends = this.#countdowns.published(this.#context.timers?.start ?? 0)
-    this.#part.publish({ ...saved, cleared: [...saved.cleared, ...more], ...(ends && { ends }) }, isUrgent)
+    this.#part.publish({ ...this.saved, ...(ends && { ends }) }, isUrgent)
   }
 
   #merge(set: GrowingSet<T>, timeMs: number): boolean {

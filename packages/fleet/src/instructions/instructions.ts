@@ -13,10 +13,8 @@ type UncheckedSets = { readonly [Name in (typeof NAMES)[number]]?: unknown }
 export interface SavedInstructions {
   readonly overrides: SavedSet<Override>
   readonly challenges: SavedSet<Challenge>
-  /** Missing in the files of release b7b9a8c8. */
-  readonly revoked?: SavedSet<Revocation>
-  /** Missing in the files of release 3ca5e60c. */
-  readonly resolved?: SavedSet<AlertEnd>
+  readonly revoked: SavedSet<Revocation>
+  readonly resolved: SavedSet<AlertEnd>
 }
 
 /** All sets of instructions that operators give to the fleet. Times are in epoch milliseconds. */

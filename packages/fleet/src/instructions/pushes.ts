@@ -44,7 +44,7 @@ interface CountedPush extends Push {
 
 /** How the pushes of another server have arrived. */
 interface Delivery {
-  /** Version 0.3.0 does not say which server received a push: then it is taken to be this one. */
+  /** A push that names no server is taken to have been received by this one. */
   readonly sender: string | undefined
   /** The time of day here when LivedClock was at 0, in epoch milliseconds. */
   readonly epochMs: number

@@ -103,7 +103,7 @@ export class VotesReader {
   readonly passive: Set<string> = new Set()
 
   /**
-   * Whether the votes are as recent as the beats. Beats come first, and release b7b9a8c8 carries them to other stores without
+   * Whether the votes are as recent as the beats. Beats come first, and a server may copy them to other stores without
    * these parts. So it is false when a writer returns, until its levels are here, and when they are late by SILENCE_MS.
    */
   get isCurrent(): boolean {

@@ -25,7 +25,7 @@ export class SourceDigest {
     const sums = new Int32Array(GROUPS)
     for (let row = comparableCells(endpointIndex).length; row < configuration.endpoints.length; row++) {
       const { endpoint, service } = configuration.endpoints[row]!
-      // Earlier releases have no standby endpoints of sources. Ramps are not compared.
+      // All servers must sum the same: neither standby endpoints nor ramps are compared.
       if (endpoint.source === undefined || endpoint.standby) continue
       const cell = table.health.cells[row]!
       sums[service % GROUPS]! += mix(hashOf(endpoint), comparedBits(cell))
@@ -40,7 +40,7 @@ export class SourceDigest {
   }
 }
 
-/** Whether two servers of one revision steer endpoints of sources differently. Release b7b9a8c8 has no digest of them. */
+/** Whether two servers of one revision steer endpoints of sources differently. */
 export function sourcesDiffer(own: string | undefined, other: string | undefined): boolean {
   if (own === undefined || other === undefined || own === other) return false
   const [ours, theirs] = [own.split(',', GROUPS), other.split(',', GROUPS)]

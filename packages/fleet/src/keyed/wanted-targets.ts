@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Check, type ProbeTarget, toPublishedTarget } from '@windrose/health'
+import type { Check, ProbeTarget } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'
@@ -30,11 +30,11 @@ export class TargetPublisher {
 
   change(added: readonly ProbeTarget[], gone: readonly string[]): void {
     for (const target of added) {
-      // An empty pool keeps the owner in its position. Agents of 0.4.0 would refuse a target with null there.
+      // An empty pool keeps the owner in its position.
       const { id, address, family, check, site, owner, pool = owner === undefined ? undefined : '' } = target
       if (check.type === 'push') continue
       const key = keyOf(check)
-      if (!this.#uses.has(key)) this.#writer.set(key, toPublishedTarget(target).check)
+      if (!this.#uses.has(key)) this.#writer.set(key, check)
       this.#uses.set(key, (this.#uses.get(key) ?? 0) + 1)
       this.#release(id)
       this.#checkOf.set(id, key)

@@ -4,7 +4,7 @@ import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /**
- * Finds agents whose rules in a store lack a key: those of release 3ca5e60c lack `votes`, and those for another name lack all. The
+ * Finds agents whose rules in a store lack a key, for example because they were made for another name. The
  * commands only add rules, so the password stays. A store of `init` has no user that may change rules: its file is the only way.
  */
 export function findDeniedAgents(peers: readonly Peer[], namespace: string): readonly FoundProblem[] {

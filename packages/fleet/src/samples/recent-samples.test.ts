@@ -26,9 +26,9 @@ test.each([
   ['counts that begin again', 1, 1, [counts(20, 7), counts(1, 1)]],
   ['the old counts and verdict of a process that is first heard', 0, 0, [{ ...counts(5, 4), unreliable: [id] }]],
   ['old counts that have only now found room in the beat', 1, 0, [{}, counts(40, 20)]],
-  ['a counted probe of version 0.6.0', 1, 1, [{}, { counted: { failed: [id] } }]],
-  ['a new verdict of version 0.6.0', 8, 3, [{}, { early: { [id]: 40 } }]],
-  ['an old verdict of version 0.6.0', 1, 0, [{}, { early: { [id]: 40 } }, { unreliable: [id] }]],
+  ['a counted probe without counts', 1, 1, [{}, { counted: { failed: [id] } }]],
+  ['a new verdict without counts', 8, 3, [{}, { early: { [id]: 40 } }]],
+  ['an old verdict without counts', 1, 0, [{}, { early: { [id]: 40 } }, { unreliable: [id] }]],
 ])('%s: %d samples and %d failures are added', (_, count, failures, reports) => {
   expect(readAfter(...reports)).toMatchObject({ count, failures })
 })

@@ -123,7 +123,7 @@ function countAdded(before: SampleCount | undefined, total: SampleCount | undefi
   return total[0] <= VERDICT[0] ? total : undefined
 }
 
-/** For a target without counts, as all are in version 0.6.0. Its counted probe stands for one interval. */
+/** For a target whose counts had no room in the beat. Its counted probe stands for one interval. */
 function estimate(intervals: number, hasFailed: boolean, isNewVerdict: boolean): SampleCount {
   return isNewVerdict ? VERDICT : [intervals, hasFailed ? Math.min(1, intervals) : 0]
 }

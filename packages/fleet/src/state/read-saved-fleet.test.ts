@@ -20,10 +20,7 @@ test.each([
   [{ verdicts: 'none' }, { verdicts: {} }],
   [{ prober: 1 }, { prober: undefined }],
   [{ prober: { ...WHOLE.prober, seenUp: 1 } }, { prober: { ...WHOLE.prober, seenUp: [] } }],
-  [
-    { exchange: { ...WHOLE.exchange, incarnation: 1e300 } },
-    { exchange: { ...WHOLE.exchange, incarnation: undefined } },
-  ],
+  [{ exchange: { ...WHOLE.exchange, incarnation: 1e300 } }, { exchange: { ...WHOLE.exchange, incarnation: 0 } }],
   [{ exchange: { ...WHOLE.exchange, entries: { ...WHOLE.exchange.entries, other: 1 } } }, {}],
 ])('a state file with %j loses only what is malformed', (malformed, lost) => {
   expect(readSavedFleet({ ...WHOLE, ...malformed })).toEqual({ ...WHOLE, ...lost })

@@ -8,7 +8,7 @@ import { MOVE } from '../verdicts/records/move.ts'
 import { REACTIONS } from '../verdicts/records/pool-record.ts'
 import type { RestoredVerdicts } from '../verdicts/verdicts.ts'
 
-/** A SavedFleet that another release may have written. Any field may be missing; those that are `unknown` are checked when used. */
+/** A SavedFleet as it was read. A malformed field is missing; those that are `unknown` are checked when used. */
 export interface RestoredFleet extends RestoredVerdicts {
   readonly prober?: ProberMemory | undefined
   readonly exchange?: ReplicatorMemory | undefined
@@ -40,7 +40,6 @@ const EPISODE = z.object({
   percent: z.number(),
   isEarly: z.literal(true).optional(),
 })
-const MACHINE = z.object({ memory: z.custom<SavedMemory>(Array.isArray) })
 const OVERLOAD = z.object({
   taker: z.string(),
   left: z.string(),
@@ -67,8 +66,7 @@ const SAVED_FLEET = z.object({
     .object({
       pools: goodFields(EPISODE),
       excused: goodFields(z.number()),
-      moves: goodFields(MOVE).optional(),
-      machines: goodFields(goodFields(MACHINE)).optional(),
+      moves: goodFields(MOVE),
       overloads: goodFields(OVERLOAD).optional(),
     })
     .optional()

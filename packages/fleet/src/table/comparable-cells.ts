@@ -14,7 +14,7 @@ export function comparableCells({ configuration: { endpoints }, table: { health 
 
 /**
  * What servers compare of a cell: its verdict, drained, forced, and one bit that qualifies an endpoint that is not up. A flapping
- * one always has that bit. Neighbouring releases compare these numbers, so they must not change.
+ * one always has that bit. Servers compare these numbers during an upgrade too, so they must not change.
  */
 export function comparedBits(cell: number): number {
   const verdict = cellVerdict(cell)

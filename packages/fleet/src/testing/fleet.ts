@@ -171,7 +171,7 @@ export class TestServer {
   #configuration: IndexedConfiguration
   readonly #answers = [0, 0]
   #percents: readonly (number | undefined)[] = []
-  /** The percentage of the samples that fail at each site now. Undefined: the prober sends no counts, as in version 0.6.0. */
+  /** The percentage of the samples that fail at each site now. Undefined: the prober sends no counts, as if its beat had no room for them. */
   failing: readonly (number | undefined)[] | undefined = []
   readonly #sampled = new Map<string, readonly [number, number]>()
   #time = 0

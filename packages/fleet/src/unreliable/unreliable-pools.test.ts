@@ -59,7 +59,7 @@ test('if all pools are unreliable, clients stay until one is repaired', async ()
 
 test.each([
   ['counts', []],
-  ['no counts, as in version 0.6.0', undefined],
+  ['no counts', undefined],
 ])('after a shared fault, the score that decays last moves nobody, if the beats have %s', async (_, failing) => {
   const { servers, score, pass } = await open({ sites: ['fra', 'iad'] })
   await score(BAD, BAD)
@@ -68,7 +68,7 @@ test.each([
   expect(await pass(200)).toBe('fra')
 })
 
-test('clients leave if all probers are of version 0.6.0', async () => {
+test('clients leave if no prober sends counts', async () => {
   const { servers, score } = await open()
   for (const server of servers) server.failing = undefined
   expect(await score(BAD)).toBe('iad')

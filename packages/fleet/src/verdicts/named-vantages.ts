@@ -49,7 +49,7 @@ interface Unreached {
 
 /**
  * Counts the votes on checks with `vantages` (C9). A prober reports no state for an address that it has never reached, only that the
- * probe has failed. Here that becomes a vote, so agents of earlier releases take part, and an address that nobody reaches stays a spare.
+ * probe has failed. Only here does that become a vote, so an address that nobody reaches stays a spare.
  *
  * The vantages reach a starting machine one after the other. So each gets the time for another probe, and meanwhile a new endpoint
  * has no verdict: "up" could send clients to a closed firewall, and "down" would be a fall of its pool.

@@ -41,7 +41,7 @@ export interface Peer {
   readonly states: Uint8Array
   /** The ids of the targets that it finds passive. */
   readonly passive: ReadonlySet<string>
-  /** Undefined until this process sends any. Version 0.5.0 never does. */
+  /** Undefined while all its targets pass. */
   readonly counted?: CountedProbes | undefined
   /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
   readonly isBehind?: boolean
@@ -71,7 +71,6 @@ interface Votes {
   /** When its beat last had a known list, in milliseconds of LivedClock. */
   placedAt: number
   isBehind: boolean
-  hasCounted?: boolean
 }
 
 /**
@@ -115,7 +114,6 @@ export class Peers {
       const { body, declared } = this.#readBody(key, one.body)
       if (body.left) return []
       const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
-      votes.hasCounted ||= body.counted !== undefined
       return {
         key,
         kind: one.kind,
@@ -128,7 +126,7 @@ export class Peers {
         body,
         states: body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all),
         passive: marksOf(votes),
-        counted: body.counted ?? (votes.hasCounted ? AS_STATES : undefined),
+        counted: body.counted,
         isBehind: votes.isBehind,
         lacksList: votes.declared.lacksList === true,
       }
@@ -285,7 +283,6 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 }
 
 const OLD_LISTS = 4
-const AS_STATES: CountedProbes = { failed: [], passed: [] }
 
 /** A process votes while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {

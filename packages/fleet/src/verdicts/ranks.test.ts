@@ -1,3 +1,4 @@
+import { upgradeState } from '@windrose/migrations'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { readSavedFleet } from '../state/read-saved-fleet.ts'
 import { passTogether, TestServer } from '../testing/fleet.ts'
@@ -5,7 +6,11 @@ import { passTogether, TestServer } from '../testing/fleet.ts'
 const siteOf = (server) => server.answeredSite()
 
 const restarted = (server, change = {}) =>
-  new TestServer('ns1', [], { saved: readSavedFleet(JSON.parse(JSON.stringify({ ...server.fleet.state, ...change }))) })
+  new TestServer('ns1', [], {
+    saved: readSavedFleet(
+      upgradeState('state.json', 1, JSON.parse(JSON.stringify({ ...server.fleet.state, ...change }))),
+    ),
+  })
 
 async function play(server, ...rounds) {
   for (const round of rounds) {

@@ -13,10 +13,7 @@ export interface Override extends Instruction {
   readonly deploy?: BeforeDeploy
   /** The services whose outage is announced: while the override is in force, their failing answers page nobody. */
   readonly outage?: readonly string[]
-  /**
-   * Only of a drain that alerts hold. Release 3ca5e60c makes one drain for each alert, without this field: such drains must be
-   * understood as long as that release can join a fleet.
-   */
+  /** Only of a drain that alerts hold. */
   readonly alerts?: DrainAlerts
   readonly reason: string
   /** The override belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
@@ -27,7 +24,7 @@ export interface Override extends Instruction {
 interface BeforeDeploy {
   /** The pools and the endpoints of sources that did not work, and the machines that their pools left out. */
   readonly sick: readonly string[]
-  /** By pool: the percentage of its probes that failed. Version 0.5.0 does not write it. */
+  /** By pool: the percentage of its probes that failed. */
   readonly failing?: Readonly<Record<string, number>>
 }
 
@@ -59,7 +56,7 @@ export interface FiringAlert {
 /** What an override applies to. Every name but that of a team may be a pattern in which `*` stands for any characters. */
 export type OverrideTarget =
   | { readonly kind: 'site'; readonly site: string }
-  /** The pools of a team at a site. Version 0.4.0 skips this kind, so it never takes it for the whole site. */
+  /** The pools of a team at a site. */
   | { readonly kind: 'team'; readonly team: string; readonly site: string }
   | { readonly kind: 'service'; readonly service: string }
   | { readonly kind: 'pool'; readonly service: string; readonly site: string }

@@ -2,7 +2,7 @@ import { type FailureScore, isSuspect } from '../failure-score.ts'
 
 /**
  * What quick samples have found, by the id of the target: the percentage of an early verdict, or 0 if the target is only suspect.
- * Beats carry these, because the details of a target take up to ten seconds. Version 0.5.0 neither sends nor reads them.
+ * Beats carry these, because the details of a target take up to ten seconds.
  */
 export type EarlyScores = Readonly<Record<string, number>>
 
@@ -14,5 +14,5 @@ export function earlyScoreOf(score: FailureScore | undefined): number | undefine
   return score?.earlyPercent ?? (score?.isQuick && isSuspect(score) ? 0 : undefined)
 }
 
-/** Stands before the id in a doubt that asks only for quick samples. Version 0.5.0 takes that for an unknown target. */
+/** Stands before the id in a doubt that asks only for quick samples. */
 export const SUSPICION = '?'

@@ -6,7 +6,7 @@ import { definitionText, type ProbeTarget } from './probe-target.ts'
  * Finds the new targets whose check has only become more patient: it sends the same probe, and takes no endpoint down that the
  * earlier check would have left up. Returns the id of the earlier target by the id of the new one.
  *
- * Ids cover the timing, and must go on doing so: all releases in a fleet compute them, and match votes by them.
+ * Ids cover the timing, and must go on doing so: all servers compute them, and match votes by them.
  */
 export function findPredecessors(
   before: readonly ProbeTarget[],

@@ -1,6 +1,5 @@
 import { CHECK_DEFAULTS, type Check, defaultTimeoutMs, HTTP_DEFAULTS, PUSH_TIMING } from '../checks/check.ts'
 import { makeProbeTarget } from './probe-target.ts'
-import { fromPublishedTarget, toPublishedTarget } from './published-check.ts'
 
 const http: Check = {
   ...CHECK_DEFAULTS,
@@ -64,35 +63,4 @@ describe('the default timeout', () => {
   ])('the default timeout for an interval of %i ms is %i ms', (intervalMs, timeoutMs) => {
     expect(defaultTimeoutMs(intervalMs)).toBe(timeoutMs)
   })
-})
-
-test('an agent that does not know down_after gets a fall that takes as long, and others get the check back', () => {
-  const check = {
-    name: 'c',
-    type: 'tcp',
-    intervalMs: 5000,
-    timeoutMs: 2500,
-    fastIntervalMs: 200,
-    fall: 3,
-    downAfterMs: 9500,
-  }
-  const target = makeProbeTarget('192.0.2.1', 'ipv4', check)
-  expect(toPublishedTarget(target)).toMatchObject({ id: target.id, check: { fall: 5, fastIntervalMs: 2500 } })
-  expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
-})
-
-test.each([[{}], [{ proxyProtocol: 'v1' }]])(
-  'agents of 0.5.0 get a check with passive_when and %j as a type that they do not know',
-  (more) => {
-    const target = makeProbeTarget('192.0.2.1', 'ipv4', { ...http, ...more, passiveWhen: { body: 'replica' } })
-    expect(toPublishedTarget(target).check.type).toMatch(/^http .*with passive_when$/)
-    expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
-  },
-)
-
-test('agents of 0.6.0 get a tcp check with passive_when as a type that they do not know', () => {
-  const check = { ...http, type: 'tcp', expect: 'role:master', passiveWhen: { body: 'role:slave' } }
-  const target = makeProbeTarget('192.0.2.1', 'ipv4', check)
-  expect(toPublishedTarget(target).check.type).toBe('tcp using passive_when')
-  expect(fromPublishedTarget(toPublishedTarget(target))).toEqual(target)
 })

@@ -3,7 +3,7 @@ export type SampleCount = readonly [samples: number, failures: number]
 
 /**
  * By the id of the target, while it has a score or is being compared. A score tells that a target has failed, and takes minutes to decay.
- * From these counts, servers see whether it fails now (C13). Version 0.6.0 neither sends nor reads them.
+ * From these counts, servers see whether it fails now (C13).
  */
 export type SampleCounts = Readonly<Record<string, SampleCount>>
 

@@ -1,18 +1,6 @@
 import { isErrorResponse, packDetails, readDetails } from './target-detail.ts'
 
 test.each([
-  ['no connection within 2000 ms', true],
-  ['no echo reply within 2000 ms', true],
-  ['no answer over UDP within 2000 ms', true],
-  ['host unreachable', true],
-  ['no answer within 2000 ms', false],
-  ['connection refused', false],
-  ['status 503', false],
-])('the reason "%s" of an older peer shows whether the target sent no packet: %s', (reason, expected) => {
-  expect(readDetails({ reasons: [[reason, 0, [0]]] }, 1)(0).isSilent === true).toBe(expected)
-})
-
-test.each([
   ['status 502, expected 200-299', true],
   ['status 200, but the expected text is not in the body', true],
   ['gRPC status 14', true],

@@ -11,7 +11,7 @@ export interface TargetDetail {
   readonly isSilent?: true
   /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
-  /** The latest probe passed, although the state is still "down" or "failing". Version 0.4.0 does not send it. */
+  /** The latest probe passed, although the state is still "down" or "failing". */
   readonly isRecovering?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
@@ -25,12 +25,9 @@ export interface TargetDetail {
   readonly failedAt?: number
   /** The target is up but needs attention, for example because its certificate expires soon. */
   readonly degraded?: boolean
-  /** It is degraded because a certificate of its chain expires soon. Version 0.4.0 does not send it. */
+  /** It is degraded because a certificate of its chain expires soon. */
   readonly isExpiring?: true
-  /**
-   * Present while the target has a `FailureScore`: its percentage if it is unreliable, and otherwise 0. Version 0.4.0 does not send
-   * it.
-   */
+  /** Present while the target has a `FailureScore`: its percentage if it is unreliable, and otherwise 0. */
   readonly failedPercent?: number
   /** The state is "down", because the target responds as a passive one. */
   readonly isPassive?: true
@@ -65,7 +62,7 @@ type Flags = [
   isPassive?: true,
 ]
 
-/** 0: not up, 1: up, 2: degraded, 3: `hasFailed`, which version 0.3.0 reads as 0. */
+/** 0: not up, 1: up, 2: degraded, 3: `hasFailed`. */
 type UpState = 0 | 1 | 2 | 3
 
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
@@ -107,12 +104,11 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
-    const silence = (isSilent ?? (!isUp && SILENT_REASONS.test(reason))) === true && ({ isSilent: true } as const)
     published.push({
       isUp,
       reason: printableText(reason, REASON_MAX),
       ...flags,
-      ...silence,
+      ...(isSilent === true && { isSilent }),
       ...(isRecovering === true && { isRecovering }),
       ...(isExpiring === true && { isExpiring }),
       ...(isPassive === true && { isPassive }),
@@ -159,14 +155,8 @@ function listOf(value: unknown): readonly unknown[] {
 }
 
 const REASON_MAX = 400
-/** Version 0.4.0 and earlier ones send only the reason, and read silence from these words. */
-const SILENT_REASONS =
-  /^(no connection within|no echo reply|no answer over UDP|connection timed out|(host|network) unreachable)/
 
-/**
- * Whether the reason of a failed probe is a response of HTTP, gRPC or a database. Only texts depend on this, so it reads the reason,
- * which reporters of all releases send.
- */
+/** Whether the reason of a failed probe is a response of HTTP, gRPC or a database. Only texts depend on this, so it reads the reason. */
 export function isErrorResponse(reason: string): boolean {
   return /^(status \d+|gRPC status|serving status|NOT_SERVING|(SERVICE_)?UNKNOWN|the server says)\b/.test(reason)
 }

@@ -1,11 +1,14 @@
 import { join } from 'node:path'
 import { applyUpgrades, type Disk, type SavedContent, StateFile, type Upgrade } from '@windrose/system'
+import { upgradeFleetState } from './fleet-state.ts'
 
 /**
  * The upgrades of each state file, by its name in format 1. Format 1 is whatever 0.1.0 to 0.7.0 wrote. A file without a row still
  * has that format. A field that readers can skip needs no new format.
  */
-export const STATE_UPGRADES: Readonly<Record<string, readonly Upgrade[]>> = {}
+export const STATE_UPGRADES: Readonly<Record<string, readonly Upgrade[]>> = {
+  'state.json': [upgradeFleetState],
+}
 
 function upgradesOf(name: string): readonly Upgrade[] {
   return Object.hasOwn(STATE_UPGRADES, name) ? STATE_UPGRADES[name]! : []

@@ -74,8 +74,9 @@ class Fleet {
     const replicator = this.servers.get(server) ?? this.#join('server', server)
     this.servers.set(server, replicator)
     const { hash } = listTargets(targets.map((one) => (one as ProbeTarget).id))
+    const placed = targets.map((one, check) => ({ ...one, check }))
     replicator.publish({})
-    replicator.publishPart('checks', { list: hash, targets })
+    replicator.publishPart('checks', { list: hash, targets: placed, checks: targets.map((one) => one?.check) })
   }
 
   async beat(times = 1): Promise<void> {

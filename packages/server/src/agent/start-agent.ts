@@ -1,6 +1,7 @@
 import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, type Check, startClocks } from '@windrose/health'
+import { PART_UPGRADES } from '@windrose/migrations'
 import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import type { Monitored } from '../control/monitoring.ts'
@@ -74,6 +75,7 @@ export function startAgent(setup: AgentSetup): Agent {
     onReceived: () => loop.receive(),
     onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
     parts: AGENT_PARTS,
+    upgrades: PART_UPGRADES,
   })
   const ends = new EndList(log)
   const loop = new AgentLoop({

@@ -118,28 +118,3 @@ test('the falls of a pool are remembered for 20 minutes and a ramp, or while one
   const keptAt = (now) => Object.keys(save(records, now).pools)
   expect([keptAt(1_240_000), keptAt(1_240_001)]).toEqual([['web/fra', 'web/ams'], ['web/ams']])
 })
-
-test('in a state without pools, a pool flaps for as long as all its endpoints do', () => {
-  const times = { 'web/fra/a': 9000, 'web/fra/b': 2000, 'web/fra/c': 5000, 'web/iad/a': 9000, 'web/iad/b': 0 }
-  const verdicts = { '': Object.fromEntries(Object.entries(times).map(([id, ms]) => [id, flapping(ms)])) }
-  expect(save(loadRecords(at('fra', 'iad'), { verdicts }, 0)).pools).toEqual({
-    'web/fra': { ipv4: flapping(2000), ipv6: flapping(2000) },
-  })
-})
-
-test('the avoided pools and bad machines of version 0.6.0 stay ejected, and failures that have followed become a backoff', () => {
-  const [open, over] = [flapping(0, TargetState.down), flapping(0)]
-  const pools = {
-    'web/fra ipv4': { memory: open, reaction: 'avoided', percent: 30 },
-    'web/iad ipv4': { memory: open, reaction: 'followed', percent: 20 },
-    'web/sin ipv4': { memory: over, reaction: 'avoided', percent: 30 },
-  }
-  const machines = { 'web/sin ipv4': { 'web/sin/192.0.2.3': { memory: flapping(5000), isOut: true } } }
-  const records = loadRecords(at('fra', 'iad', 'sin'), { unreliable: { pools, machines } }, 0)
-  expect([...records.moves()]).toMatchObject([
-    ['web/sin/192.0.2.3', { to: 1 }],
-    ['web/fra ipv4', { to: 1 }],
-    ['web/iad ipv4', { to: 0, backoffs: [{ shed: 1, cost: 0.2, until: 3_600_000 }] }],
-  ])
-  expect(records.rows.map(({ isLeftOut }) => isLeftOut)).toEqual([false, false, true])
-})

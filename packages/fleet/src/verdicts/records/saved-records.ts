@@ -1,22 +1,13 @@
 import { FAMILIES } from '@windrose/guarantees'
-import {
-  addMs,
-  elapsedMs,
-  type LivedTime,
-  loadMemory,
-  NO_MEMORY,
-  PROCESS_START,
-  type SavedMemory,
-  saveMemory,
-} from '@windrose/health'
+import { addMs, elapsedMs, type LivedTime, loadMemory, NO_MEMORY, type SavedMemory, saveMemory } from '@windrose/health'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
-import { type Move, NO_MOVE, onClock, Shed } from './move.ts'
-import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, returnsAt, UNSCHEDULED } from './pool-record.ts'
-import { poolOf, Records } from './records.ts'
+import { type Move, onClock, Shed } from './move.ts'
+import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, UNSCHEDULED } from './pool-record.ts'
+import { Records } from './records.ts'
 
 /**
- * The records in the state file. Each saved field has a section of its own, because earlier releases read them so. The first step of a
+ * The records in the state file. The first step of a
  * process finds the states and the drains again. Their earlier times, such as `servedUntil` of a pool that is down, are not kept.
  */
 export interface SavedRecords {
@@ -33,15 +24,13 @@ export interface SavedRecords {
     /** By `service/site family`. */
     readonly pools: Record<string, Episode<SavedMemory>>
     /** By the same, or by the id of a machine. */
-    readonly moves?: Record<string, Move> | undefined
-    /** Only from version 0.6.0: its bad machines by `service/site family`, then by id. */
-    readonly machines?: Record<string, Record<string, { readonly memory: SavedMemory }>> | undefined
+    readonly moves: Record<string, Move>
     /** By id: the milliseconds until `scoreExcusedUntil`. */
     readonly excused: Record<string, number>
   }
 }
 
-/** An earlier release may have left out any section. */
+/** A section that is malformed is left out. */
 export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: SavedRecords[Section] | undefined }
 
 /** Returns after steps of about a millisecond. The records may change between two of them. */
@@ -99,14 +88,7 @@ function partOf<T>(section: Record<string, Record<string, T>>, key: string): Rec
 }
 
 export function loadRecords(configuration: IndexedConfiguration, saved: RestoredRecords, now: LivedTime): Records {
-  const {
-    verdicts = {},
-    newcomers = {},
-    absent = [],
-    keeping = [],
-    unreliable,
-    pools = poolsOfVerdicts(verdicts[GLOBAL] ?? {}),
-  } = saved
+  const { verdicts = {}, newcomers = {}, absent = [], keeping = [], unreliable, pools } = saved
   const records = new Records(configuration)
   for (const [view, memories] of Object.entries(verdicts)) {
     for (const [id, memory] of Object.entries(memories)) {
@@ -123,7 +105,7 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
   for (const [id, leftMs] of Object.entries(unreliable?.excused ?? {}))
     set(id, { scoreExcusedUntil: addMs(now, leftMs) })
   for (const pool of records.pools.values()) loadPool(pool, { pools, unreliable }, now)
-  for (const [place, move] of Object.entries(unreliable?.moves ?? movesOfEpisodes(unreliable))) {
+  for (const [place, move] of Object.entries(unreliable?.moves ?? {})) {
     records.setMove(place, onClock(move, now))
     set(place, { isLeftOut: move.to === Shed.all })
   }
@@ -139,42 +121,6 @@ function loadPool(pool: PoolRecord, { pools, unreliable }: RestoredRecords, now:
     const episode = unreliable?.pools[familyKey(pool, family)]
     if (episode) pool[family] = { ...pool[family], episode: { ...episode, memory: loadMemory(episode.memory, now) } }
   }
-}
-
-/** Up to version 0.6.0, the episodes and the bad machines said where the clients are. Failures that had followed them are a backoff. */
-function movesOfEpisodes({
-  pools = {},
-  machines = {},
-}: Partial<SavedRecords['unreliable']> = {}): Record<string, Move> {
-  const first = { ...NO_MOVE, serial: 1, at: PROCESS_START }
-  const episodes = Object.entries(pools)
-  const avoided = [
-    ...episodes.filter(([, { reaction }]) => reaction === 'avoided'),
-    ...Object.values(machines).flatMap((some) => Object.entries(some)),
-  ].filter(([, { memory }]) => returnsAt(loadMemory(memory, PROCESS_START)) > PROCESS_START)
-  const followed = episodes.filter(([, { reaction }]) => reaction === 'followed')
-  const backoff = { shed: Shed.all, strikes: 1, until: addMs(PROCESS_START, FOLLOWED_MS) }
-  return Object.fromEntries([
-    ...avoided.map(([place]) => [place, { ...first, to: Shed.all }]),
-    ...followed.map(([place, { percent }]) => [place, { ...first, backoffs: [{ ...backoff, cost: percent / 100 }] }]),
-  ])
-}
-
-const FOLLOWED_MS = 3_600_000
-
-/**
- * Up to version 0.3.0 only the falls of endpoints were saved. If all endpoints of a pool were flapping, the pool was avoided, so it
- * gets the memory of the one that stops first.
- */
-function poolsOfVerdicts(verdicts: Readonly<Record<string, SavedMemory>>): SavedRecords['pools'] {
-  const steadiest = new Map<string, SavedMemory>()
-  const flapsMs = (memory: SavedMemory): number => loadMemory(memory, PROCESS_START).flapsUntil
-  for (const [id, memory] of Object.entries(verdicts)) {
-    const known = steadiest.get(poolOf(id))
-    if (known === undefined || flapsMs(memory) < flapsMs(known)) steadiest.set(poolOf(id), memory)
-  }
-  const flapping = [...steadiest].filter(([, memory]) => flapsMs(memory) > 0)
-  return Object.fromEntries(flapping.map(([pool, memory]) => [pool, { ipv4: memory, ipv6: memory }]))
 }
 
 const STEP_RECORDS = 1000

@@ -18,8 +18,6 @@ export interface Report {
   readonly states: Uint8Array
   readonly details: DetailLookup
   readonly counted?: CountedProbes | undefined
-  /** The ids of the targets whose details have a percentage of failed probes. */
-  readonly unreliable?: () => readonly string[]
 }
 
 /** The vantage of the report that has the pushes, and no probes. */
@@ -118,7 +116,6 @@ export class ProbeResults {
   }
 }
 
-/** Version 0.4.0 does not send `isRecovering`, so it counts by its votes. */
 function resultOf({ states, details }: Report, position: number): Result {
   if (states[position] === TargetState.up) return 'passes'
   const detail = details(position)

@@ -6,14 +6,14 @@ import { PUSHES, type Report } from './probe-results.ts'
 export type Watched = Pick<Fleet, 'endpointIndex' | 'voters' | 'details' | 'pushes' | 'clock'>
 
 export function listReports(fleet: Watched): readonly Report[] {
-  const probed = fleet.voters().map(({ key, vantage, reported: states, counted, unreliable }): Report => {
+  const probed = fleet.voters().map(({ key, vantage, reported: states, counted }): Report => {
     // Details are large, and a healthy fleet never needs them.
     let lookup: Report['details'] | undefined
     const details: Report['details'] = (position) => {
       lookup ??= fleet.details(key)
       return lookup(position)
     }
-    return { vantage, states, details, counted, unreliable }
+    return { vantage, states, details, counted }
   })
   return fleet.endpointIndex.pushing.length === 0 ? probed : [...probed, reportPushes(fleet)]
 }

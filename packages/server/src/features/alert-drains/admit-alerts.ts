@@ -49,7 +49,7 @@ export async function admitAlerts(
 
 type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
 
-/** Every server finds the same key, also those of release 3ca5e60c: keep the text while that can be in a fleet. */
+/** Every server finds the same key. Saved drains have it, so the text must not change. */
 function keyOf(author: string, target: string, labels: string): string {
   const text = `[${JSON.stringify(author)},${JSON.stringify(target)},${labels}]`
   return createHash('sha256').update(text).digest('hex').slice(0, 12)

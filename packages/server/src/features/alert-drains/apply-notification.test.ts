@@ -1,5 +1,6 @@
 import { tidyAlertEnds, tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
 import { EMPTY_SET, listInForce, mergeSets } from '@windrose/health'
+import { PART_UPGRADES } from '@windrose/migrations'
 import fc from 'fast-check'
 import { applyNotification, reconcileDrains } from './apply-notification.ts'
 
@@ -107,13 +108,18 @@ describe('a group with more alerts than its drain knows', () => {
   })
 })
 
-test('a drain of release 3ca5e60c stands for its alert until it is due, and ends with it', () => {
-  const single = { id: `alert-A-${(1000).toString(36)}-1`, target: FRA, action: 'drain', reason: 'earlier' }
-  const set = { ...EMPTY_SET, made: byId([{ ...single, author: 'am', createdAt: 0, expiresAt: 4 * HOUR }]) }
-  expect(reasons(fire(set, 1), 1)).toEqual(['earlier'])
-  const renewed = fire(set, 2 * HOUR)
-  expect(reasons(renewed, 2 * HOUR)).toEqual(['earlier', 'alert A'])
-  expect(reasons(resolve(renewed, 2 * HOUR, alert()), 2 * HOUR)).toEqual([])
+test('migrated drains of single alerts are joined, and end with their alerts', () => {
+  const singles = ['A', 'B'].map((key) => ({
+    ...{ id: `alert-${key}-${(1000).toString(36)}-1`, target: FRA, action: 'drain', reason: `alert ${key}` },
+    ...{ author: 'am', createdAt: 0, expiresAt: 4 * HOUR },
+  }))
+  const migrated = (made) => ({ ...EMPTY_SET, made: byId(PART_UPGRADES.overrides[0]({ made }).made) })
+  const joined = fire(migrated(singles), 1)
+  expect(reasons(joined, 1)).toEqual(['alert A (and 1 more)'])
+  expect(reasons(resolve(joined, 2, alert()), 2)).toEqual(['alert B'])
+  const set = migrated(singles.slice(0, 1))
+  expect(reasons(fire(set, 2 * HOUR), 5 * HOUR)).toEqual(['alert A'])
+  expect(reasons(resolve(set, 1, alert()), 1)).toEqual([])
   expect(reasons(fire(undrain(set, 1), 2 * HOUR), 2 * HOUR)).toEqual([])
 })
 
@@ -264,15 +270,6 @@ describe('when another server has got the end of an alert', () => {
     expect(fireKnowing(HOUR + 1000)).toMatchObject({ made: [], refused: [{ status: 503 }] })
     const again = commit(EMPTY_SET, fireKnowing(2 * HOUR), 2 * HOUR)
     expect(reasons(reconcile(again, 2 * HOUR), 2 * HOUR)).toEqual(['alert A'])
-  })
-
-  test.each([
-    [0, []],
-    [2 * HOUR, ['old']],
-  ])('a drain that 3ca5e60c has made at %d ends only if it came before', (createdAt, left) => {
-    const id = `alert-A-${(1000).toString(36)}-1`
-    const single = { id, target: FRA, action: 'drain', reason: 'old', author: 'am', createdAt, expiresAt: 9 * HOUR }
-    expect(reasons(reconcile({ ...EMPTY_SET, made: byId([single]) }, 3 * HOUR), 3 * HOUR)).toEqual(left)
   })
 })
 

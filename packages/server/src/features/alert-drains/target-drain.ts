@@ -43,9 +43,6 @@ export class TargetDrain {
   readonly #ends: KnownEnds
   readonly #version: number
   readonly #inForce: readonly Override[]
-  /** The drains in force that release 3ca5e60c has made, one for each alert. They are never replaced: it could not end the next. */
-  readonly #singles: readonly Override[]
-  #resolvedSingles: readonly Override[]
   /** By tag. */
   readonly #firing = new Map<string, FiringAlert>()
   readonly #resolved: FiringAlert[] = []
@@ -72,12 +69,7 @@ export class TargetDrain {
     this.#owner = owner
     this.#timeMs = timeMs
     this.#version = Math.max(0, maxOf(versions.map(({ alerts }) => alerts?.version ?? 0))) + 1
-    const inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
-    this.#inForce = inForce.filter(({ alerts }) => alerts !== undefined)
-    this.#singles = inForce.filter(({ alerts }) => alerts === undefined)
-    this.#resolvedSingles = this.#singles.filter((drain) =>
-      firingOf(drain).every((alert) => drain.createdAt < (this.#endOf(alert)?.createdAt ?? NEVER) + LATE_MS),
-    )
+    this.#inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
     this.#isChanged = this.#inForce.length > 1
     this.#endedBy = owner.author + ALERT_ENDS.resolved
     const ended = new Set(versions.flatMap((one) => this.#readEnds(one, clearings.get(one.id))).map(tagOf))
@@ -103,9 +95,6 @@ export class TargetDrain {
   /** Ends alerts, also their earlier times whose end was lost, but not later ones. `ends` has the time of each end by key. */
   resolve(ends: ReadonlyMap<string, number>): void {
     const hasEnded = ({ key, start }: FiringAlert): boolean => start <= (ends.get(key) ?? -1)
-    this.#resolvedSingles = this.#singles.filter(
-      (drain) => this.#resolvedSingles.includes(drain) || firingOf(drain).every(hasEnded),
-    )
     for (const [tag, alert] of this.#firing) {
       if (!hasEnded(alert)) continue
       this.#firing.delete(tag)
@@ -129,7 +118,6 @@ export class TargetDrain {
       if (isDue) this.#firing.set(tagOf(alert), { ...alert, until: Math.max(alert.until, until) })
       this.#summaries.set(idOf(alert), sent.get(idOf(alert))!.summary)
     }
-    for (const alert of this.#singles.flatMap(firingOf)) if (isFresh(alert)) sent.delete(idOf(alert))
     const lastOf = (times: ReadonlyMap<string, number>): number =>
       maxOf(alerts.map(({ name }) => times.get(name) ?? NEVER))
     const [resolvedAt, undrainedAt] = [lastOf(this.#sample.resolvedAt), lastOf(this.#sample.undrainedAt)]
@@ -153,14 +141,12 @@ export class TargetDrain {
 
   get change(): DrainChange {
     const { author } = this.#owner
-    const clear = (drains: readonly Override[], by: string): DrainChange['cleared'] =>
-      drains.map((override) => ({ id: override.id, by, at: this.#timeMs, override }))
+    const by = this.isHeld ? author + ALERT_ENDS.replaced : this.#endedBy
     return {
       made: this.#isChanged && this.isHeld ? [this.#nextVersion()] : [],
-      cleared: [
-        ...clear(this.#isChanged ? this.#inForce : [], this.isHeld ? author + ALERT_ENDS.replaced : this.#endedBy),
-        ...clear(this.#resolvedSingles, author + ALERT_ENDS.resolved),
-      ],
+      cleared: this.#isChanged
+        ? this.#inForce.map((override) => ({ id: override.id, by, at: this.#timeMs, override }))
+        : [],
     }
   }
 
@@ -183,7 +169,6 @@ export class TargetDrain {
       .digest()
     const { author, target } = this.#owner
     return {
-      // In this form, a server of release 3ca5e60c ends the drain when the first alert is resolved.
       id: `alert-${first.key}-${first.start.toString(36)}-${hash.readUIntBE(0, 5)}`,
       target,
       action: 'drain',
@@ -216,14 +201,8 @@ export class TargetDrain {
   }
 }
 
-/**
- * A drain of release 3ca5e60c has its alert only in the id, `alert-KEY-START-NUMBER`. This and `#singles` can go when that release
- * can no longer be in a fleet.
- */
-function firingOf({ id, alerts, expiresAt: until = 0 }: Override): readonly FiringAlert[] {
-  if (alerts !== undefined) return alerts.firing
-  const [, key = '', start = ''] = id.split('-')
-  return [{ key, start: Number.parseInt(start, 36), joined: 0, until, name: '' }]
+function firingOf({ alerts }: Override): readonly FiringAlert[] {
+  return alerts?.firing ?? []
 }
 
 function idOf({ key, start }: Pick<FiringAlert, 'key' | 'start'>): string {

@@ -62,7 +62,7 @@ const OWNERS = [
   [ZONE, 'platform', '', 'key_ends primary_failing delegation'],
   [MACHINE, 'pager platform', 'mail shop', 'cut_off'],
   [MACHINE, 'platform', 'mail shop', 'fleet_not_heard'],
-  [MACHINE, 'platform', '', 'server_lacks_endpoints checks_not_running clock_wrong stores_lost store_refuses'],
+  [MACHINE, 'platform', '', 'checks_not_running clock_wrong stores_lost store_refuses'],
   [
     MACHINE,
     'platform',

@@ -103,7 +103,16 @@ describe('health.ramp', () => {
     await open(configOf(WARM, { checks: '[]', ramp: '8s' }))
     jest.spyOn(server.fleet, 'hasCaughtUp', 'get').mockReturnValue(hasCaughtUp)
     const at = clock.wallMs() - ageMs
-    const sent = { service: 'app', site: 'fra', source: 'asg', at, server: 'iad/ns2', author: '', ...more }
+    const sent = {
+      service: 'app',
+      site: 'fra',
+      source: 'asg',
+      at,
+      writtenAt: at,
+      server: 'iad/ns2',
+      author: '',
+      ...more,
+    }
     server.sources.registry.merge([{ ...sent, endpoints: [{ address: address(2) }], since: [at] }], 'received')
     await pass(1)
     expect(steps()).toBe(expected)
@@ -271,7 +280,7 @@ describe('SRV targets of later priorities', () => {
     await pass(2)
   })
 
-  test('are answered when the first priority is down, and are not where earlier releases look', async () => {
+  test('are answered when the first priority is down, and stand in a field of their own', async () => {
     expect(answered()).toEqual([1])
     await report(Verdict.down, 1)
     expect(answered()).toEqual([2, 3])
@@ -295,15 +304,6 @@ describe('SRV targets of later priorities', () => {
       '1 2s 3s 4',
       expect.stringContaining('n2.'),
     ])
-  })
-
-  test('go on serving when a server of release 0.2.0 writes the list without them', async () => {
-    await report(Verdict.down, 1)
-    const { standby: _, writtenAt: __, since: ___, ...old } = server.sources.registry.get(KEY)!
-    server.sources.registry.merge([{ ...old, at: old.at + 1, server: 'iad/ns2' }], 'received')
-    expect(server.sources.registry.endpointsOf(KEY).filter(({ standby }) => standby)).toHaveLength(2)
-    await pass(2)
-    expect([answered(), server.sources.registry.get(KEY)!.standby!.length]).toEqual([[2, 3], 2])
   })
 })
 

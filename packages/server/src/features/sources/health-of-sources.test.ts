@@ -147,7 +147,7 @@ const at = (host, service = 'web', site = 'fra') => ({
 const [A, B, C] = [at(1), at(2), at(3)]
 const stored = (part) => Buffer.from(memory.values.get(`server:one/one:${part}`) ?? '').toString()
 
-test('a checked endpoint leaves the parts and the beat that b7b9a8c8 reads as they are, and its check travels once', async () => {
+test('a checked endpoint leaves the parts and the votes of configured targets as they are, and its check travels once', async () => {
   const [one, two] = [openServer('one'), openServer('two')]
   await pass(8, one, two)
   const old = () => [stored('checks'), stored('detail'), two.fleet.peers[0].body.words, two.fleet.peers[0].body.digest]

@@ -125,8 +125,16 @@ test('an address is in a service once: the configuration wins, then the source t
   expect(added()).toEqual(['web/fra/192.0.2.41 a 5', 'web/iad/192.0.2.40 a 1'])
 })
 
-test('of lists from release 0.2.0 the first by name keeps an address, also when it is renewed', async () => {
-  const list = { service: 'web', endpoints: [{ address: '192.0.2.40' }], at: 1, server: 'a/b', author: '' }
+test('of lists with equal seniority the first by name keeps an address, also when it is renewed', async () => {
+  const list = {
+    service: 'web',
+    endpoints: [{ address: '192.0.2.40' }],
+    since: [0],
+    at: 1,
+    writtenAt: 1,
+    server: 'a/b',
+    author: '',
+  }
   const lists = ['iad', 'fra'].map((site) => ({ ...list, site, source: 'b' }))
   server.sources.registry.merge(lists, 'received', Date.now())
   for (const source of ['a', 'b']) {

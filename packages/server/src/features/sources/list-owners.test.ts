@@ -172,9 +172,8 @@ describe('with the journal that a server of 0.4.0 has written', () => {
       expect((await send(as, `DELETE /sites/fra/sources/${source}`)).removed).toEqual(removed)
   })
 
-  test("a team's renewal also renews the report that servers of 0.4.0 read", async () => {
+  test("a team's renewal replaces its report of 0.4.0", async () => {
     await list('shop-ci', OF_SHOP)
-    const { staleAt, writtenAt } = teams.server.sources.registry.get('*/fra/k8s')
-    expect([staleAt - writtenAt, await failingLater('shop')]).toEqual([86_400_000, []])
+    expect([teams.server.sources.registry.get('*/fra/k8s'), await failingLater('shop')]).toEqual([undefined, []])
   })
 })

@@ -8,8 +8,8 @@ import type { SourceRegistry } from './lists/source-registry.ts'
 import { printSource } from './source-failures.ts'
 
 /*
- * A list belongs to the team of its author, or else to the platform (T6). A pool has one list of each name, because servers of
- * earlier releases must arrive at the same lists.
+ * A list belongs to the team of its author, or else to the platform (T6). A pool has one list of each name, because the key of
+ * a list in the stores and the journal names no owner.
  */
 
 /** Whether the list exists, and belongs to the owner that the author acts for. */

@@ -70,7 +70,7 @@ export class SourceFailures {
       failure.lateAt ??= since[0]?.seenAt
       const { lateAt = 0 } = failure
       const isReplaced = since.some(
-        ({ list, seenAt }) => (list.writtenAt ?? list.at) >= at + registry.clock.offsetMs || seenAt > lateAt,
+        ({ list, seenAt }) => list.writtenAt >= at + registry.clock.offsetMs || seenAt > lateAt,
       )
       // A good list has come since, or there is no list that could be old.
       if (isReplaced || (registry.endpointsOf(key).length === 0 && now - at > FAILURE_MS)) this.#failures.delete(key)

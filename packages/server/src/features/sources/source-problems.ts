@@ -10,11 +10,10 @@ import { answeredOf, isEmptied, isGrace, type ListState, staleAtOf } from './lis
 import { GAP_MS } from './lists/peer-sync.ts'
 import { isSiteReport, latestReport, reportKey } from './lists/site-report.ts'
 import { listKey } from './lists/source-list.ts'
-import { knowsSources } from './lists/source-sharing.ts'
 import { printSource } from './source-failures.ts'
 import type { WithSources } from './source-writer.ts'
 
-/** Finds sources that fail or whose endpoints stay without them, and servers whose release knows no sources. */
+/** Finds sources that fail or whose endpoints stay without them. */
 export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { registry, failures } = server.sources
   const now = registry.clock.now()
@@ -64,7 +63,6 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     ['source_failing', failing],
     ['lapsed_endpoints_answered', [...lapsed].map(([service, states]) => describeLastResort(service, states))],
     ['dropped_endpoints_answered', [...findEndingGrace(server, now), ...findLostHosts(server)]],
-    ['server_lacks_endpoints', findLacking(server)],
   ])
 }
 
@@ -151,16 +149,4 @@ function printKept(state: ListState | undefined, now: number): string {
   return state === undefined
     ? 'it has no list yet'
     : `keeping its list of ${printSpan(Math.max(0, now - state.seenAt))} ago`
-}
-
-function findLacking({ fleet, sources }: WithSources): readonly FoundProblem[] {
-  const count = sources.registry.endpointCount
-  return fleet.peers.flatMap(({ key, kind, isAlive, vantage, name }): FoundProblem[] => {
-    const received = fleet.replicator.received.get(key)
-    if (count === 0 || kind !== 'server' || !isAlive || received === undefined || knowsSources(received)) return []
-    const subject = `${vantage}/${name}`
-    const message = `server ${subject} lacks ${printPlainCount(count, 'endpoint')} from sources, because its release does not know them: upgrade it`
-    // Its parts are read a moment after its beat.
-    return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: 5000 }]
-  })
 }

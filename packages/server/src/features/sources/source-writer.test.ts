@@ -44,7 +44,15 @@ test('a source replaces its own list, and leaves those of other sources alone', 
 })
 
 test('a list names the last version by another server that it follows', async () => {
-  const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
+  const other = {
+    service: 'plain',
+    site: 'fra',
+    source: 'asg',
+    endpoints: endpointsOf([1]),
+    at: 7,
+    writtenAt: 7,
+    server: 'a/b',
+  }
   server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received')
   for (const _repeat of [1, 2]) await list({ plain: [1] })
   expect(server.sources.registry.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
@@ -86,7 +94,7 @@ test('a pool of CNAMEs or of another service takes no endpoints, but its old lis
 describe('the limits that callers share', () => {
   /** Lists of another server for services that this one lacks: they count, but cost no time. */
   function receive(count, listOf) {
-    const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
+    const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, writtenAt: 1, server: 'a/b', author: 'me' }
     const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
     server.sources.registry.merge(lists, 'received')
   }
@@ -339,7 +347,14 @@ test.each([
   await list({ plain: [1] }, { isWhole: true })
   await clock.advance(20_000)
   await list({ plain: [1] }, { isWhole: true, isAllowed: () => isAllowed })
-  const earlier = { site: 'fra', source: 'asg', at: clock.wallMs() - 1000, server: 'a/b', author: '' }
+  const earlier = {
+    site: 'fra',
+    source: 'asg',
+    at: clock.wallMs() - 1000,
+    writtenAt: clock.wallMs() - 1000,
+    server: 'a/b',
+    author: '',
+  }
   server.sources.registry.merge(
     [
       { ...earlier, service: 'plain', endpoints: endpointsOf([2]) },
@@ -387,7 +402,7 @@ test('a list that was written before a refusal and arrives after it does not end
   ]) {
     await clock.advance(1000)
     server.sources.registry.merge(
-      [{ ...named, endpoints: endpointsOf([1]), at, server: 'a/b', author: '' }],
+      [{ ...named, endpoints: endpointsOf([1]), at, writtenAt: at, server: 'a/b', author: '' }],
       'received',
     )
     expect(server.sources.failures.all.size).toBe(failures)

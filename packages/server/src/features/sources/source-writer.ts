@@ -5,7 +5,7 @@ import { findOtherOwner, isLeftBehind, isOwnList, listsAtSite } from './list-own
 import { type Edit, editsAfter } from './lists/edits.ts'
 import { markHeld } from './lists/grace.ts'
 import { answeredOf } from './lists/list-state.ts'
-import { isSiteReport, reportService, reportsToWrite } from './lists/site-report.ts'
+import { isSiteReport, reportService } from './lists/site-report.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
   type ListedContent,
@@ -113,9 +113,7 @@ export class SourceWriter {
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
-    const reports = isWhole
-      ? reportsToWrite(this.registry, listing).map((one) => this.#next(listing, one, [], timeMs)!)
-      : []
+    const reports = isWhole ? [this.#next(listing, reportService(listing.author), [], timeMs)!] : []
     const changes = this.registry.merge([...next, ...reports], 'taken')
     if (isWhole) this.recent.add({ ...given, author: listing.author })
     if (!listing.isDeclared) this.#noteRefused(listing, read)

@@ -210,11 +210,9 @@ function ttlsOf(endpoints: readonly ListedEndpoint[]): ReadonlyMap<string, numbe
   return new Map(endpoints.map(({ address, ttl }) => [address, ttl]))
 }
 
-/** An endpoint that release 3ca5e60c took has no TTL, and matches any. */
 function isSame(listed: readonly ListedEndpoint[], wanted: readonly GivenEndpoint[]): boolean {
   const known = ttlsOf(listed)
   return (
-    known.size === wanted.length &&
-    wanted.every(({ address, ttl }) => known.has(address) && (known.get(address) ?? ttl) === ttl)
+    known.size === wanted.length && wanted.every(({ address, ttl }) => known.has(address) && known.get(address) === ttl)
   )
 }

@@ -84,7 +84,7 @@ test('the names of addresses outlive a restart', async () => {
   expect(again.transfer().flat()).toContain('www A 60 192.0.2.10')
 })
 
-test('an address that an earlier release took is listed once it is added again', async () => {
+test('an address whose names are unknown is listed once it is added again', async () => {
   const lists = new Map([['web', ['192.0.2.10', '192.0.2.11'].map((address) => ({ address, ttl: 60 }))]])
   await server.sources.replace({ source: 'update:fra', site: 'fra', lists, author: 'test' })
   expect(own('fra')).toEqual([])

@@ -73,8 +73,16 @@ test('an address in its grace period is answered, but not read back', async () =
   expect([read('fra', 'www A'), read(undefined, 'www A')]).toEqual([[], [expect.stringContaining('192.0.2.10')]])
 })
 
-test('of different TTLs the lowest counts, and an endpoint of an earlier release has 3600', async () => {
-  const lists = new Map([['web', [{ address: '192.0.2.10' }, { address: '192.0.2.11', ttl: 7200 }]]])
+test('of different TTLs the lowest counts', async () => {
+  const lists = new Map([
+    [
+      'web',
+      [
+        { address: '192.0.2.10', ttl: 3600 },
+        { address: '192.0.2.11', ttl: 7200 },
+      ],
+    ],
+  ])
   await server.sources.replace({ source: 'update:fra', site: 'fra', lists, author: 'test' })
   expect(read('fra', 'www A')).toEqual(['3600 192.0.2.10', '3600 192.0.2.11'])
 })

@@ -69,24 +69,17 @@ export class CountedResults {
   #resultOf(report: Report, position: number): number | 'unreached' | 'unknown' {
     const state = report.states[position]
     if (state !== TargetState.none && mayVote(report.vantage, this.index.targets[position]!.check)) {
-      const hidden = this.#hidden.get(report)!.get(position)
-      if (hidden !== undefined || report.counted !== undefined) return hidden ?? Number(state !== TargetState.up)
+      return this.#hidden.get(report)!.get(position) ?? Number(state !== TargetState.up)
     }
     const latest = this.latest.ofReport(report, position)
     return latest === 'fails' ? 1 : latest === 'passes' ? 0 : latest
   }
 }
 
-/**
- * Version 0.5.0 counts no probes, and its follow-ups hide most failures from its latest one. Two such peers would outvote a server that
- * sees the failures. So their own percentage counts, once they have one.
- */
-function listHidden({ counted, unreliable, states, details }: Report, { list }: EndpointIndex): Map<number, number> {
+function listHidden({ counted }: Report, { list }: EndpointIndex): Map<number, number> {
   const hidden = new Map<number, number>()
   const place = (ids: readonly string[] = []): number[] => ids.flatMap((id) => positionsIn(list).get(id) ?? [])
   for (const position of place(counted?.failed)) hidden.set(position, 1)
   for (const position of place(counted?.passed)) hidden.set(position, 0)
-  for (const position of counted === undefined ? place(unreliable?.()) : [])
-    if (states[position] !== TargetState.down) hidden.set(position, (details(position)?.failedPercent ?? 0) / 100)
   return hidden
 }

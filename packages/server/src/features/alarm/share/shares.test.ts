@@ -207,16 +207,6 @@ test('a service whose checks stop running has no data, and keeps its error', asy
   expect([gauge(), errors().length]).toEqual([[], 1])
 })
 
-test('a peer that has counted probes is not taken for one of 0.5.0 when all is well again', async () => {
-  await open()
-  faults = { [A]: dead }
-  await pass(10)
-  faults = {}
-  await pass(40)
-  expect([...server.fleet.replicator.received.values()].map(({ body }) => body.counted)).toEqual([undefined, undefined])
-  expect(server.fleet.voters().at(-1).counted).toEqual({ failed: [], passed: [] })
-})
-
 test('the error outlives a restart', async () => {
   await open({ pool: `[${A}]` })
   faults = { [A]: oneIn(3) }

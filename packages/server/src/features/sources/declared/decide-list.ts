@@ -1,5 +1,5 @@
 import type { ListedEndpoint } from '../lists/source-list.ts'
-import { digestOf, firstPriorityOf, type Known, type Reading, vote } from './readings.ts'
+import { digestOf, type Known, type Reading, vote } from './readings.ts'
 
 /*
  * Whether a server writes what it reads in a file or an SRV name into the list of the fleet. All servers ask this, and may read
@@ -126,8 +126,7 @@ function countVotes({ own, listed, others }: Situation): readonly ListedEndpoint
   const differing = [...others.values()].some(({ digest }) => digest !== own.digest)
   if (!differing) return own.endpoints
   const votes = [own, ...others.values()].map(
-    ({ digest, endpoints }) =>
-      endpoints ?? [own, listed, firstPriorityOf(listed)].find((one) => one.digest === digest)?.endpoints,
+    ({ digest, endpoints }) => endpoints ?? [own, listed].find((one) => one.digest === digest)?.endpoints,
   )
   return votes.includes(undefined) ? undefined : vote(votes as (readonly ListedEndpoint[])[])
 }

@@ -130,7 +130,7 @@ test('servers with different files do not fight, and the newer file counts until
   expect(b.pool()).toEqual(['192.0.2.10 1'])
 })
 
-test('a list has the time of its content in a field, and one of release 0.2.0 in its author', async () => {
+test('a list has the time of its content in a field, which decides, and in its author', async () => {
   const server = await open()
   server.write('192.0.2.10\n')
   await pass(60_000)
@@ -145,8 +145,7 @@ test('a list has the time of its content in a field, and one of release 0.2.0 in
     await pass()
     return server.pool()
   }
-  expect(await poolAfter({ author: authorAt(content.at + 1) })).toEqual(['192.0.2.11 1'])
-  expect(await poolAfter({ author: authorAt(content.at - 1) })).toEqual(['192.0.2.10 1'])
+  expect(await poolAfter({ content: { ...content, at: content.at + 1 } })).toEqual(['192.0.2.11 1'])
   expect(await poolAfter({ author: 'any', content: { ...content, at: content.at - 1 } })).toEqual(['192.0.2.10 1'])
 })
 

@@ -2,7 +2,6 @@ import type { DeclaredSource } from '@windrose/config'
 import { printFirst } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
 import { staleAtOf } from '../lists/list-state.ts'
-import { contentOf } from '../lists/list-terms.ts'
 import { listedIn, listKey, type SourceList } from '../lists/source-list.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
@@ -102,7 +101,7 @@ export class Publisher {
 
   /** Writes the list if it has changed or is due, and reports what is wrong. */
   async publish(): Promise<void> {
-    const [own, others] = [this.#own, this.#readingsOfOthers()]
+    const [own, others] = [this.#own, this.#readings.ofOthers(this.key)]
     if (own === undefined || this.#problem !== undefined) return this.#publishFailure(others)
     if (others === undefined) return
     const { sources, host, id } = this.#server
@@ -137,16 +136,11 @@ export class Publisher {
     if (this.#problem !== undefined) this.#server.sources.failures.set(this.#declared, this.#problem, { isSpare })
   }
 
-  #readingsOfOthers(): ReadonlyMap<string, Reading> | undefined {
-    return this.#readings.ofOthers(this.key, this.#server.sources.registry.get(this.key)?.server, this.#readingOfList())
-  }
-
   #currentVersion(): CurrentVersion | undefined {
     const { registry } = this.#server.sources
     const state = registry.stateOf(this.key)
     if (state === undefined || state.list.author === REMOVED) return undefined
-    const { server } = state.list
-    const content = contentOf(state.list)
+    const { server, content } = state.list
     return {
       server,
       isOwn: server === this.#server.id,
@@ -202,7 +196,7 @@ export class Publisher {
     return this.#listed.reading
   }
 
-  /** Release 0.2.0 reads the time of the content in the author: keep this form while it may be in a fleet. */
+  /** People read the author in the history and the API, and servers compare `content`. */
   #authorOf(contentAt: number | undefined): Pick<Listing, 'author' | 'content'> {
     const file = this.#origin
     if (contentAt === undefined) return { author: file }

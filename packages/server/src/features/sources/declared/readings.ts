@@ -16,19 +16,14 @@ export interface Known extends Reading {
   readonly endpoints: readonly ListedEndpoint[]
 }
 
-/** Earlier releases know no standby endpoints, so they see a reading without them. `whole` has all, if there are any. */
-interface SharedReading extends Reading {
-  readonly whole?: Reading | undefined
-}
-
 type Body = ReadonlyMap<string, Reading>
 
 /** What each server reads in the sources that the configuration declares, by the keys of their lists. */
 export class Readings {
   readonly #fleet: Pick<Fleet, 'peers' | 'replicator'>
   readonly #part: SharedPart<Body>
-  readonly #own = new Map<string, SharedReading>()
-  /** The part is published even if it is empty, because a server without it is taken for release 0.2.0. */
+  readonly #own = new Map<string, Reading>()
+  /** The part is published even if it is empty: that tells the others that this server reads nothing. */
   #isChanged = true
 
   constructor(fleet: Pick<Fleet, 'parts' | 'peers' | 'replicator'>) {
@@ -38,15 +33,11 @@ export class Readings {
 
   /** Undefined: this server cannot read the source. */
   set(key: string, own: Known | undefined, isListed = false): void {
-    const shared = this.#own.get(key)
-    const known = shared?.whole ?? shared
-    if (known?.digest === own?.digest && known?.endpoints === (isListed ? undefined : own?.endpoints)) return
-    const print = ({ digest, endpoints }: Known): Reading => ({ digest, endpoints: isListed ? undefined : endpoints })
+    const known = this.#own.get(key)
+    const endpoints = isListed ? undefined : own?.endpoints
+    if (known?.digest === own?.digest && known?.endpoints === endpoints) return
     if (own === undefined) this.#own.delete(key)
-    else {
-      const first = firstPriorityOf(own)
-      this.#own.set(key, first === own ? print(own) : { ...print(first), whole: print(own) })
-    }
+    else this.#own.set(key, { digest: own.digest, endpoints })
     this.#isChanged = true
   }
 
@@ -58,17 +49,15 @@ export class Readings {
 
   /**
    * The readings of the other living servers that can read a source, by `VANTAGE/NAME`. Undefined for a moment while a server has
-   * just been found, or its readings are on their way. `writer` wrote the list in force, whose endpoints are `listed`.
+   * just been found, or its readings are on their way.
    */
-  ofOthers(key: string, writer: string | undefined, listed: Known): ReadonlyMap<string, Reading> | undefined {
+  ofOthers(key: string): ReadonlyMap<string, Reading> | undefined {
     const readings = new Map<string, Reading>()
     for (const peer of this.#fleet.peers) {
       const entry = this.#fleet.replicator.received.get(peer.key)
       if (peer.kind !== 'server' || entry === undefined) continue
       if (peer.isAlive ? !hasCurrentParts(entry) : peer.knownMs < SILENCE_MS) return undefined
-      const body = peer.isAlive ? this.#part.of(peer.key) : new Map<string, Reading>()
-      // Release 0.2.0 shares no readings, but the list that it has written shows what it reads.
-      const reading = body === undefined && idOf(peer) === writer ? firstPriorityOf(listed) : body?.get(key)
+      const reading = peer.isAlive ? this.#part.of(peer.key)?.get(key) : undefined
       if (reading !== undefined) readings.set(idOf(peer), reading)
     }
     return readings
@@ -78,18 +67,6 @@ export class Readings {
 export function digestOf(endpoints: readonly ListedEndpoint[]): string {
   return createHash('sha256').update(JSON.stringify(endpoints)).digest('base64url').slice(0, 16)
 }
-
-/** What an earlier release reads in its place. The same object if it has no standby endpoints. */
-export function firstPriorityOf(reading: Known): Known {
-  if (!reading.endpoints.at(-1)?.standby) return reading
-  if (!FIRST_PRIORITIES.has(reading)) {
-    const endpoints = withoutStandby(reading.endpoints)
-    FIRST_PRIORITIES.set(reading, { digest: digestOf(endpoints), endpoints })
-  }
-  return FIRST_PRIORITIES.get(reading)!
-}
-
-const FIRST_PRIORITIES = new WeakMap<Known, Known>()
 
 /**
  * The list that several readings of an SRV name agree on: the addresses that at least half of them have, or all if there is none.
@@ -120,13 +97,12 @@ function agreeOn(readings: readonly (readonly ListedEndpoint[])[]): readonly Lis
 }
 
 function readBody(body: unknown): Body {
-  return new Map(
-    Object.entries(fieldsOf(body)).flatMap(([key, one]) => (isReading(one) ? [[key, one.whole ?? one] as const] : [])),
-  )
+  return new Map(Object.entries(fieldsOf(body)).flatMap(([key, one]) => (isReading(one) ? [[key, one] as const] : [])))
 }
 
-const READING = z.object({
-  digest: z.string().max(64),
-  endpoints: z.array(LISTED_ENDPOINT).max(SOURCE_LIMITS.endpoints).optional(),
-})
-const isReading: TypeGuard<SharedReading> = guardOf(READING.extend({ whole: READING.optional() }))
+const isReading: TypeGuard<Reading> = guardOf(
+  z.object({
+    digest: z.string().max(64),
+    endpoints: z.array(LISTED_ENDPOINT).max(SOURCE_LIMITS.endpoints).optional(),
+  }),
+)

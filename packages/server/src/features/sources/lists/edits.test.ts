@@ -7,7 +7,7 @@ function edit(known, at, { add = [], remove = [], cleared = [] }, server = 'a/a'
   const before = (known?.endpoints ?? []).map(({ address }) => address)
   const left = before.filter((address) => !remove.includes(address) && !cleared.includes(Number(address.includes(':'))))
   const endpoints = [...new Set([...left, ...add])].map((address) => ({ address }))
-  const list = { service: 'web', site: 'fra', source: 'update:k', endpoints, at, server, author: '' }
+  const list = { service: 'web', site: 'fra', source: 'update:k', endpoints, at, writtenAt: at, server, author: '' }
   return {
     ...list,
     edits: editsAfter(known, { named: [...add, ...remove], cleared, replaced: add.length > 0 ? remove : [] }, list, 0),

@@ -70,8 +70,7 @@ export function joinLists(one: SourceList, other: SourceList, server: string): S
   const edits = prune({ at: times, replaced }, others, endpoints, later.at)
   if (JSON.stringify(edits) === JSON.stringify(prune(first.edits, first.edits.others, later.endpoints, later.at)))
     return later
-  const { at, writtenAt = at } = later
-  return { ...later, endpoints, since: fitting.map(({ since }) => since), edits, at: at + 1, writtenAt, server }
+  return { ...later, endpoints, since: fitting.map(({ since }) => since), edits, at: later.at + 1, server }
 }
 
 function editsOf(list: SourceList): Edits {

@@ -53,7 +53,7 @@ export const BRIDGE_MS = 10_000
 
 /**
  * For each list of one listing: its endpoints, and with `heldUntil` those that it has dropped suddenly. `offsetMs` is that of the
- * SteadyClock. Standby endpoints are left to `holdDropped`, because release 0.2.0 would answer them as equals.
+ * SteadyClock. Standby endpoints are left to `holdDropped`, because they are not among the `endpoints` of a list.
  */
 export function markHeld(
   replacements: readonly Replacement[],
@@ -95,7 +95,7 @@ function dropsOneHost(replacements: readonly Replacement[], health: HealthView):
 export function holdDropped(
   before: ListState | undefined,
   { list, listed }: ListState,
-  { graceMs, graceFor, holdMs }: ListTerms & { readonly graceMs: number },
+  { graceMs, isForced, holdMs }: ListTerms & { readonly graceMs: number },
   health: HealthView,
 ): readonly HeldEndpoint[] {
   const present = new Map<string, Present>(
@@ -116,7 +116,7 @@ export function holdDropped(
     const canStay = known === undefined ? before === undefined : known.ready !== false
     if (one.heldUntil !== undefined && canStay) keep(one, 'sudden', holdMs(one.heldUntil))
   }
-  if (before === undefined || graceFor === 'none') return [...held.values()]
+  if (before === undefined || isForced) return [...held.values()]
 
   const wanted = new Set(listed.map(({ address }) => address))
   const replaced = new Set(list.edits?.replaced)
@@ -128,10 +128,8 @@ export function holdDropped(
   // The writer of a whole site has measured all its lists together. That stands unless it did not know the last version.
   const shrinkage = list.isWhole && !hasMissed(list, before.list) ? { ...measured, isSudden: false } : measured
   for (const one of dropped) {
-    const isHealthy = health.isHealthy(list, one.address)
-    const grace = graceOf(one, isHealthy, shrinkage)
-    if (graceFor === 'all' && grace !== undefined) keep(one, grace, graceMs)
-    else if (graceFor === 'standby' && one.standby && isHealthy) keep(one, 'replaced', graceMs)
+    const grace = graceOf(one, health.isHealthy(list, one.address), shrinkage)
+    if (grace !== undefined) keep(one, grace, graceMs)
   }
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
 }

@@ -11,7 +11,9 @@ const LIST = {
   site: 'fra',
   source: 'asg',
   endpoints: [{ address: '192.0.2.1' }],
+  since: [0],
   at: EPOCH,
+  writtenAt: EPOCH,
   server: 'a/a',
   author: '',
   expiresAt: EPOCH + 10 * MINUTE,
@@ -25,7 +27,7 @@ function leftAfter(text, wallMs) {
 
 function journalAt(savedAt) {
   const registry = open(EPOCH)
-  registry.merge([{ ...LIST, writtenAt: EPOCH }], 'taken')
+  registry.merge([LIST], 'taken')
   return printState(registry.stateOf(KEY), 0) + printSavedAt(open(savedAt), true)
 }
 
@@ -40,13 +42,14 @@ test.each([
 })
 
 test('a lease that release 0.2.0 has saved ends by the time of day', () => {
-  expect([4, 11].map((minutes) => leftAfter(`${JSON.stringify(LIST)}\n`, EPOCH + minutes * MINUTE))).toEqual([
-    6,
-    'ended',
-  ])
+  expect(
+    [4, 11].map((minutes) =>
+      leftAfter(`${JSON.stringify({ ...LIST, since: undefined, writtenAt: undefined })}\n`, EPOCH + minutes * MINUTE),
+    ),
+  ).toEqual([6, 'ended'])
 })
 
-test('held endpoints are read and written in the form of release 0.3.0', () => {
+test('held endpoints are read and written in a form that does not change', () => {
   const forms = [{ why: 'sudden' }, { why: 'replaced' }, { why: 'lapsed' }, { why: 'lapsed', isNeeded: true }]
   const held = forms.map((form, i) => ({ address: `192.0.2.${i}`, until: EPOCH + MINUTE, ...form }))
   const line = { ...LIST, hasLapsed: true, own: { seenAt: EPOCH, held } }

@@ -1,9 +1,10 @@
 import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
+import { upgradeSourceList } from '@windrose/migrations'
 import * as z from 'zod'
 import { blindView, type HealthView } from './health-view.ts'
 import { OVERDUE_MS, overdueAt, stepLease } from './leases.ts'
 import { type Grace, type HeldEndpoint, initialState, isGrace, type ListState } from './list-state.ts'
-import { readSavedTermsOfRelease020 } from './list-terms.ts'
+import { readTermsByTimeOfDay } from './list-terms.ts'
 import { startVersion } from './receive-list.ts'
 import { isSourceList, LISTED_ENDPOINT, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
@@ -11,7 +12,7 @@ import type { SourceRegistry } from './source-registry.ts'
 /*
  * The lines of `sources.jsonl`. Most are a list, with its state on this server in the field `own`. The others have `savedAt`,
  * the last time at which the server was known to run, and may have its tombstone watermarks in the field `horizon`. Times are in
- * epoch milliseconds. Release 0.2.0 skips the second kind of line, and neither reads nor writes `own`.
+ * epoch milliseconds.
  */
 
 /** A `ListState` on disk. */
@@ -78,7 +79,7 @@ export function readJournal(text: string, registry: SourceRegistry): void {
   const health = blindView(now)
   const states = lines.flatMap(({ own, ...list }): ListState[] => {
     if (!isSourceList(list)) return []
-    if (savedAt === undefined || !isSavedState(own)) return [readStateOfRelease020(list, wallMs, health)]
+    if (savedAt === undefined || !isSavedState(own)) return [guessState(list, wallMs, health)]
     // If the clock is now behind, no time has passed. If it is ahead, the extension keeps the leases.
     const state = shift(readState(list, own), Math.min(0, downMs) - clock.offsetMs)
     const extended = stepLease(state, { kind: 'extend', silentMs: Math.abs(downMs) }, health)
@@ -91,8 +92,9 @@ export function readJournal(text: string, registry: SourceRegistry): void {
   if (registry.watermarks.isBehind(marks)) registry.catchUp(marks, lines)
 }
 
-function readStateOfRelease020(list: SourceList, wallMs: number, health: HealthView): ListState {
-  const state = startVersion(undefined, list, { ...readSavedTermsOfRelease020(list, wallMs), graceMs: 0 }, health)
+/** The state of a list whose own state is missing or damaged, or in a journal without `savedAt`. */
+function guessState(list: SourceList, wallMs: number, health: HealthView): ListState {
+  const state = startVersion(undefined, list, { ...readTermsByTimeOfDay(list, wallMs), graceMs: 0 }, health)
   return { ...state, seenAt: health.now - Math.max(0, wallMs - list.at) }
 }
 
@@ -108,7 +110,7 @@ function shift(state: ListState, ms: number): ListState {
 
 function parseLine(line: string): Readonly<Record<string, unknown>> {
   try {
-    return fieldsOf(JSON.parse(line))
+    return fieldsOf(upgradeSourceList(JSON.parse(line)))
   } catch {
     return {}
   }

@@ -5,7 +5,7 @@ import { leaseOf, OVERDUE_MS, stepLease } from './leases.ts'
 const LISTED = [{ address: 'a' }, { address: 'b' }]
 /** A list with a lease of a minute, which this server has seen at 1,000 ms. */
 const SEEN = {
-  list: { at: 0, expiresAt: 60_000, endpoints: LISTED },
+  list: { at: 0, writtenAt: 0, expiresAt: 60_000, endpoints: LISTED },
   seenAt: 1000,
   lease: { phase: 'none' },
   listed: LISTED,

@@ -112,7 +112,7 @@ export function endpointsOf(
     const same = before.get(address)
     const since =
       standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
-    const ttl = 'hold' in one || !source.startsWith('update:') ? undefined : (one.ttl ?? UNKNOWN_TTL)
+    const ttl = 'hold' in one ? undefined : one.ttl
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
     const names = 'hold' in one ? undefined : one.names
     if (isAlike && same.team === team && same.since === since && same.names?.join(' ') === names?.join(' ')) return same
@@ -137,6 +137,3 @@ export function endpointsOf(
     ? known
     : endpoints
 }
-
-/** Release 0.2.0 kept no TTL of an UPDATE. This is the default of Terraform and Ansible. */
-const UNKNOWN_TTL = 3600

@@ -5,12 +5,12 @@ import { hasMissed, type SourceList } from './source-list.ts'
  */
 
 /**
- * Copies the times of the `known` version into a later one whose writer could not keep them: it did not know that version, or it
- * wrote none, like release 0.2.0. Otherwise a source that repeats its list there would lose its addresses to later sources.
+ * Copies the times of the `known` version into a later one whose writer did not know that version.
+ * Otherwise a source that repeats its list there would lose its addresses to later sources.
  */
 export function inheritSince(list: SourceList, known: SourceList | undefined): SourceList {
   if (known?.since === undefined) return list
-  return hasMissed(list, known) || list.since === undefined ? withEarlierSince(list, known) : list
+  return hasMissed(list, known) ? withEarlierSince(list, known) : list
 }
 
 /** A list with the earlier of both times for each address. The same object if none is earlier. */

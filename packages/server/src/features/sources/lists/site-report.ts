@@ -4,7 +4,7 @@ import { listKey, type SourceList } from './source-list.ts'
 
 /*
  * A site report is an empty list that records when a source last sent all its lists of a site. Sources of different owners may have
- * one name, so its `service` names the owner: `*` for the platform, and `*:shop` for a team. Release 0.4.0 writes `*` for all.
+ * one name, so its `service` names the owner: `*` for the platform, and `*:shop` for a team.
  */
 
 /** One owner's source at a site. */
@@ -31,19 +31,6 @@ export function reportKey({ site, source, author }: SiteSource): string {
   return listKey({ service: reportService(author), site, source })
 }
 
-/** The latest report of a source, whichever release has taken it. */
 export function latestReport(states: States, from: SiteSource): ListState | undefined {
-  return reportsOf(states, from).sort((a, b) => b.list.at - a.list.at)[0]
-}
-
-/** The `service` of each report to write. One of 0.4.0 is renewed too, or servers of that release would find the source overdue. */
-export function reportsToWrite(states: States, from: SiteSource): readonly string[] {
-  return [...new Set([reportService(from.author), ...reportsOf(states, from).map(({ list }) => list.service)])]
-}
-
-function reportsOf(states: States, { site, source, author }: SiteSource): ListState[] {
-  const own = reportService(author)
-  return (own === WHOLE_SITE ? [own] : [own, WHOLE_SITE])
-    .flatMap((service) => states.stateOf(listKey({ service, site, source })) ?? [])
-    .filter(({ list }) => reportService(list.author) === own)
+  return states.stateOf(reportKey(from))
 }

@@ -46,7 +46,17 @@ const list = (addresses: string[]) => {
   return server.sources.replace({ source: 'asg', site: 'fra', author: 'me', lists })
 }
 const listOf = (source: string) => {
-  return { service: 'a', site: 'b', source, endpoints: [{ address: '::1' }], at: 1, server: '', author: '' }
+  return {
+    service: 'a',
+    site: 'b',
+    source,
+    endpoints: [{ address: '::1' }],
+    since: [0],
+    at: 1,
+    writtenAt: 1,
+    server: '',
+    author: '',
+  }
 }
 const receive = (lists) => server.sources.registry.merge(lists, 'received')
 const saved = () => readSavedEndpoints(realMachine, server.stateDir, server.log)

@@ -14,12 +14,9 @@ export interface SourceList {
   /** A name that a caller of the API has chosen, or `KIND:NAME` for sources that windrose reads itself. */
   readonly source: string
   readonly endpoints: readonly ListedEndpoint[]
-  /**
-   * For each of `endpoints`: since when the source has listed it. Release 0.2.0 does not write this, and compares `endpoints`
-   * as a whole, so it is a field of the list.
-   */
+  /** For each of `endpoints`: since when the source has listed it. An empty list has none. */
   readonly since?: readonly number[]
-  /** The later priorities of an SRV name. They are not among `endpoints`, because earlier releases would answer them as equals. */
+  /** The later priorities of an SRV name. They are not among `endpoints`. */
   readonly standby?: readonly ListedEndpoint[]
   /** It has what a server found when it began to read a file or an SRV name. Those endpoints may have run for long. */
   readonly isInitial?: true
@@ -27,8 +24,8 @@ export interface SourceList {
   readonly knewAt?: number
   /** Its version: when it was made, but always later than the list that it replaces. The last writer wins. */
   readonly at: number
-  /** What the clock of its server showed. Release 0.2.0 writes neither this nor the fields from `hasLapsed` on. */
-  readonly writtenAt?: number
+  /** What the clock of its server showed. */
+  readonly writtenAt: number
   /** `VANTAGE/NAME` of the server that took it. */
   readonly server: string
   /** The list belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
@@ -47,9 +44,9 @@ export interface SourceList {
   readonly isLeasedOnly?: true
   /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
   readonly isWhole?: true
-  /** It lists nothing, but its source still has the host, and has only lost its address. Version 0.6.0 ignores this. */
+  /** It lists nothing, but its source still has the host, and has only lost its address. */
   readonly lacksAddress?: true
-  /** It is that of a host, and none of its endpoints has been ready yet. Version 0.6.0 ignores this. */
+  /** It is that of a host, and none of its endpoints has been ready yet. */
   readonly isStarting?: true
   /** The `at` of the last version that removed endpoints by name or with `force`. */
   readonly forcedAt?: number
@@ -63,7 +60,7 @@ export interface Edits {
   readonly at: Readonly<Record<string, number>>
   /** All other addresses count as removed at this time: those of IPv4, and those of IPv6. */
   readonly others: readonly [ipv4: number, ipv6: number]
-  /** The removed addresses in `at` that others have replaced, so that they get a grace period. Version 0.4.0 ignores it. */
+  /** The removed addresses in `at` that others have replaced, so that they get a grace period. */
   readonly replaced?: readonly string[]
 }
 
@@ -80,13 +77,13 @@ export interface ListedEndpoint {
   readonly ttl?: number
   /**
    * The names that DNS UPDATE added it under, the latest last, for the transfers of its key. Left out if that is only the name of
-   * the service, as for a host. Release 0.3.0 drops them when it changes the list.
+   * the service, as for a host.
    */
   readonly names?: readonly string[]
   /** Default 1. */
   readonly weight?: number
   readonly standby?: true
-  /** The source reports that it cannot serve, which counts as a failed check. Earlier releases ignore this. */
+  /** The source reports that it cannot serve, which counts as a failed check. */
   readonly ready?: false
   /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
@@ -130,7 +127,7 @@ export function withoutStandby<One extends Pick<ListedEndpoint, 'standby'>>(endp
 }
 
 /** How long after the list was written one of its times comes. Only durations mean the same on all servers. */
-export function timeAfter({ at, writtenAt = at }: SourceList, time: number): number {
+export function timeAfter({ writtenAt }: SourceList, time: number): number {
   return time - writtenAt
 }
 
@@ -186,7 +183,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     content: z.object({ file: TEXT, at: TIME }).optional(),
     expiresAt: TIME.optional(),
     staleAt: TIME.optional(),
-    writtenAt: TIME.optional(),
+    writtenAt: TIME,
     hasLapsed: FLAG,
     lastResort: z
       .array(z.string().max(64))

@@ -7,7 +7,17 @@ const EPOCH = 1_700_000_000_000
 const DAY = 86_400_000
 const listOf = (source: string, at: number, hosts: number[], more = {}) => {
   const endpoints = hosts.map((host) => ({ address: `192.0.2.${host}` }))
-  return { service: 'web', site: 'fra', source, endpoints, at: EPOCH + at, server: 'a/a', author: 'me', ...more }
+  return {
+    service: 'web',
+    site: 'fra',
+    source,
+    endpoints,
+    at: EPOCH + at,
+    writtenAt: EPOCH + at,
+    server: 'a/a',
+    author: 'me',
+    ...more,
+  }
 }
 const clock = { wallMs: () => EPOCH + passedMs, monotonicMs: () => passedMs }
 let passedMs = 0
@@ -123,12 +133,6 @@ describe('the time since which a source has had an address', () => {
     const [since, passedOn] = sinceAfter(first, repeated, repeated)
     expect(since).toEqual([10, 30])
     expect(sinceAfter(repeated, passedOn, repeated)[0]).toEqual([10, 30])
-  })
-
-  test('it survives repeats at a server of release 0.2.0', () => {
-    const repeats = [20, 30].map((at) => listOf('a', at, [1], { server: 'old/old' }))
-    const [since, passedOn] = sinceAfter(first, ...repeats)
-    expect([since, sinceAfter(repeats[1], passedOn)[0]]).toEqual([[10], [10]])
   })
 
   test('a server that was away does not restore it after the source has given the address up', () => {

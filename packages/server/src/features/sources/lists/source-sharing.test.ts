@@ -6,7 +6,16 @@ import { SteadyClock } from './steady-clock.ts'
 
 const listOf = (source: string, at: number, hosts: number[]) => {
   const endpoints = hosts.map((host) => ({ address: `192.0.2.${host}` }))
-  return { service: 'web', site: 'fra', source, endpoints, at: EPOCH + at, server: 'a/a', author: 'me' }
+  return {
+    service: 'web',
+    site: 'fra',
+    source,
+    endpoints,
+    at: EPOCH + at,
+    writtenAt: EPOCH + at,
+    server: 'a/a',
+    author: 'me',
+  }
 }
 const shown = ({ current }: SourceRegistry) => current.map(({ source, address }) => `${source} ${address}`).sort()
 

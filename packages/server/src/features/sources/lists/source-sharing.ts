@@ -1,6 +1,5 @@
 import { type Fleet, Levels } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
-import type { PeerEntry } from '@windrose/store'
 import { leaseOf } from './leases.ts'
 import { hasCurrentParts, idOf, LIST_PARTS } from './peer-sync.ts'
 import { DAY_MS, listKey, type SourceList } from './source-list.ts'
@@ -99,9 +98,4 @@ function isRenewal(list: SourceList, replaced: SourceList | undefined): boolean 
 
 function isShortLease(list: SourceList): boolean {
   return (leaseOf(list) ?? DAY_MS) < DAY_MS && !list.hasLapsed && list.endpoints.length > 0
-}
-
-/** Whether a server's release knows sources. */
-export function knowsSources(server: PeerEntry): boolean {
-  return server.parts.has(LIST_PARTS[0]!)
 }

@@ -108,7 +108,11 @@ test('a busy pool pushes out no other history, and explain notes that its histor
   // More than twice the limit, because an hour may end meanwhile.
   for (let i = 1; i <= 800; i++) {
     const endpoints = [{ address: `192.0.2.${100 + (i % 2)}` }]
-    server.sources.registry.merge([{ ...busy, endpoints, at: Date.now() + i }], 'received', Date.now())
+    server.sources.registry.merge(
+      [{ ...busy, endpoints, at: Date.now() + i, writtenAt: Date.now() }],
+      'received',
+      Date.now(),
+    )
   }
   const { actions, sources } = await get('audit?limit=1000')
   expect(actions.map(({ kind }) => kind)).toContain('configuration')

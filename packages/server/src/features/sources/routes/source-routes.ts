@@ -160,7 +160,7 @@ function timesOf(
   offsetMs: number,
   timeMs: number,
 ): Record<'expiresAt' | 'staleAt', number | undefined> & { listedAt: number } {
-  const { at, writtenAt = at, expiresAt, staleAt, hasLapsed } = list
+  const { writtenAt, expiresAt, staleAt, hasLapsed } = list
   const lateMs = seenAt + offsetMs - writtenAt
   const endsEarly = [expiresAt, staleAt].some((time) => time !== undefined && time <= timeMs && time + lateMs > timeMs)
   const shiftMs = lateMs < -SKEW_MS || (lateMs > SKEW_MS && endsEarly) ? lateMs : 0
