@@ -35,7 +35,6 @@ export class World {
   target = HOOK
   otherTargets: readonly NotifyTarget[] = []
   teams: readonly { name: string; services: readonly string[] }[] | undefined
-  hasOldServer = false
   phase = 'connected'
   grounds = { kind: 'agreed', seenFrom: [] }
   groundsByKind = {}
@@ -102,7 +101,7 @@ export class World {
     const poll = (incidents) =>
       new Map(incidents.map((incident) => [incident.site, { kind: 'site_down', subject: incident.site, incident }]))
     const contact = () => ({ phase: this.phase, lastCut: { to: 0 } })
-    const senderOf = () => {
+    const senderNow = () => {
       const rank = this.isSplit ? 0 : this.alive.indexOf(name)
       return {
         now: this.time,
@@ -119,7 +118,7 @@ export class World {
         kind: 'server',
         isAlive: key !== name && !this.isSplit && this.alive.includes(key),
         ageMs: key === name || this.isSplit ? HOUR : this.time - at,
-        body: this.hasOldServer ? {} : { time: 0 },
+        body: {},
       }))
     const sendNotice = async (_, body) => {
       if (!this.online.has(name)) throw this.failure
@@ -156,7 +155,7 @@ export class World {
       server,
       {
         poll,
-        senderOf,
+        describeSender: senderNow,
         knowsEnd: () => this.knowsEnd,
         seenFrom: () => [],
         groundsOf: ({ kind }) => this.groundsByKind[kind] ?? this.grounds,

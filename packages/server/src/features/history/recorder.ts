@@ -61,7 +61,6 @@ export class History {
   readonly #joinings: HistoryFiles
   readonly #configurations: KeptConfigurations
   readonly #overrides: OverrideHistory
-  readonly #onNewDay: (() => void)[] = []
   /** The last known revision of each other server. */
   readonly #revisions = new Map<string, string>()
   #served: { readonly revision: string; readonly contents: FileContents; readonly at: number } | undefined
@@ -83,11 +82,6 @@ export class History {
     this.#overrides = new OverrideHistory(this.files, fleet.overrides)
   }
 
-  /** For lines that must outlast the week: `addAgain` is called once a day. */
-  onNewDay(addAgain: () => void): void {
-    this.#onNewDay.push(addAgain)
-  }
-
   /** Records what no other code reports: configurations of other servers, problems, loads, and the shares of full sites. */
   poll(): void {
     const { fleet, answering } = this.#server
@@ -97,7 +91,6 @@ export class History {
     this.#pollProblems()
     if (this.#served !== undefined && dayOf(this.#now()) !== dayOf(this.#served.at)) {
       this.#addServed(this.#served.revision, this.#served.contents)
-      for (const addAgain of this.#onNewDay) addAgain()
     }
     for (const { kind, isAlive, vantage, name, body } of fleet.peers) {
       const server = `${vantage}/${name}`

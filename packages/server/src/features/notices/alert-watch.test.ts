@@ -1,7 +1,6 @@
 import { passTogether, TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { AlertWatch } from './alert-watch.ts'
-import { Firing } from './firing.ts'
 import { harmKey } from './harms.ts'
 
 async function watching(...states) {
@@ -39,13 +38,4 @@ test('a server ends its own cut once a control server has answered, and that of 
   expect(['ns1/ns1', 'ns2/ns2', 'ns3/ns3'].map(knowsEnd)).toEqual([false, true, true])
   jest.spyOn(server.fleet.prober, 'stats').mockReturnValue({ isUntested: true })
   expect(knowsEnd('ns2/ns2')).toBe(false)
-})
-
-test('the alarm does not wait for a server of version 0.4.0', async () => {
-  const { server, other, watch } = await watching('up', 'up')
-  const ranks = () => ['site_down', 'answers_failing'].map((kind) => watch.senderOf(kind).rank)
-  expect(ranks()).toEqual([1, 0])
-  new Firing(other.fleet)
-  await passTogether(4, other, server)
-  expect(ranks()).toEqual([1, 1])
 })

@@ -1,4 +1,4 @@
-import { KINDS, type Kind } from '@windrose/api'
+import { KINDS } from '@windrose/api'
 import { type Fleet, isNeverUp } from '@windrose/fleet'
 import { isAlive, isUpState, TargetState } from '@windrose/health'
 import { minOf } from '@windrose/system'
@@ -6,7 +6,7 @@ import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '..
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
 import { listFailing } from '../unreliable/unreliable.ts'
-import { type Alert, isOldKind } from './alert.ts'
+import type { Alert } from './alert.ts'
 import { type Harm, harmKey, hasNoAddress } from './harms.ts'
 import type { Grounds, Sender } from './send-now.ts'
 import { describeSender } from './sender.ts'
@@ -41,14 +41,8 @@ export class AlertWatch {
     return latest
   }
 
-  /** Version 0.4.0 sends only three kinds, so nobody waits for it with the others. Its servers lack the part `firing`. */
-  senderOf(kind: Kind): Sender {
-    const { received } = this.#fleet.replicator
-    return describeSender(
-      this.#fleet,
-      this.#server,
-      (key) => isOldKind(kind) || received.get(key)?.versions.has('firing') === true,
-    )
+  describeSender(): Sender {
+    return describeSender(this.#fleet, this.#server)
   }
 
   /** The places that a notice about the whole alert speaks for; none if it speaks for the fleet. */

@@ -30,16 +30,11 @@ export interface Finding extends Harm {
   readonly about: About
 }
 
-/** Whether version 0.4.0 sends this kind too. */
-export function isOldKind(kind: Kind | undefined): boolean {
-  return kind === 'site_down' || kind === 'endpoints_unconfirmed' || kind === 'cut_off'
-}
-
 export function harmsIn({ findings, incident }: Alert): readonly Harm[] {
   return findings ?? harmsOf(incident)
 }
 
-/** The name of an alert among the sent notices. For an incident it is the bare site, as servers of release b7b9a8c8 expect. */
+/** The name of an alert among the sent notices. For an incident it is the bare site. */
 export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): string {
   return kind === 'site_down' ? subject : `${kind}:${subject}`
 }

@@ -85,11 +85,11 @@ export class Courier {
     topic.isSending = true
     topic.isSharing = entry.pages !== undefined && isNews && notice.severity === 'page'
     try {
-      await this.#receivers.send(target, { ...notice, ...(alerts && { alerts }) }, entry.id === undefined, {
-        attempts,
-        tickets: entry.tickets ?? [],
-        hasOldKeys: !entry.hasNewKeys,
-      })
+      await this.#receivers.send(
+        target,
+        { ...notice, ...(alerts && { alerts }) },
+        { attempts, tickets: entry.tickets ?? [] },
+      )
       topic.failures = 0
       if (ending.length > 0) {
         ledger.addResolved(key, ended)
@@ -141,7 +141,7 @@ export class Courier {
     readonly entry: Omit<SentNotice, 'at'>
   } {
     const { served, fleet } = this.#server
-    const { keepsAlerts, mergesAlerts } = formatOf(target)
+    const { keepsAlerts } = formatOf(target)
     const sent = this.#ledger.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const isEnd = isNews && alert.incident.upAt !== undefined
@@ -151,10 +151,6 @@ export class Courier {
       ? joinIncidents(earlier, alert.incident)
       : { ...alert.incident, id: first?.id ?? alert.incident.id }
     const hasReturned = earlier?.upAt !== undefined && earlier.upAt <= alert.incident.downAt
-    // Other labels would make a second alert of the same incident. This goes with the support of release b7b9a8c8.
-    const hasOldServer = fleet.peers.some(({ kind, body }) => kind === 'server' && body.time === undefined)
-    const hasOldLabels =
-      mergesAlerts && alert.kind === 'site_down' && (first === undefined ? hasOldServer : first.id === undefined)
     const { control, sites } = served.current.compiled.configuration
     const present = harmsIn(alert).filter(({ isOver }) => !isOver)
     const news = isNews ? topic.harms.news : []
@@ -210,9 +206,8 @@ export class Courier {
       ...(alerts && { alerts: alerts.recorded }),
       ...(shared?.pages && !isEnd && { pages: shared.pages }),
       update,
-      hasNewKeys: first === undefined || first.hasNewKeys === true,
       services: incident.services.length,
-      ...(!hasOldLabels && { id: incident.id }),
+      id: incident.id,
     }
     return { notice, entry, alerts, others: shared?.others ?? [] }
   }

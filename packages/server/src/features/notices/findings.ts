@@ -105,7 +105,7 @@ export class Findings {
   }
 }
 
-/** The only finding of a separate alert. Version 0.4.0 gives it the same key. */
+/** The only finding of a separate alert. */
 const WHOLE: Finding = {
   key: 'problem',
   kind: 'down',

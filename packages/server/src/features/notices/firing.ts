@@ -14,7 +14,7 @@ interface Seen {
 /**
  * Tells the other servers which harm this one still sees. No server resolves an alert that fires at another (A7).
  *
- * The part is a list of keys. Its last item is an object with the harms, which version 0.5.0 neither writes nor reads.
+ * The part is a list of keys. Its last item is an object with the harms, unless they are too many.
  */
 export class Firing {
   readonly #fleet: Fleet

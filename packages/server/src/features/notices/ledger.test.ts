@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { ALERTMANAGER, HOOK, World } from '../../testing/paging-world.ts'
 import { ENDS_MAX } from './ledger.ts'
 import { nameOf } from './receivers/receivers.ts'
@@ -79,23 +78,6 @@ test.each([true, false])(
   },
 )
 
-function triggerAsOld() {
-  const hash = createHash('sha256').update('[["prod"],"site_down","fra","fra-old"]').digest('hex')
-  world.events.push({ event_action: 'trigger', dedup_key: `windrose-${hash.slice(0, 32)}-0` })
-  world.sent.set('old', { [KEY]: { status: 'down', at: world.time, id: 'fra-old', update: 0 } })
-}
-
-test('both alerts are resolved if a server of version 0.4.0 takes over after a lost response', async () => {
-  world.losesResponses = true
-  world.down()
-  await world.pass(10)
-  triggerAsOld()
-  world.losesResponses = false
-  world.up()
-  await world.pass(10)
-  expect(openAlerts()).toBe(0)
-})
-
 test('a finding that has ended beside another is news again, also just after a restart', async () => {
   Object.assign(world, { target: HOOK, alive: ['ns1'] })
   const find = (...keys) => {
@@ -120,17 +102,7 @@ test('a finding that has ended beside another is news again, also just after a r
   expect(world.notices.map(({ harms }) => harms.filter(({ isNew }) => isNew).length)).toEqual([2, 1])
 })
 
-test('an alert of version 0.4.0 is resolved with its old key, and is not triggered with the new one', async () => {
-  triggerAsOld()
-  world.down()
-  await world.pass(900)
-  expect(world.events).toHaveLength(1)
-  world.up()
-  await world.pass(10)
-  expect(openAlerts()).toBe(0)
-})
-
-test('an alert is resolved although a server of version 0.4.0 has sent an end with its own key', async () => {
+test('an attempted alert is resolved although another server has recorded an end without knowing it', async () => {
   world.down()
   await world.pass(10)
   world.sent.set('old', { [KEY]: { status: 'up', at: world.time } })

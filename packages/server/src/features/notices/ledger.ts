@@ -1,6 +1,5 @@
 import type { Fleet, SharedPart } from '@windrose/fleet'
 import { groupBy, LastResult, Value } from '@windrose/system'
-import { isOldKind, readTopic } from './alert.ts'
 import { withoutAlerts } from './open-alerts.ts'
 import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
@@ -8,8 +7,8 @@ import { readSentNotices, type SentNotice, type SentNotices } from './sent-notic
 /**
  * What any server has sent to each receiver, or has tried to. A key is `RECEIVER/TOPIC`.
  *
- * An attempt has an entry of its own, `RECEIVER/attempt:UPDATE:TOPIC`, which only an end replaces. So it outlives a lost response, a
- * later notice from the other side of a split, and an end from version 0.4.0, which has other keys at PagerDuty (A7).
+ * An attempt has an entry of its own, `RECEIVER/attempt:UPDATE:TOPIC`, which only an end replaces. So it outlives a lost response, and a
+ * later notice from the other side of a split (A7).
  */
 export class Ledger extends Value<SentNotices> {
   readonly #fleet: Fleet
@@ -77,11 +76,6 @@ export class Ledger extends Value<SentNotices> {
   get openTopics(): ReadonlyMap<string, readonly string[]> {
     const byReceiver = groupBy(this.#open.keys(), receiverIn)
     return new Map([...byReceiver].map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
-  }
-
-  /** The entries that version 0.4.0 can use. */
-  get oldEntries(): SentNotices {
-    return Object.fromEntries(Object.entries(this.current).filter(([key]) => isOldKind(readTopic(topicIn(key))?.kind)))
   }
 
   get #open(): ReadonlyMap<string, readonly Entry[]> {

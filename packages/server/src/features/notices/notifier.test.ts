@@ -245,10 +245,10 @@ test('a clock that is set back delays no message', async () => {
   expect(world.received).toEqual(['ns2: fra down'])
 })
 
-test('a message of release b7b9a8c8 is not sent again', async () => {
+test('a message whose entry lists no harms is not sent again', async () => {
   const world = new World()
   world.down()
-  // The first digits of the SHA-256 of the target as JSON, as that release computes them.
+  // The first digits of the SHA-256 of the target as JSON.
   world.sent.set('old', { '05941a10/fra': { status: 'down', at: world.time } })
   await world.pass(120)
   world.up()
@@ -310,20 +310,6 @@ describe('with Alertmanager', () => {
     await world.pass(2)
     expect(world.posted[0]).not.toHaveProperty('startsAt')
     expect(world.posted.at(-1)).toMatchObject({ startsAt: downAt, endsAt: new Date(world.time - 2000).toISOString() })
-  })
-
-  test('an alert that began beside release b7b9a8c8 keeps the labels of that release', async () => {
-    world.hasOldServer = true
-    world.down()
-    await world.pass(60)
-    world.hasOldServer = false
-    await world.pass(60)
-    world.up()
-    await world.pass(60)
-    for (const { labels } of world.posted) expect(labels).toEqual({ alertname: 'WindroseIncident', site: 'fra' })
-    world.down()
-    await world.pass(2)
-    expect(world.posted.at(-1)!.labels).toHaveProperty('namespace')
   })
 })
 

@@ -129,7 +129,7 @@ export class Notifier {
     const receivers = new Map(this.#configuration.notify.map((target) => [nameOf(target), target]))
     this.#topics = new Map([...receivers.keys()].map((receiver) => [receiver, this.#topics.get(receiver) ?? new Map()]))
     const { openTopics } = this.sent
-    const senders = new Map<Alert['kind'], Sender>()
+    let sender: Sender | undefined
     for (const [receiver, target] of receivers) {
       const siblings = this.#topics.get(receiver)!
       const sentOf = (name: string): SentNotice | undefined => this.sent.current[`${receiver}/${name}`]
@@ -138,9 +138,9 @@ export class Notifier {
       for (const name of new Set([...present(target), ...(openTopics.get(receiver) ?? []), ...siblings.keys()])) {
         const about = readTopic(name)
         if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
-        if (!senders.has(about.kind)) senders.set(about.kind, this.#alerts.senderOf(about.kind))
+        sender ??= this.#alerts.describeSender()
         if (!siblings.has(name)) siblings.set(name, new Topic())
-        const [key, topic, sender] = [`${receiver}/${name}`, siblings.get(name)!, senders.get(about.kind)!]
+        const [key, topic] = [`${receiver}/${name}`, siblings.get(name)!]
         if (!topic.isSending) yield { target, name, key, about, topic, siblings, sent: sentOf(name), pages, sender }
       }
     }
@@ -281,7 +281,7 @@ export class Notifier {
     return (
       topic.review.lasting
         .filter((one) => !sent?.tickets?.includes(one.update) && keysOf(one).some((harm) => present.has(harm)))
-        // An alert without a text is from an earlier release. Without an attempt, it is resolved, or has the key of version 0.4.0.
+        // `alertsOf` has only inferred an alert without a text. Unless it was attempted, the receiver may not have it open.
         .filter(({ update, text }) => text !== undefined || this.sent.attemptsOf(key).includes(update))
     )
   }

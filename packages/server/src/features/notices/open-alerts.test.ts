@@ -179,7 +179,7 @@ describe.each([PAGERDUTY, ALERTMANAGER])('$format', (target) => {
   })
 
   test.each([
-    ['has version 0.5.0', []],
+    ['does not list its harms', []],
     ['has another path for the receiver', ['0123abcd/fra', { '0123abcd/fra': 'harm' }]],
   ])('no alert ends alone while one server %s', async (_, part) => {
     const publish = () => world.firingParts.set('ns3', part)
@@ -190,7 +190,7 @@ describe.each([PAGERDUTY, ALERTMANAGER])('$format', (target) => {
     expect(await openAfter(20)).toEqual([0])
   })
 
-  test('the alerts that version 0.5.0 has opened end together, and later ones by themselves', async () => {
+  test('the alerts of an entry that does not list them end together, and later ones by themselves', async () => {
     for (const name of world.alive) await restart(name, ({ alerts: _, ...entry }) => entry)
     world.up('api')
     world.worsen('tax')

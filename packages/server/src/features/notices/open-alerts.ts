@@ -8,7 +8,7 @@ import type { OpenAlert, SentNotice } from './sent-notices.ts'
 /** The alerts that were open after a notice, or that an end has resolved. The oldest comes first. */
 export function alertsOf(sent: Omit<SentNotice, 'at'> | undefined): readonly OpenAlert[] {
   if (sent === undefined) return []
-  // Version 0.5.0 keeps the first alert and the newest ones open. It does not record which has told what, so each stands for all.
+  // Without a list, as in an attempt, the first update and the newest ones count as open, and each stands for all harms.
   const { alerts, update = 0, harms = '' } = sent
   const length = Math.min(update + 1, OPEN_MAX)
   return alerts ?? Array.from({ length }, (_, i) => ({ update: i === 0 ? 0 : update + 1 - length + i, harms }))

@@ -3,10 +3,10 @@ import { BEAT_MS, type ProbeTarget, SILENCE_MS, turnMs } from '@windrose/health'
 import { LastResult } from '@windrose/system'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
 
-/** `server` is the name of this one: `vantage/name`. `canSend` tells by its key whether another one would send the alert. */
-export function describeSender(fleet: Fleet, server: string, canSend: (key: string) => boolean = () => true): Sender {
+/** `server` is the name of this one: `vantage/name`. */
+export function describeSender(fleet: Fleet, server: string): Sender {
   const { peers, prober, contact, clock, endpointIndex } = fleet
-  const others = peers.filter(({ kind, key }) => kind === 'server' && canSend(key))
+  const others = peers.filter(({ kind }) => kind === 'server')
   // A server that fails its connectivity test may not reach the receivers either, so it comes after all that pass.
   const ahead = others.filter(
     ({ isAlive, body, vantage, name }) =>

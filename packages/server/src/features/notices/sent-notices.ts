@@ -1,32 +1,27 @@
 import { fieldsOf, guardOf } from '@windrose/fleet'
 import * as z from 'zod'
 
-/** The last notice that was sent, by receiver and topic. Stores and the history have it under the name `told`. */
+/** The last notice that was sent, by receiver and topic. Stores and the state file have it under the name `told`. */
 export type SentNotices = Readonly<Record<string, SentNotice>>
 
 export interface SentNotice {
   readonly status: 'down' | 'up'
   /** Epoch milliseconds. Of two entries, the later one counts. */
   readonly at: number
-  /**
-   * The id of the incident in all its notices. This and `services` are optional while release b7b9a8c8 is supported: it passes
-   * them on, but writes neither.
-   */
+  /** The id of the incident in all its notices. The end of an attempt has only a status and a time. */
   readonly id?: string
   /** How many services had failed. */
   readonly services?: number
-  /** The keys of all harm that it told and of what flaps, with spaces between them. Version 0.3.0 writes none of these three. */
+  /** The keys of all harm that it told and of what flaps, with spaces between them. */
   readonly harms?: string
   readonly flapping?: string
   readonly update?: number
   /** The updates that were sent as tickets because of `failovers`. Alertmanager must get each with the same labels again. */
   readonly tickets?: readonly number[]
-  /** At PagerDuty and Alertmanager: the updates that are open, or that this end has resolved. Version 0.5.0 only passes them on. */
+  /** At PagerDuty and Alertmanager: the updates that are open, or that this end has resolved. */
   readonly alerts?: readonly OpenAlert[]
-  /** For a receiver with `page_after`: the last pages of the incident. Version 0.6.0 only passes them on. */
+  /** For a receiver with `page_after`: the last pages of the incident. */
   readonly pages?: readonly SharedPage[]
-  /** No notice of this incident came from version 0.4.0, which has other keys at PagerDuty. */
-  readonly hasNewKeys?: boolean
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
   readonly isOwn?: boolean
 }
@@ -70,12 +65,11 @@ const isSentNotice = guardOf<SentNotice>(
     pages: z
       .array(z.object({ update: z.int().min(0), at: z.number(), own: z.string(), claims: z.string() }))
       .optional(),
-    hasNewKeys: z.boolean().optional(),
     isOwn: z.boolean().optional(),
   }),
 )
 
-/** Reads what another process or release wrote, and drops malformed entries. */
+/** Reads what another process wrote, and drops malformed entries. */
 export function readSentNotices(body: unknown): SentNotices {
   const entries = Object.entries(fieldsOf(body))
   return Object.fromEntries(entries.flatMap(([key, notice]) => (isSentNotice(notice) ? [[key, notice]] : [])))

@@ -106,7 +106,7 @@ test('a receiver that is limited to services hears only of these, and of their e
   ])
 })
 
-test('a message of version 0.3.0 covers only the services that it has counted', async () => {
+test('an entry without harms covers only the services that it has counted', async () => {
   world.down()
   world.worsen()
   world.sent.set('old', { '05941a10/fra': { status: 'down', at: world.time, services: 1, id: 'fra-1' } })

@@ -131,7 +131,7 @@ export class Topic {
   }
 }
 
-/** Version 0.3.0 records only how many services had failed, and earlier ones not even that. This can go with their support. */
+/** An entry without harms covers as many services as it has counted, or else all. Only the alert that is seen here has their keys. */
 function guessHarms(alert: Alert | undefined, { services }: SentNotice): readonly string[] {
   if (alert === undefined) return []
   const { findings, incident } = alert

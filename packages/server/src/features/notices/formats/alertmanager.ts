@@ -27,7 +27,8 @@ function printForAlertmanager(notice: Message, context: PrintContext): object {
     new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
   const print = ({ update, text }: Pick<Notice, 'update' | 'text'>, endsAt: string | null): object => ({
     labels: {
-      ...(labels === undefined ? {} : { severity: severityOf(update), ...labels }),
+      severity: severityOf(update),
+      ...labels,
       alertname,
       ...(subject !== '' && { [about]: subject }),
       ...(update > 0 && { update: `${update}` }),
@@ -45,9 +46,8 @@ function printForAlertmanager(notice: Message, context: PrintContext): object {
 }
 
 /** Receivers of different services may share an address, and the end of one alert must not end the other's. */
-function labelsOf({ target, namespace, hasOldLabels }: PrintContext): Readonly<Record<string, string>> | undefined {
+function labelsOf({ target, namespace }: PrintContext): Readonly<Record<string, string>> {
   const { services, team } = target
-  if (hasOldLabels && services === undefined && team === undefined) return undefined
   return {
     namespace,
     ...(services && { services: services.join(',') }),

@@ -39,20 +39,16 @@ export type AlertChanges = Readonly<Record<'firing' | 'ended', readonly Pick<Not
 
 /** The alerts of one incident at a receiver, by their updates. */
 export interface OpenAlerts {
-  /** Those that this release has attempted, and has not resolved. */
+  /** Those that were attempted, and are not resolved. */
   readonly attempts: readonly number[]
   /** Those of a `site_down` that are tickets. */
   readonly tickets: readonly number[]
-  /** Version 0.4.0 has sent some of them. */
-  readonly hasOldKeys: boolean
 }
 
 export interface PrintContext extends OpenAlerts {
   readonly target: NotifyTarget
   /** The fleet's `health.namespace`. */
   readonly namespace: string
-  /** The incident's first alert has the labels of release b7b9a8c8, while that is supported. */
-  readonly hasOldLabels: boolean
   /** The present time in epoch milliseconds: here, and at the receiver if it has replied before. */
   readonly ourTime: number
   readonly theirTime: number | undefined

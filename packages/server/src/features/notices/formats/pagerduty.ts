@@ -15,24 +15,17 @@ export const PAGERDUTY: Format = {
  * Prints the events for PagerDuty, one for each request. The host adds the routing key.
  * https://github.com/PagerDuty/developer-docs/blob/main/docs/events-API-v2/02-Trigger-Events.md
  */
-function printForPagerDuty(
-  notice: Message,
-  { target, namespace, attempts, hasOldKeys }: PrintContext,
-): readonly object[] {
+function printForPagerDuty(notice: Message, { target, namespace, attempts }: PrintContext): readonly object[] {
   // Fleets, and receivers of different services, may share a routing key. The end of one alert must not end the other's.
   const scope = [namespace, ...(target.services ?? []), ...(target.team === undefined ? [] : [`team:${target.team}`])]
   const { status, kind, subject, severity, link, incident } = notice
-  // Servers without contact give one outage different ids, so only the keys of version 0.4.0 have one. A key has at most 255 characters.
-  const keyOf = (number: number, ...id: readonly string[]): string => {
-    const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject, ...id]))
+  // Servers without contact give one outage different ids, so a key has none. A key has at most 255 characters.
+  const keyOf = (number: number): string => {
+    const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject]))
     return `windrose-${hash.digest('hex').slice(0, 32)}-${number}`
   }
   // PagerDuty drops the end of an alert that it does not have.
-  const resolve = (number: number): readonly object[] =>
-    [keyOf(number), ...(hasOldKeys ? [keyOf(number, incident.id)] : [])].map((key) => ({
-      event_action: 'resolve',
-      dedup_key: key,
-    }))
+  const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: keyOf(number) })
   const { firing, ended } = changesOf(notice)
   const triggers = firing.map(({ update, text }) => {
     const payload = {
@@ -44,9 +37,8 @@ function printForPagerDuty(
     }
     return { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link }
   })
-  // Version 0.4.0 records no attempts, so its next update may have arrived too.
-  const unconfirmed = status === 'up' ? [...attempts, ...(hasOldKeys ? [notice.update + 1] : [])] : []
-  return [...triggers, ...[...new Set([...ended.map(({ update }) => update), ...unconfirmed])].flatMap(resolve)]
+  const unconfirmed = status === 'up' ? attempts : []
+  return [...triggers, ...[...new Set([...ended.map(({ update }) => update), ...unconfirmed])].map(resolve)]
 }
 
 const SUMMARY_OCTETS_MAX = 1024

@@ -33,7 +33,7 @@ export function outlineReceivers(targets: readonly NotifyTarget[]): readonly Out
   })
 }
 
-/** Undefined if they are malformed, or if the server publishes none, like version 0.4.0. */
+/** Undefined if they are malformed, or if the server publishes none. */
 export function readOutlines(published: unknown): readonly Outline[] | undefined {
   return OUTLINES.safeParse(published).data
 }

@@ -67,7 +67,7 @@ export function watchReceivers(server: Server): OnResult {
       return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
     })
     own = { faults: faultsOf(faults), outlines: outlineReceivers(targets()) }
-    // Version 0.4.0 reads the faults at the top level, and skips other keys.
+    // The faults stand at the top level, by the names of their receivers.
     part.publish({ ...Object.fromEntries(own.faults), outlines: own.outlines })
     report()
   }

@@ -70,7 +70,7 @@ function send(
     incident,
     alerts,
   }
-  return new Receivers(server).send(target, notice, false, { attempts: [...Array(last + 1).keys()], tickets: [] })
+  return new Receivers(server).send(target, notice, { attempts: [...Array(last + 1).keys()], tickets: [] })
 }
 
 describe('formats', () => {
@@ -115,7 +115,7 @@ describe('formats', () => {
     expect(standIn.bodies[2].payload.summary).toBe(`${'🔥'.repeat(255)}...`)
   })
 
-  test('a receiver has the name that release bcc11872 gave it, whatever its files hold', async () => {
+  test('a receiver keeps its name for ever, whatever its files hold', async () => {
     write('url', standIn.url)
     await configure('{ url_file: url, format: alertmanager, labels: { a: b }, ca_file: key }', HOOK, '{ command: sh }')
     const earlier = [

@@ -20,10 +20,10 @@ export class Receivers {
   }
 
   /** Rejects with the reason if the receiver does not accept the notice. */
-  async send(target: NotifyTarget, notice: Message, hasOldLabels: boolean, open: OpenAlerts = FIRST): Promise<void> {
+  async send(target: NotifyTarget, notice: Message, open: OpenAlerts = FIRST): Promise<void> {
     const { host, fleet } = this.#server
     try {
-      for (const body of this.#print(target, notice, hasOldLabels, open)) {
+      for (const body of this.#print(target, notice, open)) {
         const theirTime = await host.sendNotice(target, body)
         if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
       }
@@ -35,16 +35,16 @@ export class Receivers {
   }
 
   /** One body for each request. */
-  #print(target: NotifyTarget, notice: Message, hasOldLabels: boolean, open: OpenAlerts): readonly object[] {
+  #print(target: NotifyTarget, notice: Message, open: OpenAlerts): readonly object[] {
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
     const offset = this.#offsets.get(nameOf(target))
     const times = { ourTime: clock.timeMs(), theirTime: offset === undefined ? undefined : clock.now() + offset }
-    return formatOf(target).print(notice, { ...open, ...times, target, namespace, hasOldLabels })
+    return formatOf(target).print(notice, { ...open, ...times, target, namespace })
   }
 }
 
-const FIRST: OpenAlerts = { attempts: [0], tickets: [], hasOldKeys: false }
+const FIRST: OpenAlerts = { attempts: [0], tickets: [] }
 
 /** Whether a receiver gets the outages of some services only. */
 export function hasScope({ services, team }: NotifyTarget): boolean {
@@ -53,7 +53,7 @@ export function hasScope({ services, team }: NotifyTarget): boolean {
 
 export const NAME_LENGTH = 8
 
-/** A name that is equal on all servers with the same target, whatever their release. Saved notices have it, so it must not change. */
+/** A name that is equal on all servers with the same target. Saved notices have it, so it must not change. */
 export function nameOf(target: NotifyTarget): string {
   const address =
     target.kind === 'command'

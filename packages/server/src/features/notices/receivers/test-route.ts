@@ -35,7 +35,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
 
   async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Outcome> {
     const send = (message: Message): Promise<Error | undefined> =>
-      receivers.send(target, message, false).then(
+      receivers.send(target, message).then(
         () => undefined,
         (error: Error) => error,
       )

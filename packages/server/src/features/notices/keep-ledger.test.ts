@@ -1,0 +1,20 @@
+import { Value } from '@windrose/system'
+import { keepLedger } from './keep-ledger.ts'
+import { Ledger } from './ledger.ts'
+
+const IN_FILE = { '05941a10/fra': { status: 'down', at: 2 } }
+const IN_HISTORY = { '05941a10/iad': { status: 'down', at: 1 } }
+
+test.each([
+  ['its file', { told: IN_FILE }, IN_FILE],
+  ['the history if it has no file', undefined, IN_HISTORY],
+  ['the history if it was killed before its file had them', { told: {} }, IN_HISTORY],
+])('a server takes the sent notices from %s, and saves them', async (_, content, expected) => {
+  let saved = content
+  const file = { load: () => saved, save: async (next) => void (saved = next()) }
+  const server = { stateFile: () => file, lifecycle: { ownsState: new Value(true) } }
+  const history = { files: { newest: async (kind) => (kind === 'told' ? [{ kind, at: 1, told: IN_HISTORY }] : []) } }
+  const ledger = new Ledger({ parts: { share: () => ({ publish: () => undefined }) } })
+  ledger.learn(await keepLedger(server, history, ledger))
+  expect([ledger.current, saved]).toEqual([expected, { told: expected }])
+})
