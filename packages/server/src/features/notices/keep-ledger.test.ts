@@ -10,11 +10,11 @@ test.each([
   ['the history if it has no file', undefined, IN_HISTORY],
   ['the history if it was killed before its file had them', { told: {} }, IN_HISTORY],
 ])('a server takes the sent notices from %s, and saves them', async (_, content, expected) => {
-  let saved = content
-  const file = { load: () => saved, save: async (next) => void (saved = next()) }
+  const saved = [content]
+  const file = { load: () => content, save: async (next) => saved.push(next()) }
   const server = { stateFile: () => file, lifecycle: { ownsState: new Value(true) } }
   const history = { files: { newest: async (kind) => (kind === 'told' ? [{ kind, at: 1, told: IN_HISTORY }] : []) } }
   const ledger = new Ledger({ parts: { share: () => ({ publish: () => undefined }) } })
   ledger.learn(await keepLedger(server, history, ledger))
-  expect([ledger.current, saved]).toEqual([expected, { told: expected }])
+  expect([ledger.current, saved.at(-1)]).toEqual([expected, { told: expected }])
 })
