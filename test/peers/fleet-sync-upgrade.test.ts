@@ -43,6 +43,16 @@ describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () =>
       .run(`echo 'later IN TXT "x"' >> gslb/gslb.example.com.zone && windrose apply gslb/gslb.yaml --yes`)
   }, 900_000)
 
+  test('installs nothing while the new program refuses the configuration of the last server', async () => {
+    await lab.on('ns2').run('echo "wrong: key" >> /etc/windrose/windrose.yaml')
+    expect(await sync('--package new.deb')).toMatchObject({
+      code: 1,
+      output: expect.stringMatching(/nothing is installed, because "windrose check" of 2 fails on ns2.*unknown key/s),
+    })
+    expect(await versions()).toEqual(['1', '1', '1'])
+    await lab.on('ns2').run('sed -i /^wrong:/d /etc/windrose/windrose.yaml')
+  }, 900_000)
+
   test('stops at the first server if the new version does not take over, also when it is run again', async () => {
     await lab.makePackage('bad.deb', '1.1', { script: 'echo "wrong: key" >> /etc/windrose/windrose.yaml' })
     expect(await sync('--package bad.deb')).toMatchObject({

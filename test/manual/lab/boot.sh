@@ -27,6 +27,8 @@ ln -s /run/lab/checkout/test/manual/lab/bin/* /run/lab/bin/
 hostname "$name"
 ip link set lo up
 echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start
+# /usr/lib is that of the real machine.
+echo 'path-exclude=/usr/lib/windrose*' > /etc/dpkg/dpkg.cfg.d/lab
 rm -rf /etc/resolv.conf /etc/windrose /var/lib/windrose
 echo 'nameserver 203.0.113.1' > /etc/resolv.conf
 printf '127.0.0.1 localhost %s\n::1 localhost\n' "$name" > /etc/hosts

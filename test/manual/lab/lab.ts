@@ -105,6 +105,11 @@ export class Lab {
       if systemctl is-active windrose; then windrose upgrade || true; fi
       if systemctl is-active windrose-agent; then systemctl restart windrose-agent || true; fi\n`,
     )
+    // `fleet sync` runs this before it installs the package, as `node bin/windrose.js check`.
+    operator.write(
+      '/srv/package/usr/lib/windrose/lab/node',
+      `#!/bin/sh\nshift\nexec /run/lab/bin/node '${programIn(tree)}' "$@"\n`,
+    )
     await operator.run(`chmod -R 755 /srv/package && dpkg-deb --build /srv/package ~/${file}`)
   }
 

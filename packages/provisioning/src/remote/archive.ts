@@ -1,5 +1,6 @@
 import { constants, gunzipSync } from 'node:zlib'
 import { hashOctets } from '../folder/file-content.ts'
+import { checkWith } from './check-with.ts'
 import type { Offer, Package } from './offer.ts'
 import type { Shell } from './shell.ts'
 
@@ -10,6 +11,7 @@ export function asArchive(content: Uint8Array): Package | undefined {
   if (folder === undefined) return undefined
   return {
     offerTo: async (shell) => judgeArchive(version!, processor!, String(await shell.read(LOOK))),
+    checkOn: (shell) => checkWith(shell, content, `tar -xzf package; mv ${folder}/files .`),
     installOn: (shell) => install(shell, content, folder),
   }
 }

@@ -1,6 +1,7 @@
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { hashOctets } from '../folder/file-content.ts'
 import { WAIT_FOR_APT } from '../setup/system-programs.ts'
+import { checkWith } from './check-with.ts'
 import type { Offer, Package } from './offer.ts'
 import type { Shell } from './shell.ts'
 
@@ -9,6 +10,7 @@ export function asDebianPackage(content: Buffer): Package | undefined {
   if (!String(content.subarray(0, 32)).startsWith('!<arch>\ndebian-binary')) return undefined
   return {
     offerTo: (shell) => offerPackage(shell, content),
+    checkOn: (shell) => checkWith(shell, content, 'dpkg-deb --extract package files'),
     installOn: (shell, offer) => installPackage(shell, content, offer),
   }
 }

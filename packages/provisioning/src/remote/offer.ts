@@ -3,6 +3,8 @@ import type { Shell } from './shell.ts'
 /** A Debian package or an archive of windrose. The methods reject with a CommandFailure. */
 export interface Package {
   offerTo(shell: Shell): Promise<Offer>
+  /** Rejects if its program refuses the configuration of this server. It changes nothing. */
+  checkOn(shell: Shell): Promise<void>
   /** It also replaces the running processes. Returns the end of the installer's output. */
   installOn(shell: Shell, offer: Offer): Promise<string>
 }

@@ -32,6 +32,7 @@ export class TaskRunner {
   /** The members that are set up by now. */
   readonly #running: SeenMachine[]
   readonly #storeSetups: Promise<void>[] = []
+  #checked: Promise<void> | undefined
 
   constructor(plan: Plan, offered: Package | undefined, allowsBrokenChain = false) {
     this.#allowsBrokenChain = allowsBrokenChain
@@ -70,6 +71,8 @@ export class TaskRunner {
       case 'restart':
         return this.#disturb(machine, () => shell.change(`${restartCommand(member)} || exit`))
       case 'install':
+        this.#checked ??= this.#checkServers()
+        await this.#checked
         return this.#disturb(machine, () => this.#install(machine))
       case 'update':
         return this.#disturb(machine, () => updateFiles(machine, task.update, this.#allowsBrokenChain))
@@ -99,6 +102,22 @@ export class TaskRunner {
     const done = work()
     if (member.store !== undefined) this.#storeSetups.push(done)
     return done
+  }
+
+  /** The new program judges the configuration of each server that is to get it, before the first machine does. */
+  async #checkServers(): Promise<void> {
+    const due = this.#plan.steps.flatMap(({ task }) => (task?.kind === 'install' ? task.machines : []))
+    const servers = this.#plan.running.filter(({ member }) => isServer(member) && due.includes(member))
+    for (const { name, offer, sight } of servers) {
+      await this.#package!.checkOn(sight.shell).catch((error: unknown) => {
+        const { message, code } = asFailure(error)
+        throw new CommandFailure(
+          `nothing is installed, because "windrose check" of ${offer!.version} fails on ${name}: ${message}\n` +
+            '  To give it a corrected file first, run "windrose fleet sync" without --package.',
+          code,
+        )
+      })
+    }
   }
 
   /** The package is installed even if its server does not take over. */
