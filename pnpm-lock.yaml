@@ -514,6 +514,9 @@ importers:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
       '@windrose/store':
         specifier: workspace:*
         version: link:../store

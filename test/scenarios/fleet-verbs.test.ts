@@ -128,8 +128,11 @@ test('a removal lists every kind of secret that the machine had', async () => {
 })
 
 const RECORD = 'operator/members.yaml'
+const FORMAT = 'operator/format'
 /** Makes the folder one of 0.4.0. */
-const forgetRecord = () => rmSync(join(dir, RECORD))
+const forgetRecord = () => {
+  for (const path of [RECORD, FORMAT]) rmSync(join(dir, path))
+}
 const certify = (name, names) =>
   execFileSync(
     'openssl',
@@ -166,8 +169,9 @@ test('a machine that an earlier release has added is told of the next one', asyn
   const recorded = read(RECORD)
   await fleet('add', '--agent', 'syd')
   writeFileSync(join(dir, RECORD), recorded)
+  rmSync(join(dir, FORMAT))
   expect((await fleet('add', '--agent', 'gru')).output).toMatch(
-    /:\n {2}there is an agent at syd\n\n.*agent-sin agent-syd;/s,
+    /:\n {2}there is an agent at syd\n.*agent-sin agent-syd;/s,
   )
 })
 
@@ -265,8 +269,22 @@ test.each([
   [
     'no key for an agent at sin-old',
     ['add', '--agent', 'syd'],
-    () => cpSync(join(dir, 'agent-sin'), join(dir, 'agent-sin-old'), { recursive: true }),
+    inOlderFolder(() => cpSync(join(dir, 'agent-sin'), join(dir, 'agent-sin-old'), { recursive: true })),
   ],
+  ['agent-sin is the folder of a machine, but .* does not list it', ['sync'], () => edit(RECORD, '[sin]', '[]')],
+  ['members.yaml is missing, or lists no server', ['sync'], () => rmSync(join(dir, RECORD))],
+  ['members.yaml: expected "zone"', ['sync'], () => edit(RECORD, /^zone.*/m, '')],
+  [
+    'member.yaml lacks the server ns2',
+    ['remove', 'ns2', '--lost'],
+    () => fleet('remove', 'ns2').then(() => writeFileSync(join(dir, 'ns2.removed/member.yaml'), '')),
+  ],
+  ...[['add', '--agent', 'syd'], ['remove', 'ns2'], ['renew'], ['sync']].map((args) => [
+    'has format 99, but this windrose knows formats up to',
+    args,
+    () => writeFileSync(join(dir, FORMAT), '99\n'),
+  ]),
+  ['operator/format is damaged', ['sync'], () => writeFileSync(join(dir, FORMAT), '')],
   ['do not tell their zone', ['remove', 'ns1'], inOlderFolder(() => certify('ns2', 'DNS:ns2.corp.example'))],
   ['lists ns2, but .* is missing', ['add', '--agent', 'syd'], () => rmSync(join(dir, 'ns2'), { recursive: true })],
   ['members.yaml: invalid address .* Correct it first', ['remove', 'ns1'], () => edit(RECORD, ':53]', ':x]')],

@@ -194,7 +194,7 @@ test('a heartbeat is not among the receivers of notifications, and is a warning 
   expect((await readWritten(`notify: [${heartbeat}]`)).problems).toContainEqual(warning)
 })
 
-test('lines of comments below a URL still work, as in version 0.4.0', () => {
+test('lines of comments below a URL are skipped', () => {
   expect(readUrlFile('https://hooks.example.com/x\r\n# rotated in May\n')).toEqual({
     value: 'https://hooks.example.com/x',
   })

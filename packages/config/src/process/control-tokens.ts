@@ -33,7 +33,7 @@ export interface KeptToken extends Grant {
   readonly sha256: string
   /** When the token stops working, in ISO 8601 with a time zone. Default: never. */
   readonly expires?: string
-  /** When a token with an end was made, in the same form. Version 0.5.0 refuses unknown keys, so the file has it in a comment. */
+  /** When a token with an end was made, in the same form. The file has it in a comment. */
   readonly issued?: string
 }
 

@@ -22,7 +22,7 @@ export function readMailServer(text: string): ReceiverValue {
 
 /** Reads a file with a URL. The parser of URLs would join two lines, and take a comment as a part of the path. */
 export function readUrlFile(text: string): ReceiverValue {
-  // Lines of comments below the URL worked in version 0.4.0, as its fragment.
+  // Lines of comments may follow the URL.
   const bare = text.replace(/(?<=[\r\n])#.*/g, '')
   return findInnerSpace(bare, 'URL') ?? readReceiverUrl(bare)
 }

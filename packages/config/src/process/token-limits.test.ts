@@ -24,7 +24,7 @@ test.each([
   expect(read(more)).toEqual({ problem: expect.stringContaining(text) })
 })
 
-test.each(['a', '1'])('the start of a token is a comment, which earlier releases skip (hash of %s)', (digit) => {
+test.each(['a', '1'])('the start of a token is a comment (hash of %s)', (digit) => {
   const earlier = { role: 'read', sha256: digit.repeat(64), expires: '2027-04-01T00:00:00Z' }
   const token = { name: 'a', ...earlier, issued: '2027-01-01T00:00:00Z' }
   const text = printTokens([token])

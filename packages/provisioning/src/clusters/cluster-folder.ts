@@ -4,6 +4,7 @@ import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { CLUSTERS_FILE } from '../folder/layout.ts'
 import type { Member } from '../folder/member.ts'
 import { printMembers, type RecordedServer, readMembers } from '../folder/members-file.ts'
+import { openFolder } from '../folder/open-folder.ts'
 
 /*
  * The folder of `init --kubernetes` has gslb/, shared/, operator/ and the agents' folders, as that of machines has. In place of a
@@ -33,6 +34,7 @@ export function isClusterFolder(dir: string): boolean {
 
 /** Throws a CommandFailure. */
 export function readClusterFolder(dir: string): ClusterFleet {
+  openFolder(dir)
   const file = join(dir, CLUSTERS_FILE)
   const { zone, servers: clusters, agents } = readMembers(file, readTextFile(file))
   if (zone === undefined || !clusters.some(({ hasStore }) => hasStore))

@@ -53,7 +53,7 @@ async function certifyAuthority(name: string, keys: webcrypto.CryptoKeyPair, now
   return openPrivateAuthority(toPem(own, keys.privateKey), now)
 }
 
-/** The authority of earlier files. `cert` may have further certificates. Rejects if none is that of `key`, or if the key is not P-256. */
+/** The authority of existing files. `cert` may have further certificates. Rejects if none is that of `key`, or if the key is not P-256. */
 export async function openPrivateAuthority({ cert, key }: Certified, now: Date): Promise<PrivateAuthority> {
   const secret = createPrivateKey(key)
   const own = x509.PemConverter.decode(cert).find((der) =>

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
-import { readTextFile } from '@windrose/terminal'
+import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { KEY_FILE } from './layout.ts'
 import { readProgress, writeProgress } from './machine-progress.ts'
 import { AGENT_PREFIX, agentAt } from './member.ts'
 import { readMembers } from './members-file.ts'
-import { asFolderServer, type FolderMember, printRecord, readServer } from './read-folder.ts'
+import { asFolderServer, type FolderMember, printRecord } from './read-folder.ts'
 
 /** A machine, and its folder. */
 export interface Filed {
@@ -25,12 +25,12 @@ export function readLeavers(dir: string): Filed[] {
   return entries.flatMap((entry): Filed[] => {
     const [folder, name] = [join(dir, entry), /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]]
     if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
-    // 0.5.0 wrote no such file.
     const file = join(folder, MEMBER_FILE)
-    const text = existsSync(file) ? readTextFile(file) : ''
-    const member = name.startsWith(AGENT_PREFIX)
-      ? agentAt(name.slice(AGENT_PREFIX.length))
-      : asFolderServer(readMembers(file, text).servers[0] ?? readServer(folder, name))
+    const text = readTextFile(file)
+    const [server] = readMembers(file, text).servers
+    if (server === undefined && !name.startsWith(AGENT_PREFIX))
+      throw new CommandFailure(`${file} lacks the server ${name}: restore it, or move ${entry}/ away`)
+    const member = server === undefined ? agentAt(name.slice(AGENT_PREFIX.length)) : asFolderServer(server)
     return [{ folder, member, isLost: /^lost: true/m.test(text) }]
   })
 }

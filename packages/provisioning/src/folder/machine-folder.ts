@@ -33,7 +33,7 @@ export interface FolderFile {
 export const AGENT_PATH: string = `default/${AGENT_FILE}`
 export const FOLDER_LIMITS = { files: 10_000, megabytes: 256 } as const
 
-/** The files show the role, so the folder of any release will do. Throws a CommandFailure. */
+/** The files show the role. Throws a CommandFailure. */
 export function readMachineFolder(dir: string): MachineFolder {
   const name = identityOf(join(dir, OWN_FILE), join(dir, AGENT_FILE))
   if (name === undefined) throw notAMachine(dir)

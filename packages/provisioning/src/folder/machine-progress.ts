@@ -10,7 +10,7 @@ const PHASES = ['founding', 'joining', 'leaving', 'lost', 'retired'] as const
 
 /** What `fleet sync` needs to know of a machine, and cannot see on it. */
 export interface Progress {
-  /** `founding` lasts until the parent's records are printed. Undefined for a full member, and in a folder of 0.5.0. */
+  /** `founding` lasts until the parent's records are printed. Undefined for a full member. */
   readonly phase: (typeof PHASES)[number] | undefined
   /** For a server that leaves: when no resolver asks it any more, in milliseconds since 1970. */
   readonly forgottenAt: number | undefined

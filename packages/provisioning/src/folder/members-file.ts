@@ -26,7 +26,6 @@ const CHARACTERS_MAX = 65_536
 export function printMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
   const lines = servers.map(({ name, vantage, addresses, hasStore }) => {
     const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
-    // It has a key of its own, which 0.5.0 skips.
     const inner = addresses.flatMap((one) => one.private ?? [])
     const behindNat = inner.length === 0 ? '' : `, private: ${list(inner)}`
     return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore} }`

@@ -3,16 +3,17 @@ import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
 import { printAddress, readAddress } from '@windrose/ip'
-import { groupBy, readFleetKeys, writerKey } from '@windrose/system'
+import { FOLDER_FORMAT } from '@windrose/migrations'
+import { groupBy } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
-import { printList } from '@windrose/text'
 import { fromInside, storeUrl } from './addresses.ts'
 import { parseSettings, storesOf } from './edits/edits.ts'
 import { CLUSTERS_FILE, KEY_FILE, OWN_FILE } from './layout.ts'
 import type { DesignedServer } from './member.ts'
-import { AGENT_PREFIX, agentAt, type Member, machineOf } from './member.ts'
+import { agentAt, type Member, machineOf } from './member.ts'
 import { MEMBERS_FILE, printMembers, type RecordedServer, readMembers } from './members-file.ts'
-import { readLabel, readZone, type ServerAddress, withPort } from './read-answers.ts'
+import { openFolder } from './open-folder.ts'
+import { readLabel, type ServerAddress, withPort } from './read-answers.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from './store-files.ts'
 
 export interface FolderServer extends DesignedServer {
@@ -34,20 +35,16 @@ export interface Fleet {
   readonly agents: readonly Member[]
   /** The stores of the first server that `init` did not make. */
   readonly otherStores: readonly string[]
-  /** The servers whose store was made by 0.3.0 or earlier, and cannot change its users while it runs. */
+  /** The servers whose store has no administrator, and so cannot change its users while it runs. */
   readonly withoutAdministrator: readonly string[]
   /** Whether it was made with `--no-store`. */
   readonly sharesNothing: boolean
   readonly isTrial: boolean
-  /** What the record does not have, and was taken from other files, in sentences. */
-  readonly assumptions: readonly string[]
 }
 
-/**
- * Takes the zone and the members from the record of `init`. Earlier releases wrote none, and do not update it, so a machine that has
- * only a folder is read from that. Throws a CommandFailure.
- */
+/** Opens a folder, and takes the zone and the members from its record. Throws a CommandFailure. */
 export function readFolder(dir: string): Fleet {
+  openFolder(dir)
   if (existsSync(join(dir, CLUSTERS_FILE)))
     throw new CommandFailure(
       `this command is for machines, and ${dir} has clusters. To remove a cluster or an agent, delete it from ${CLUSTERS_FILE} and from gslb/, and run "windrose fleet sync"`,
@@ -64,26 +61,32 @@ export function readFolder(dir: string): Fleet {
       `${file} lists ${lost}, but ${join(dir, lost, KEY_FILE)} is missing: restore that folder, or delete ${lost} from the list if it has left the fleet`,
     )
 
-  const others = (existsSync(join(dir, 'operator')) ? readdirSync(dir) : [])
-    .filter((name) => /^[a-z][a-z\d-]*$/.test(name) && has(name, KEY_FILE) && !recorded.includes(name))
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-  const otherServers = others
-    .filter((name) => !name.startsWith(AGENT_PREFIX))
-    .map((name) => readServer(join(dir, name), name))
-  const otherAgents = others.flatMap((name) => (name.startsWith(AGENT_PREFIX) ? readAgent(dir, name) : []))
-  const servers = [...record.servers, ...otherServers].map(asFolderServer)
+  const servers = record.servers.map(asFolderServer)
   const [first] = servers
   if (first === undefined) {
+    if (existsSync(join(dir, FOLDER_FORMAT.path)))
+      throw new CommandFailure(
+        `${file} is missing, or lists no server: restore it. To derive it from the machines' folders, delete ${join(dir, FOLDER_FORMAT.path)}`,
+      )
     throw new CommandFailure(
       `${dir} is not a folder of "windrose init --servers", with operator/ and a folder for each server: run this in that folder, or pass --dir. If that folder is lost, see "windrose fleet recover --help"`,
     )
   }
-  const zone = record.zone ?? guessZone(dir, servers)
+  const { zone } = record
+  if (zone === undefined) throw new CommandFailure(`${file}: expected "zone". Correct it first; nothing has changed`)
+  // The fleet may still trust such a machine: an interrupted `fleet remove` leaves one.
+  const unlisted = readdirSync(dir).find(
+    (name) => /^[a-z][a-z\d-]*$/.test(name) && has(name, KEY_FILE) && !recorded.includes(name),
+  )
+  if (unlisted !== undefined)
+    throw new CommandFailure(
+      `${join(dir, unlisted)} is the folder of a machine, but ${file} does not list it: add it to the list if the fleet trusts it, or move the folder away`,
+    )
   return {
     dir,
     zone,
     servers,
-    agents: [...record.agents, ...otherAgents].map(agentAt),
+    agents: record.agents.map(agentAt),
     otherStores: storesOf(parseSettings(join(dir, first.name, OWN_FILE))).filter(
       (url) => !servers.some(({ store }) => store === url) && url !== storeUrl(fromInside(first)),
     ),
@@ -92,14 +95,6 @@ export function readFolder(dir: string): Fleet {
     ),
     sharesNothing,
     isTrial: first.addresses.every(isLoopback),
-    assumptions: [
-      ...(record.zone === undefined ? [`the servers have their names in the zone ${zone}`] : []),
-      ...otherServers.map(
-        ({ name, vantage, addresses, hasStore }) =>
-          `${name} is a server at ${vantage}, with ${printList(addresses.map(({ address }) => address))}${hasStore ? ', and a store' : ''}`,
-      ),
-      ...otherAgents.map((vantage) => `there is an agent at ${vantage}`),
-    ],
   }
 }
 
@@ -142,24 +137,8 @@ export function certifiedZones(dir: string, servers: readonly DesignedServer[]):
   )
 }
 
-function guessZone(dir: string, servers: readonly DesignedServer[]): string {
-  const zones = certifiedZones(dir, servers)
-  if (new Set(zones).size === 1) return readZone(zones[0]!)
-  throw new CommandFailure(
-    `the certificates of the servers do not tell their zone: write "zone: NAME" into ${join(dir, MEMBERS_FILE)}`,
-  )
-}
-
 export function storesOfInit({ servers }: Fleet): readonly string[] {
   return servers.flatMap(({ store }) => store ?? [])
-}
-
-/** Returns its vantage. A copy of a folder must not become a member. */
-function readAgent(dir: string, name: string): string {
-  const [file, vantage] = [join(dir, name, KEY_FILE), name.slice(AGENT_PREFIX.length)]
-  const keys = readFleetKeys(readTextFile(file))
-  if ('problem' in keys || keys.has(writerKey(agentAt(vantage)))) return vantage
-  throw new CommandFailure(`${file} has no key for an agent at ${vantage}: correct it, or move ${name}/ away`)
 }
 
 /** Reads a server from its own files. */

@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path'
 import { hashToken } from '@windrose/config'
+import { FOLDER_FORMAT } from '@windrose/migrations'
 import { writerKey } from '@windrose/system'
 import { storeUrl } from '../folder/addresses.ts'
 import { agentFile, agentOptions, printAgentFile } from '../folder/agent-file.ts'
@@ -80,6 +81,7 @@ export function operatorFiles({ receiver }: Design, authority: PrivateAuthority,
   const token = randomSecret()
   const admin = { name: 'admin', role: 'administer', sha256: hashToken(token) } as const
   const files: NewFile[] = [
+    FOLDER_FORMAT,
     { path: 'operator/ca.crt', text: authority.cert },
     { path: 'operator/ca.key', text: authority.key, isSecret: true },
     { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },

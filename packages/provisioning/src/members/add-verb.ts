@@ -147,7 +147,7 @@ function nameLeftOut(member: Member, settings: readonly string[]): Step[] {
   ]
 }
 
-/** An earlier release knew one address of a machine, and NAT took edits by hand. */
+/** The operator may have edited the addresses of the first server, and a new one does not inherit that. */
 function nameOtherAddresses({ dir, servers }: Fleet, { name, store, addresses }: FolderServer): Step[] {
   const model = fromInside(servers[0]!)
   const own = model.addresses.map(({ address, port }) => withPort(address, port))

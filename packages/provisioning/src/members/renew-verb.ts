@@ -32,5 +32,5 @@ export async function renew({ dir, json }: RenewInput): Promise<void> {
   for (const { path, text, isSecret } of files)
     replaceFileSync(join(dir, path), text, { mode: isSecret ? 0o600 : 0o644 })
   const done = { written: [join(dir, AUTHORITY.retiring)], changed: [cert, key], steps: RENEWAL_STEPS }
-  report({ ...fleet, assumptions: [] }, json, { headline: 'Made a new certificate authority', ...done })
+  report(fleet, json, { headline: 'Made a new certificate authority', ...done })
 }

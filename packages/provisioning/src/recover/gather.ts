@@ -91,7 +91,7 @@ async function copy(logins: Logins, hosts: readonly string[]): Promise<Copy> {
 function checkName(name: string): string {
   const label = name.replace(/^agent-/, '')
   if (readLabel('machine', label) !== label) throw invalid('machine', name, 'expected lower-case letters')
-  // Earlier releases allowed that name.
+  // A running server may have the name of the shared folder: see `sharedFolderIn`.
   if (label === name && name !== SHARED_FOLDER) refuseReserved(name)
   return name
 }

@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashToken, octetsOfText } from '@windrose/config'
+import { FOLDER_FORMAT } from '@windrose/migrations'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, progress } from '@windrose/terminal'
 import { storeUrl } from '../folder/addresses.ts'
@@ -55,6 +56,7 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
   const trusted = machines.flatMap(trustedBy).filter((one, i, all) => !isAmong(one, all.slice(0, i)))
   const files: NewFile[] = [
     ...(await beginRenewal(trusted)),
+    FOLDER_FORMAT,
     { path: TOKEN_FILE, text: `${token}\n`, isSecret: true },
     // With a file here, a failure also deletes what is added to that folder later.
     {
@@ -92,7 +94,8 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
       assumptions.push('you have named all servers; without a store, they do not know each other')
     const folders = new Set(files.map(({ path }) => path.replace(/\/.*/s, '/')))
     const written = [...files.map(({ path }) => path), MEMBERS_FILE].map((path) => join(dir, path))
-    report({ ...fleet, assumptions }, json, {
+    report(fleet, json, {
+      assumptions,
       headline: `Wrote ${[...folders].sort().join(', ')}`,
       written,
       changed: [],

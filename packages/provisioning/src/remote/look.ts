@@ -13,7 +13,7 @@ import type { Shell } from './shell.ts'
 import { quote } from './ssh-session.ts'
 import { type Files, fetchFiles, listHashes, textIn } from './transfer.ts'
 
-/** What a machine has now. Looking needs only sh, tar and the verbs of 0.5.0, so a bad day does not begin with an upgrade. */
+/** What a machine has now. Looking needs only sh, tar and `windrose status`, so a bad day does not begin with an upgrade. */
 export interface Sight {
   readonly shell: Shell
   /** Such as `ns1`. Undefined if the machine is not set up. */

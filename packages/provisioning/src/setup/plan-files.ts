@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { EARLIER_EXAMPLES } from '@windrose/migrations'
+import { isFormerExample, upgradeSetupDigest } from '@windrose/migrations'
 import { CommandFailure } from '@windrose/terminal'
 import { readAgentFile } from '../folder/agent-file.ts'
 import { parseSettings, storesOf } from '../folder/edits/edits.ts'
-import { digestOf, hashOctets } from '../folder/file-content.ts'
+import { digestOf } from '../folder/file-content.ts'
 import { OWN_FILE } from '../folder/layout.ts'
 import { AGENT_PATH, type FolderFile, identityOf, type MachineFolder, Unit } from '../folder/machine-folder.ts'
 import type { SetupRecord } from '../folder/setup-record.ts'
@@ -35,7 +35,8 @@ export interface PlannedFile extends FolderFile {
 export function planFiles(folder: MachineFolder, places: Places, record: SetupRecord | undefined): PlannedFile[] {
   const planned = folder.files.map((file): PlannedFile => {
     const digest = readDigest(file.source)!
-    const last = asDigest(record?.digests[file.path], [file.source, join(places.etc, file.path)])
+    const copies = [file.source, join(places.etc, file.path)].filter(existsSync).map((one) => readFileSync(one))
+    const last = upgradeSetupDigest(record?.digests[file.path], copies)
     return { ...file, digest, action: chooseAction(file.path, digest, last, places) }
   })
   const present = describeOther(folder, planned, places)
@@ -45,12 +46,6 @@ export function planFiles(folder: MachineFolder, places: Places, record: SetupRe
     `${folder.dir} is for ${folder.name}, but this machine is ${present}. Nothing has changed.\n` +
       'To give it a new identity, delete its keys and its state with "apt purge windrose", and install the package again.',
   )
-}
-
-/** 0.5.0 recorded the hash of the octets, which is another one for a file with CRLF. */
-function asDigest(recorded: string | undefined, files: readonly string[]): string | undefined {
-  const same = recorded && files.find((file) => existsSync(file) && hashOctets(readFileSync(file)) === recorded)
-  return same ? readDigest(same) : recorded
 }
 
 function chooseAction(path: string, digest: string, last: string | undefined, places: Places): PlannedFile['action'] {
@@ -63,8 +58,10 @@ function chooseAction(path: string, digest: string, last: string | undefined, pl
 }
 
 function isAsPackaged(path: string, { etc, example }: Places): boolean {
-  if (path !== AGENT_PATH)
-    return [readDigest(join(example, basename(path))), ...EARLIER_EXAMPLES].includes(readDigest(join(etc, path)))
+  if (path !== AGENT_PATH) {
+    const digest = readDigest(join(etc, path))
+    return digest === readDigest(join(example, basename(path))) || isFormerExample(digest)
+  }
   const { options, variables } = readAgentFile(readFileSync(join(etc, path), 'utf8'))
   return options === '' && variables.length === 0
 }

@@ -9,15 +9,17 @@ interface Done {
   readonly written: readonly string[]
   readonly changed: readonly string[]
   readonly steps: readonly Step[]
+  /** What the verb could not know, in sentences. */
+  readonly assumptions?: readonly string[]
   /** The file that has the steps, and those of them that `fleet sync` does not repeat. */
   readonly filed?: { readonly file: string; readonly hints: readonly Step[] }
 }
 
 /** Prints what a verb has done to the folder, and the steps that follow. */
 export function report(
-  { dir, assumptions, isTrial }: Fleet,
+  { dir, isTrial }: Fleet,
   isJson: boolean | undefined,
-  { headline, written, changed, steps, filed }: Done,
+  { headline, written, changed, steps, filed, assumptions = [] }: Done,
 ): void {
   if (isJson) {
     printJson({

@@ -55,7 +55,7 @@ exit $code`
 
 /** A store that is stopped, or has no administrator yet, takes the change from its file. The others need a moment to find it again. */
 export async function tellMachine({ sight }: SeenMachine, { change, identities = [] }: Telling): Promise<void> {
-  // The verb of 0.5.0 keeps no such list, and no machine may know the key that the folders have.
+  // The verb lists only the keys that the machine knows, and no machine may know the one that the folders have.
   const listing = identities.map(
     (one) => `grep -qsxF ${quote(one)} /etc/${REMOVED_FILE} || echo ${quote(one)} >> /etc/${REMOVED_FILE}`,
   )

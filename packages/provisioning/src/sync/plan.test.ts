@@ -116,9 +116,9 @@ test.each([
   })
 })
 
-test('a server that 0.5.0 has removed from the folder is retired when resolvers have forgotten it', async () => {
+test('a removed server whose sync.json is lost is retired when resolvers have forgotten it', async () => {
   await quietly(removeMachine, { machine: 'ns2' })
-  for (const file of ['sync.json', 'member.yaml']) erase(join(dir, 'ns2.removed', file))
+  erase(join(dir, 'ns2.removed/sync.json'))
   copy(join(dir, 'gslb'), join(etc, 'gslb'))
   expect((await plan({ zone: { ttl: 0 } })).tasks).toEqual([
     'stop ns2',

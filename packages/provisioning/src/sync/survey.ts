@@ -86,7 +86,7 @@ export async function surveyFleet(fleet: Fleet, visitor: Visitor): Promise<Surve
     }
   }
   const seen = await sideBySide(members, (one) => visit(one, hostsOf(one)))
-  // 0.5.0 did not record whether the steps of a removal were done.
+  // Without its sync.json, only the members' keys tell whether the steps of a removal were done.
   const phaseOf = ({ phase, member, identities, isLost }: Machine): Progress['phase'] => {
     const listed = seen.filter(isSetUp).flatMap(({ sight }) => identitiesOf(member, sight.keys))
     if (phase === 'leaving' || phase === 'lost' || phase === 'retired') return phase

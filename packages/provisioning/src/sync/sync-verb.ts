@@ -1,9 +1,6 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { CommandFailure, confirm, ExitCode, pause, progress } from '@windrose/terminal'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { derive } from '../folder/derived/derive.ts'
-import { tokenNameIn } from '../folder/derived/derive-tokens.ts'
 import { NO_TOKENS } from '../folder/derived/token-list.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { syncClusters } from '../members/change-clusters.ts'
@@ -16,7 +13,7 @@ import { followPlan } from './follow-plan.ts'
 import { makePlan, type Plan } from './plan.ts'
 import type { Permits } from './plan-members.ts'
 import type { AskZones } from './resolvers.ts'
-import { isSetUp, type Survey, surveyFleet, visitBySsh } from './survey.ts'
+import { type Survey, surveyFleet, visitBySsh } from './survey.ts'
 import { printDerivation, printOutcome, printPlan } from './sync-report.ts'
 import { TaskRunner } from './task-runner.ts'
 import { STEADY_MS } from './until-back.ts'
@@ -51,15 +48,13 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
   const offered = input.package === undefined ? undefined : readPackage(input.package)
   const passed: Step[] = []
   const survey = (): Promise<Survey> => surveyFleet(fleet, visitBySsh(logins, offered))
-  const isOfEarlierRelease = !existsSync(join(input.dir, tokenNameIn(input.dir)))
-  const seen = isOfEarlierRelease || Object.values(choices).flat().length > 0 ? await survey() : undefined
-  if (seen !== undefined) {
+  if (Object.values(choices).flat().length > 0) {
+    const seen = await survey()
     refuseUnknown(seen, choices)
     if (!input.dryRun) await fetchChosen(seen, choices.fetch)
   }
-  const running = seen?.members.filter(isSetUp).map(({ name }) => name) ?? []
   // Each look leaves out the tokens that the servers have revoked.
-  const derivation = derive(fleet, { ...removal, found: NO_TOKENS, running })
+  const derivation = derive(fleet, { ...removal, found: NO_TOKENS })
   const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
     progress('looking at the machines')
     const plan = await makePlan(await survey(), { ...input, ...choices }, askZones)

@@ -33,7 +33,7 @@ export function deriveTokens(
   const lists = copies.flatMap((copy) => (copy.tokenPath === undefined ? [] : copy.tokens))
   const filed = readTokenList(join(dir, name))
   const tokens = mergeTokens([filed, ...lists, found ?? NO_TOKENS])
-  // Earlier releases left no trace of a revocation, so only the servers know why a file of theirs lacks a token.
+  // A token that was deleted by hand leaves no trace, so only the servers know why a file of theirs lacks a token.
   const partial = new Set(lists.flatMap((list) => listUnequal(tokens, list)))
   if (found === undefined && !existsSync(join(dir, name)) && partial.size > 0) {
     done.errors.push(

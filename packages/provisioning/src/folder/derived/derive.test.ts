@@ -137,7 +137,7 @@ test('a server that is added follows the shared files, and gets no heartbeat', a
   expect(read('ns3/windrose/gslb.example.zone')).toContain('ns3')
 })
 
-test('a folder of an earlier release gets its tokens into shared/, and loses only the copies of gslb/ that a machine has', () => {
+test('a folder without shared/ gets its tokens back, and loses only the copies of gslb/ that came from a machine', () => {
   erase(join(dir, 'shared'))
   addCi(join(dir, FILES[2]))
   const zone = 'windrose/gslb.example.zone'
@@ -154,12 +154,6 @@ test('a folder of an earlier release gets its tokens into shared/, and loses onl
   expect(read(`operator/replaced/ns1/${zone}`)).not.toContain('applied')
   expect(read('shared/.gitignore')).toContain('*')
   expect([names(), read(`ns1/${zone}`)]).toEqual([Array(3).fill('admin,ci'), read('gslb/gslb.example.zone')])
-})
-
-test('a folder that was never synced keeps its own copy of gslb/ only for a server that is not set up', () => {
-  for (const path of ['shared', 'ns1/sync.json', 'ns2/sync.json']) erase(join(dir, path))
-  appendFileSync(join(dir, 'gslb/gslb.example.zone'), 'applied TXT "1"\n')
-  expect(run({ running: ['ns1'] }).differences).toEqual([expect.stringContaining('ns2 keeps its own')])
 })
 
 test("git takes no secret of a new folder, and a repository's own rules stay", async () => {

@@ -22,8 +22,6 @@ import type { TokenList } from './token-list.ts'
 interface Options {
   /** The tokens of the running servers. They count after those of the folder. Without them, nobody asks the servers. */
   readonly found?: TokenList | undefined
-  /** The servers that are known to be set up. */
-  readonly running?: readonly string[]
   /** The shared files whose copies shall go if they are missing themselves. */
   readonly isRemoved?: (name: string) => boolean
   /** With it, those copies stay for now. */
@@ -39,9 +37,7 @@ export function derive({ dir, servers }: Pick<Fleet, 'dir' | 'servers'>, options
   const [shared, settings] = [listShared(dir), listSettings(dir)]
   const receiversName = `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`
   const receivers = readReceivers(join(dir, receiversName))
-  const copies = servers.map(
-    (server) => new ServerFolder(dir, server.name, done, options.running?.includes(server.name)),
-  )
+  const copies = servers.map((server) => new ServerFolder(dir, server.name, done))
   const own = servers.flatMap((server) => ownFilesOf(modelIn(join(dir, server.name), server)))
   const taken = [...(settings ?? []).map(({ path }) => path), ...copies.flatMap(({ tokenPath }) => tokenPath ?? [])]
   refuseClash(shared, [...own.map((name) => `windrose/${name}`), KEY_FILE, CA_FILE, REMOVED_FILE, ...taken])

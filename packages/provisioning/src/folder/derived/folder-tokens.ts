@@ -1,7 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { FOLDER_FORMAT } from '@windrose/migrations'
 import { CommandFailure, printNote } from '@windrose/terminal'
 import { CLUSTERS_FILE, OWN_FILE } from '../layout.ts'
+import { openFolder } from '../open-folder.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { tokenNameIn } from './derive-tokens.ts'
@@ -13,6 +15,7 @@ import { listMissing, printTokenList, readTokenList, withoutToken } from './toke
  * Throws a CommandFailure.
  */
 export function withFolderTokens(dir: string, work: (file: string) => void): void {
+  openFolder(dir)
   const file = join(dir, tokenNameIn(dir))
   // Only `fleet sync` writes the Secrets of clusters.
   if (existsSync(join(dir, CLUSTERS_FILE))) {
@@ -20,7 +23,6 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
     return
   }
   const fleet = readFolder(dir)
-  // A folder of an earlier release has its tokens only in the servers' folders.
   const { errors, notes } = derive(fleet)
   if (!existsSync(file)) throw new CommandFailure(errors.join('\n'))
   for (const text of [...errors, ...notes]) printNote(`warning: ${text}`)
@@ -40,8 +42,8 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
   derive(fleet)
 }
 
-/** Whether `init --servers` of any release, or `init --kubernetes`, has written `dir`. */
+/** Whether `init --servers` or `init --kubernetes` has written `dir`. */
 export function isFleetFolder(dir: string): boolean {
-  if (existsSync(join(dir, CLUSTERS_FILE))) return true
+  if ([FOLDER_FORMAT.path, CLUSTERS_FILE].some((path) => existsSync(join(dir, path)))) return true
   return existsSync(join(dir, 'operator')) && readdirSync(dir).some((name) => existsSync(join(dir, name, OWN_FILE)))
 }

@@ -1,9 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { octetsOfText } from '@windrose/config'
 import { reasonOf, replaceFileSync } from '@windrose/system'
-import { CommandFailure, readTextFile } from '@windrose/terminal'
+import { CommandFailure } from '@windrose/terminal'
 import { printFirst, printList } from '@windrose/text'
-import { parseSettings, takesRevisions } from '../edits/edits.ts'
+import { parseSettings, readToEdit, takesRevisions } from '../edits/edits.ts'
 import { digestOf } from '../file-content.ts'
 import { ASIDE_FOLDER, OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
 import { readProgress, writeProgress } from '../machine-progress.ts'
@@ -41,11 +42,10 @@ export class ServerFolder {
   readonly #done: Derivation
   readonly #derived: Record<string, string>
   readonly #agreed: Readonly<Record<string, string>>
-  readonly #isRunning: boolean
   readonly #earlier: string[]
   #receivers: readonly string[]
 
-  constructor(dir: string, name: string, done: Derivation, isRunning = false) {
+  constructor(dir: string, name: string, done: Derivation) {
     const settings = parseSettings(join(dir, name, OWN_FILE))
     const { agreed, derived, earlier, receivers } = readProgress(join(dir, name))
     this.name = name
@@ -56,7 +56,6 @@ export class ServerFolder {
     this.#done = done
     this.#derived = { ...derived }
     this.#agreed = agreed
-    this.#isRunning = isRunning
     this.#earlier = [...earlier]
     this.#receivers = receivers
   }
@@ -102,12 +101,12 @@ export class ServerFolder {
 
   followReceivers(shared: readonly Receiver[]): void {
     const [copy, file] = [`${this.name}/${OWN_FILE}`, join(this.#dir, this.name, OWN_FILE)]
-    const before = readTextFile(file)
+    const before = readToEdit(file)
     const text = followReceivers(file, before, this.#receivers, shared)
     const has = listReceiverIds(file, text)
     // The URL of a receiver may be a secret.
     if (text !== before)
-      this.#replace(copy, text, shared.some((one) => 'url' in one) ? 0o600 : statSync(file).mode & 0o777)
+      this.#replace(copy, octetsOfText(text), shared.some((one) => 'url' in one) ? 0o600 : statSync(file).mode & 0o777)
     this.#receivers = shared.map(idOfReceiver)
     const lacking = this.#receivers.flatMap((id, i) => (has.includes(id) ? [] : `${i + 1}`))
     if (lacking.length > 0)
@@ -131,28 +130,18 @@ export class ServerFolder {
     const [copy, content] = [`${this.name}/${path}`, readFileSync(join(this.#dir, name))]
     const [present, digest] = [this.#digestOf(copy), digestOf(content)]
     const isOwn = ![undefined, digest, this.#derived[name]].includes(present)
-    if (isOwn && !(isSetting(name) && this.#isOfEarlierRelease(path, name))) {
+    // A copy of gslb/ that came from the machine, as with `fleet recover`, may be that of its first day. It holds no edit to send.
+    const isFetched = isSetting(name) && this.#derived[name] === undefined && present === this.#agreed[path]
+    if (isOwn && !isFetched) {
       this.#derived[name] ??= ''
       return false
     }
-    if (isOwn) {
-      this.#earlier.push(present!)
-      this.#putAside(copy)
-    }
+    if (isOwn) this.#putAside(copy)
     const gainsMode = (): boolean => isExecutable && (statSync(join(this.#dir, copy)).mode & 0o100) === 0
     if (present !== digest || gainsMode())
       this.#replace(copy, content, isSetting(name) ? 0o644 : isExecutable ? 0o700 : 0o600)
     this.#derived[name] = digest
     return true
-  }
-
-  /** Earlier releases left the copies of gslb/ as on the first day, with other comments at the top. Only an edit that has yet to arrive stays. */
-  #isOfEarlierRelease(path: string, name: string): boolean {
-    if (this.#derived[name] !== undefined) return false
-    const copy = `${this.name}/${path}`
-    const bodyOf = (file: string): string => readTextFile(join(this.#dir, file)).replace(/^(#.*\n)+/, '')
-    const isUnsent = path in this.#agreed ? this.#digestOf(copy) !== this.#agreed[path] : !this.#isRunning
-    return !isUnsent || (name.endsWith('.yaml') && bodyOf(copy) === bodyOf(name))
   }
 
   /** Forgets a source, and puts its copy aside unless that was edited. */

@@ -15,7 +15,7 @@ export interface Source {
   readonly isExecutable: boolean
 }
 
-/** In the folder `dir`. An earlier release may have given that name to a server. */
+/** In the folder `dir`. A server that has this name keeps its folder, because its certificates and keys have the name too. */
 export function sharedFolderIn(dir: string): string {
   return existsSync(join(dir, SHARED_FOLDER, 'windrose')) ? `operator/${SHARED_FOLDER}` : SHARED_FOLDER
 }

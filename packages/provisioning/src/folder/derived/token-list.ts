@@ -18,7 +18,7 @@ export function idOf(sha256: string): string {
   return sha256.slice(0, 16)
 }
 
-/** Earlier releases refuse unknown keys, so the file has these in comments. */
+/** Each key of the file is the name of a token, so these stand in comments. */
 const REVOKED = /^# revoked ([\da-f]{16})\b/gm
 
 /** Throws a CommandFailure. */

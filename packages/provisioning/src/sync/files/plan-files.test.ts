@@ -114,7 +114,7 @@ test('a server gets a copy of gslb/ only if that names a new command, and the un
     notes: expect.stringContaining('gslb/ differs from the configuration in force'),
   })
   const text = readFileSync(join(dir, 'gslb/gslb.yaml'), 'utf8')
-  put(dir, 'gslb/gslb.yaml', text.replace('\nchecks:\n', '\nchecks:\n  own: { type: command, command: [/bin/true] }\n'))
+  put(dir, 'gslb/gslb.yaml', text.replace('\nchecks:\n', '\nchecks:\n  own: { type: command, command: [own] }\n'))
   expect((await look()).changes[0]).toContain('windrose/gslb.yaml')
 })
 
@@ -140,7 +140,7 @@ test.each([
   expect((await look()).changes).toEqual(changes)
 })
 
-test('a token that a server of an earlier release has revoked does not come back from the folder', async () => {
+test('a token that a server has revoked does not come back from the folder', async () => {
   editTokens(dir, 'shared/tokens.yaml', adding(CI))
   const tokenMemory = { revocations: { [CI.sha256]: 'id' } }
   expect((await look({ sights: { ns2: { tokenMemory } } })).changes).toEqual([])
