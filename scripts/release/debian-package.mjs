@@ -54,6 +54,7 @@ export async function writeDebianPackage(folder, out, { version, date, processor
   const file = (name) => readFile(join(DEPLOY, 'debian', name), 'utf8')
   await mkdir(join(folder, 'etc/windrose'), { recursive: true })
   for (const name of ['windrose.yaml', 'gslb.example.zone']) await place(`${EXAMPLE}/${name}`, await file(name))
+  await place('usr/share/windrose/check-upgrade', await file('check-upgrade'), 0o755)
   // Of two files with the same setting, the one with the later name wins.
   await place('usr/lib/sysctl.d/00-windrose.conf', await file('windrose.sysctl'))
   await place('etc/logrotate.d/windrose', await file('windrose.logrotate'))
@@ -107,7 +108,8 @@ async function writeControl(folder, { version, architecture, place, file }) {
     .replace('SIZE', size)
   await place('DEBIAN/control', control)
   await place('DEBIAN/conffiles', await file('conffiles'))
-  for (const script of ['postinst', 'prerm', 'postrm']) await place(`DEBIAN/${script}`, await file(script), 0o755)
+  for (const script of ['preinst', 'postinst', 'prerm', 'postrm'])
+    await place(`DEBIAN/${script}`, await file(script), 0o755)
 }
 
 /** Where Debian's shells look. */
