@@ -225,6 +225,11 @@ describe('a check', () => {
     expect(check).toMatchObject({ argv: ['check_it', '-w', '5'], env: ['HOME'], port: 80 })
   })
 
+  test('a command with a path runs the program of that name in local_dir, and never the one at the path', async () => {
+    const [check] = await compile('  a: { type: command, command: [/usr/bin/check_it, /srv] }\n')
+    expect(check.argv).toEqual(['check_it', '/srv'])
+  })
+
   test('gRPC checks may have metadata, TCP checks a pattern, and DNS checks TLS on its own port', async () => {
     const checks = await compile(`  a: { type: grpc, port: 1, headers: { X-Tenant: probe } }
   b: { type: tcp, port: 22, expect_matches: ^SSH-2\\.0- }

@@ -14,7 +14,7 @@ import {
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import { printDuration } from '@windrose/text'
-import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import { localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
@@ -22,7 +22,7 @@ import { type CheckDefaults, TIMING_KEYS } from '../schema/check-defaults.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder } from '../yaml/source-document.ts'
+import { entriesInOrder, valueAt } from '../yaml/source-document.ts'
 import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
 import { inheritDefaults, withoutOff } from './inherit-defaults.ts'
@@ -197,11 +197,21 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
       return withoutUndefined({ type: 'mysql', ...common, user: check.user, tls } as const)
     case 'command': {
       const [program = '', ...args] = check.command ?? []
+      const path = ['checks', name, 'command', 0]
+      if (valueAt(compilation.document, path) !== check.command?.[0]) {
+        const message = `the folder does not count: this runs "${program}" in health.local_dir`
+        report(compilation, {
+          severity: 'warning',
+          path,
+          message,
+          hint: `put the program there, and write "${program}"`,
+        })
+      }
       return withoutUndefined({
         type: 'command',
         ...timing,
         port: check.port,
-        argv: [localFile(compilation, ['checks', name, 'command', 0], program), ...args],
+        argv: [localFile(compilation, path, program), ...args],
         env: check.env ?? [],
       } as const)
     }

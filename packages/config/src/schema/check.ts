@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import {
   CHECK_DEFAULTS,
   type Check,
@@ -201,7 +202,7 @@ const checkSchema = z.strictObject({
     .optional()
     .describe('The name of the database that the probe asks to connect to. Default: the value of `user`.'),
   command: z
-    .tuple([localFileSchema], textSchema)
+    .tuple([z.preprocess((one) => (typeof one === 'string' ? basename(one) : one), localFileSchema)], textSchema)
     .optional()
     .describe(
       'A program in `health.local_dir` and its arguments, such as `[check_x, -w, "5"]`. The program runs without a shell. See docs/checks.md#command.',

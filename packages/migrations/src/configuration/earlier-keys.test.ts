@@ -22,7 +22,6 @@ test.each([
     'checks: { c: { password_file: /etc/pw, auth: { token_file: a/t }, tls: { ca_file: ca.pem } } }',
     'checks: { c: { password: pw, auth: { token: t }, tls: { ca: ca.pem } } }',
   ],
-  ['checks: { c: { command: [/usr/bin/probe, /x] } }', 'checks: { c: { command: [probe, /x] } }'],
   [
     'x-a: &a { target: 0.5 }\nsites: { a: { capacity: *a }, b: { capacity: { <<: [*a], target: 0.7 } } }',
     'x-a: { max_utilization: 0.5 }\nsites: { a: { capacity: { max_utilization: 0.5 } }, b: { capacity: { max_utilization: 0.7 } } }',
@@ -59,7 +58,7 @@ test("earlier machine settings leave a stored copy, and stay in the operator's f
 
 test('upgrading never throws, leaves valid YAML and other sections, and a second upgrade changes nothing', () => {
   const keys = fc.constantFrom(
-    ...'store url tls prefix ramp step overrides low command password_file auth ca_file capacity target'.split(' '),
+    ...'store url tls prefix ramp step overrides low password_file auth ca_file capacity target'.split(' '),
     ...'policy failover hold_down'.split(' '),
   )
   const values = [fc.constantFrom('redis', 'shed', 'on', 'a/b', '5s', '', 'a: b', 'a\nb', true, null, 1)]

@@ -72,19 +72,12 @@ function upgradeRamp(entries: YamlEntries): void {
 
 /** Checks had paths, and now name files in `health.local_dir`. */
 function upgradeCheckFiles(entries: YamlEntries): void {
-  const withoutFolder = (node: unknown): unknown => {
-    const path = entries.textOf(node) ?? ''
-    return path.includes('/') ? entries.replacing(node, basename(path)) : node
-  }
   for (const [pattern, key] of Object.entries(FILE_KEYS)) {
     for (const entry of entries.find(pattern)) {
       entries.rename(entry, key)
-      entry.pair.value = withoutFolder(entry.pair.value)
+      const path = entries.textOf(entry.pair.value) ?? ''
+      if (path.includes('/')) entry.pair.value = entries.replacing(entry.pair.value, basename(path))
     }
-  }
-  for (const { pair } of entries.find('checks.*.command')) {
-    const command = entries.resolve(pair.value)
-    if (isSeq(command) && command.items.length > 0) command.items[0] = withoutFolder(command.items[0])
   }
 }
 
@@ -92,7 +85,7 @@ const SECTION = /\b(geo|sites|services|checks|health|zones|include)["']?\s*:/
 
 /** A text without any of these needs no parser. */
 const EARLIER_WORD =
-  /\b(overrides|target|low|hold_down|quorum|max_eject|damping|ramp|command|(password|token|ca|cert|key)_file|store|prefix|control_targets|require_signed|trusted_keys)["']?\s*:|\b(spill|balance|shed)/
+  /\b(overrides|target|low|hold_down|quorum|max_eject|damping|ramp|(password|token|ca|cert|key)_file|store|prefix|control_targets|require_signed|trusted_keys)["']?\s*:|\b(spill|balance|shed)/
 
 const RENAMED_KEYS: Readonly<Record<string, string>> = {
   'geo.overrides': 'networks',
