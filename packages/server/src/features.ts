@@ -89,7 +89,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   startTeams(server, rollouts, plan) // the same for the files of each team
   startConfig(server, rollouts) // the fleet settings in force, as files
   startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
-  startMigration(server, history) // overrides of release 8ff3baa
+  startMigration(server, history) // overrides in other files and keys
 
   const features = { sources, updates, traffic, clientShares, history, incidents, shares, status, notifier, rollouts }
   return { run: core.run((update) => updates.answer(update)), features }

@@ -29,6 +29,21 @@ zones:
   }
 })
 
+test('check refuses a state directory of a newer format, as a start does', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
+  const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  writeFileSync(join(folder, 'windrose.yaml'), 'state_dir: .')
+  writeFileSync(join(folder, 'state.99.json'), `${'0'.repeat(64)}\n{"format":99}\n`)
+  try {
+    expect(await check({ file: join(folder, 'windrose.yaml') })).toBe(1)
+    expect(written.mock.calls.join('')).toContain('state.99.json has format 99')
+  } finally {
+    jest.restoreAllMocks()
+    rmSync(folder, { recursive: true })
+  }
+})
+
 test('check prints the guarantees that it proved, and refuses a broken one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
   const printed = jest.spyOn(process.stdout, 'write').mockReturnValue(true)

@@ -3,6 +3,7 @@ import type { Configuration } from '@windrose/config'
 import { MAIN_FILE, readConfiguration, SERVER_NEEDS_FILE } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { findStateRefusal } from '@windrose/server'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import { ExitCode, print, printJson, printNote, reportProblems } from '@windrose/terminal'
@@ -25,7 +26,12 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
   const problems =
     configuration === undefined
       ? ofFiles
-      : [...ofFiles, ...warnOfLostNames(zones, configuration.services), ...ofGuarantees]
+      : [
+          ...ofFiles,
+          ...warnOfLostNames(zones, configuration.services),
+          ...ofGuarantees,
+          ...(await checkState(configuration)),
+        ]
   const errors = problems.filter(({ severity }) => severity === 'error').length
   const warnings = problems.length - errors
   const ok = configuration !== undefined && errors === 0
@@ -49,6 +55,12 @@ async function readAsItIsUsed(file: string): ReturnType<typeof readConfiguration
   const read = await readConfiguration(file)
   const mayLack = read.configuration === undefined && basename(file) !== MAIN_FILE && findServerOf(file) === undefined
   return mayLack ? readConfiguration(file, { allowsFleetFile: true }) : read
+}
+
+/** A file of fleet settings has no state directory of its own. */
+async function checkState({ file, stateDir, settings }: Configuration): Promise<readonly Problem[]> {
+  const message = settings.isFleetFile ? undefined : await findStateRefusal(realMachine.disk, stateDir)
+  return message === undefined ? [] : [{ severity: 'error', position: { file, line: 1, column: 1 }, message }]
 }
 
 /** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */

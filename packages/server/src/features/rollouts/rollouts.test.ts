@@ -2,6 +2,7 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { FILES_FORMAT } from '@windrose/migrations'
 import { Verdict } from '@windrose/steering'
 import fc from 'fast-check'
 import { SharedParts } from '../../../../fleet/src/entries/part-sharing.ts'
@@ -54,7 +55,7 @@ test('a server without stores applies, saves and rolls back, also to its own fil
   await ended(await apply(filesOf(62), first.id))
   expect(saved().files['windrose.yaml']).toContain('62s')
   expect(await ended(await rollBack())).toMatchObject({ phase: 'done', kind: 'rollback', content: first.content })
-  expect(server.reloader.applied).toEqual({ files: filesOf(61) })
+  expect(server.reloader.applied).toEqual({ files: filesOf(61), filesFormat: FILES_FORMAT })
   await ended(await rollBack({ to: 'files' }))
   expect(server.reloader.applied).toBeUndefined()
   expect(saved()).toBeUndefined()
@@ -273,7 +274,7 @@ test('the server refuses a secret, warns of a possible one, and stores the revis
   expect(server.served.current.compiled.configuration.revision).toBe(planned.json().after.revision)
 })
 
-test('a revision that an earlier release stored with a secret is served, and can be rolled back to', async () => {
+test('a stored revision with a secret is served, and can be rolled back to', async () => {
   await open()
   const old = await compressRevision(realCompression, { files: withPath('/?token=SECRET') })
   const asked = { kind: 'apply', content: old.hash, author: '', reason: '', plan: '' } as const

@@ -30,7 +30,8 @@ beforeEach(async () => {
 afterEach(() => server.close())
 
 const isApplied = ({ configuration }) => configuration.endpoints.some(({ endpoint }) => endpoint.id.includes('2.33'))
-const saveRevision = (content) => server.stateFile(REVISION_FILE).save(() => content && { files: content.files })
+const saveRevision = (content) =>
+  server.stateFile(REVISION_FILE).save(() => content && { files: content.files, filesFormat: content.filesFormat })
 const served = () => server.served.current.compiled
 async function start() {
   const options = { host: server.host, configFile: server.configFile, log: server.log }
