@@ -49,6 +49,18 @@ export class Facts {
   }
 }
 
+/** The facts of one program. */
+export interface Recording {
+  /** The results of steps, and the values that they keep or count. They show that what a release stored opens. */
+  readonly shown: Facts
+  /** Keys, verbs, flags, routes, JSON fields, metrics and log events. */
+  readonly offered: Facts
+}
+
+export function newRecording(): Recording {
+  return { shown: new Facts(), offered: new Facts() }
+}
+
 /** Every value inside a JSON value, with its path: `sites[].name`. A dot in a key becomes `_`. */
 export function* valuesIn(value: unknown, path = ''): Generator<readonly [path: string, value: unknown]> {
   if (path !== '') yield [path, value]

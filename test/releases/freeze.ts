@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { buildRelease, programIn, resolveCommit } from '../support/release-build.ts'
-import { Facts } from './facts.ts'
+import { type Facts, newRecording } from './facts.ts'
 import { addListed } from './listed-facts.ts'
 import { play } from './play.ts'
 import { fileOf, frozenReleases, RELEASES, readPart, type Stored, type Tour } from './release.ts'
@@ -23,10 +23,12 @@ async function freeze(commit: string): Promise<void> {
   }
   const tour = readPart<Tour>(name, 'tour')!
   const stored = await prepare(program, tour)
-  const facts = new Facts()
-  addListed(facts, tree, (words) => execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' }))
+  const facts = newRecording()
+  addListed(facts.offered, tree, (words) =>
+    execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' }),
+  )
   for (const [scene, { without, steps }] of Object.entries(tour.scenes)) {
-    const stage = await Stage.open(program, tour, true)
+    const stage = await Stage.open(program, tour)
     try {
       await stage.restore(stored, without)
       await play(stage, scene, steps, facts)
@@ -34,23 +36,23 @@ async function freeze(commit: string): Promise<void> {
       await stage.close()
     }
   }
-  refuseResults(facts, /^(no answer|not logged)$/)
+  refuseResults(facts.shown, /^(no answer|not logged)$/)
   writeFileSync(fileOf(name, 'stored'), HEADER + stringify(stored, { lineWidth: 0 }))
-  writeFileSync(fileOf(name, 'offered'), HEADER + facts.print())
+  for (const part of ['shown', 'offered'] as const) writeFileSync(fileOf(name, part), HEADER + facts[part].print())
   console.log(`froze ${name}: read and commit ${join(RELEASES, name)}`)
 }
 
 /** Lets the release make its files and store entries. */
 async function prepare(program: string, tour: Tour): Promise<Stored> {
-  const stage = await Stage.open(program, tour, true)
+  const stage = await Stage.open(program, tour)
   try {
     const given = dumpFiles(stage.folder)
-    const facts = new Facts()
+    const facts = newRecording()
     for (const steps of tour.prepare) {
       await play(stage, 'prepare', steps, facts)
       await stage.stopDaemons()
     }
-    refuseResults(facts, /^(exit [^0]|status [^2]|rcode [^0]|no answer$|not logged$)/)
+    refuseResults(facts.shown, /^(exit [^0]|status [^2]|rcode [^0]|no answer$|not logged$)/)
     const names = tour.prepare.flat().flatMap(({ remember = {} }) => Object.keys(remember))
     return {
       at: new Date().toISOString(),

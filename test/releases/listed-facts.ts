@@ -25,11 +25,7 @@ export function addListed(facts: Facts, tree: string, help: Help): void {
 
 /** The names of the events that a source file logs. The kind of a problem is also an event. */
 function eventsIn(source: string): readonly string[] {
-  const kinds =
-    /const PROBLEMS = \{(.*?)^\}/ms.exec(source)?.[1]?.match(/(?<=^ {2})\w+(?=:)/gm) ??
-    // Up to release 3ca5e60c the kinds are a list.
-    /const PROBLEM_KINDS = \[([^\]]*)/.exec(source)?.[1]?.match(/\w+(?=',)/g) ??
-    []
+  const kinds = /const PROBLEMS = \{(.*?)^\}/ms.exec(source)?.[1]?.match(/(?<=^ {2})\w+(?=:)/gm) ?? []
   return [...(source.match(/(?<=\bevent(?::| =) ')\w+/g) ?? []), ...kinds]
 }
 

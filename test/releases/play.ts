@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { exchangeUdp } from '@windrose/dns-client'
 import { composeUpdate } from '../../packages/server/src/testing/update-messages.ts'
 import { eventually } from '../support/processes.ts'
-import { type Facts, typeOf, valuesIn } from './facts.ts'
+import { type Facts, type Recording, typeOf, valuesIn } from './facts.ts'
 import type { Step } from './release.ts'
 import { addRoutes } from './schema-facts.ts'
 import type { Stage } from './stage.ts'
@@ -34,15 +34,17 @@ export async function play(
   stage: Stage,
   scene: string,
   steps: readonly Step[],
-  facts: Facts,
+  facts: Recording,
   isOwed: (subject: string) => boolean = () => false,
 ): Promise<void> {
   // Read before the start: a server that replaced the stored token must not pass.
   const storedToken = readToken(stage)
   let patienceMs = PATIENCE_MS
   for (const step of steps) {
-    if (step.start !== undefined) {
-      stage.daemons.push(stage.spawn(step.start))
+    const start = step.start ?? step.restart
+    if (start !== undefined) {
+      if (step.restart !== undefined) await stage.stopDaemons()
+      stage.daemons.push(stage.spawn(start))
       continue
     }
     if (step.copy !== undefined) {
@@ -131,21 +133,21 @@ function findLogLine({ daemons }: Stage, wanted: Readonly<Record<string, string>
   return { result: line === undefined ? 'not logged' : 'logged', text: line ?? '' }
 }
 
-function record(facts: Facts, subject: string, step: Step, outcome: Outcome): void {
+function record({ shown, offered }: Recording, subject: string, step: Step, outcome: Outcome): void {
   const { call = '', keep = {}, count = [], unsteady = [] } = step
-  facts.add(subject, outcome.result)
-  if (call === 'GET /metrics') addMetrics(facts, subject, outcome.text)
-  else if (call.endsWith('/openapi.json')) addRoutes(facts, JSON.parse(outcome.text))
+  shown.add(subject, outcome.result)
+  if (call === 'GET /metrics') addMetrics(offered, subject, outcome.text)
+  else if (call.endsWith('/openapi.json')) addRoutes(offered, JSON.parse(outcome.text))
   else {
     for (const [path, value] of valuesIn(readJson(outcome.text))) {
       if (unsteady.some((field) => path.startsWith(`${field}.`) || path.startsWith(`${field}[`))) continue
       // A field that is null in one run may have a value in the next.
-      facts.add(subject, path, ...(value === null || unsteady.includes(path) ? [] : [typeOf(value)]))
-      if (count.includes(path)) facts.add(subject, path, `${(value as unknown[]).length} items`)
+      offered.add(subject, path, ...(value === null || unsteady.includes(path) ? [] : [typeOf(value)]))
+      if (count.includes(path)) shown.add(subject, path, `${(value as unknown[]).length} items`)
       const fields = keep[path]
       if (fields === undefined) continue
       const kept = fields.length === 0 ? [value] : fields.map((field) => (value as Record<string, unknown>)[field])
-      facts.add(subject, `${path} = ${kept.map((one) => JSON.stringify(one ?? null)).join(' ')}`)
+      shown.add(subject, `${path} = ${kept.map((one) => JSON.stringify(one ?? null)).join(' ')}`)
     }
   }
 }

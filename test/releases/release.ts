@@ -7,13 +7,17 @@ export const RELEASES: string = join(ROOT, 'test/releases')
 
 /** `tour.yaml`: what a user of a release wrote and did. README.md describes the steps. */
 export interface Tour {
-  readonly files: Readonly<Record<string, string>>
-  /** Placeholders that are empty for the release itself. They turn off later defaults that would send packets to other hosts. */
-  readonly later?: Readonly<Record<string, string>>
+  readonly files: Readonly<Record<string, string | EncodedText>>
   /** Only the release runs these, one after the other in one folder. What they leave is stored. */
   readonly prepare: readonly (readonly Step[])[]
   /** The release and every later program run these, each on its own copy of what was stored. */
   readonly scenes: Readonly<Record<string, Scene>>
+}
+
+/** A file that is not UTF-8. In `latin1`, each character stands for the octet of its number. */
+export interface EncodedText {
+  readonly encoding: 'latin1' | 'utf16le' | 'utf16be'
+  readonly text: string
 }
 
 export interface Scene {
@@ -22,9 +26,11 @@ export interface Scene {
   readonly steps: readonly Step[]
 }
 
-/** Exactly one of `start`, `copy`, `run`, `call`, `update` and `log` is set. */
+/** Exactly one of `start`, `restart`, `copy`, `run`, `call`, `update` and `log` is set. */
 export interface Step {
   readonly start?: string
+  /** Stops all daemons first. */
+  readonly restart?: string
   /** `FROM TO` */
   readonly copy?: string
   readonly run?: string
@@ -58,7 +64,7 @@ export interface Stored {
 /** Octets are kept as text if they are text, so that they can be read and compared. */
 export type Text = string | { readonly base64: string }
 
-/** `exceptions.yaml`: facts that do not hold any more, by reason. A `*` stands for any text. */
+/** `exceptions.yaml`: offered facts that do not hold any more, by reason. A `*` stands for any text. */
 export type Exceptions = readonly { readonly reason: string; readonly facts: readonly string[] }[]
 
 /** The names of the frozen releases, oldest recording first. */
@@ -69,7 +75,7 @@ export function frozenReleases(): string[] {
     .sort((a, b) => timeOf(a) - timeOf(b))
 }
 
-type Part = 'tour' | 'stored' | 'offered' | 'exceptions'
+type Part = 'tour' | 'stored' | 'shown' | 'offered' | 'exceptions'
 
 export function fileOf(release: string, part: Part): string {
   return join(RELEASES, release, `${part}.yaml`)

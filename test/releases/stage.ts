@@ -7,7 +7,7 @@ import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { ROOT } from '../source-files.ts'
 import { Origin } from '../support/origins.ts'
 import { Running } from '../support/processes.ts'
-import { RELEASES, type Scene, type Stored, type Text, type Tour } from './release.ts'
+import { type EncodedText, RELEASES, type Scene, type Stored, type Text, type Tour } from './release.ts'
 import { restoreStore, toOctets, withChecksum } from './stored.ts'
 
 /** Placeholders for free ports on 127.0.0.1. Nothing listens on `closed`. */
@@ -32,14 +32,12 @@ export class Stage {
     this.redis = redis
   }
 
-  /** `isRelease`: the program is the release that the tour was written for. */
-  static async open(program: string, { files, later = {} }: Tour, isRelease: boolean): Promise<Stage> {
+  static async open(program: string, { files }: Tour): Promise<Stage> {
     const stage = new Stage(program, await RedisServer.start())
     const { values } = stage
     values.set('redis', `${stage.redis.port}`)
     for (const name of PORTS) values.set(name, `${await freePort()}`)
-    for (const [name, text] of Object.entries(later)) values.set(name, isRelease ? '' : text)
-    for (const [name, text] of Object.entries(files)) stage.#write(name, text)
+    for (const [name, file] of Object.entries(files)) stage.#write(name, typeof file === 'string' ? file : encode(file))
     copyFileSync(join(ROOT, 'geo-data/test.mmdb'), join(stage.folder, 'test.mmdb'))
     stage.#origin = Origin.http('127.0.0.1', Number(values.get('origin')))
     await stage.#origin.open()
@@ -107,4 +105,9 @@ export class Stage {
     writeFileSync(file, name.endsWith('.gz') ? gzipSync(content) : content, { mode: isScript ? 0o700 : 0o600 })
     return file
   }
+}
+
+function encode({ encoding, text }: EncodedText): Text {
+  const octets = encoding === 'utf16be' ? Buffer.from(text, 'utf16le').swap16() : Buffer.from(text, encoding)
+  return { base64: octets.toString('base64') }
 }

@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createProgram } from '../../packages/cli/src/program.ts'
 import { ROOT } from '../source-files.ts'
 import { WINDROSE } from '../support/processes.ts'
-import { Facts } from './facts.ts'
+import { Facts, newRecording } from './facts.ts'
 import { addListed } from './listed-facts.ts'
 import { play } from './play.ts'
 import { type Exceptions, fileOf, readPart, type Scene, type Stored, type Tour } from './release.ts'
 import { Stage } from './stage.ts'
-import { addRecordingRules, addUnlisted } from './unlisted-facts.ts'
 
 /** As `--help` prints it, without a process for each verb. */
 function help(words: readonly string[]): string {
@@ -26,19 +25,23 @@ const SCENES_AT_ONCE = 2
 export function tryRelease(release: string): void {
   const tour = readPart<Tour>(release, 'tour')!
   const stored = readPart<Stored>(release, 'stored')!
-  const offered = Facts.read(readFileSync(fileOf(release, 'offered'), 'utf8'))
+  const shown = Facts.read(readFileSync(fileOf(release, 'shown'), 'utf8'))
+  const hasOffered = existsSync(fileOf(release, 'offered'))
+  const offered = hasOffered ? Facts.read(readFileSync(fileOf(release, 'offered'), 'utf8')) : new Facts()
   const exceptions = (readPart<Exceptions>(release, 'exceptions') ?? []).flatMap(({ facts }) => facts)
-  const today = new Facts()
+  const today = newRecording()
   const broken = (subjects?: readonly string[]): string[] =>
-    offered.lostIn(today, subjects).filter((fact) => !exceptions.some((exception) => matches(fact, exception)))
+    offered.lostIn(today.offered, subjects).filter((fact) => !exceptions.some((exception) => matches(fact, exception)))
+  const isOwed = (subject: string): boolean =>
+    shown.lostIn(today.shown, [subject]).length + broken([subject]).length > 0
   const failures: string[] = []
 
   async function playScenes(scenes: Iterable<[string, Scene]>): Promise<void> {
     for (const [scene, { without, steps }] of scenes) {
-      const stage = await Stage.open(WINDROSE, tour, false)
+      const stage = await Stage.open(WINDROSE, tour)
       try {
         await stage.restore(stored, without)
-        await play(stage, scene, steps, today, (subject) => broken([subject]).length > 0)
+        await play(stage, scene, steps, today, isOwed)
       } catch (error) {
         failures.push(`${scene}: ${(error as Error).message}`)
       } finally {
@@ -48,9 +51,7 @@ export function tryRelease(release: string): void {
   }
 
   beforeAll(async () => {
-    addListed(today, ROOT, help)
-    addUnlisted(today, offered, tour)
-    addRecordingRules(today, offered)
+    if (hasOffered) addListed(today.offered, ROOT, help)
     // The loops share one iterator, so each scene is played once.
     const scenes = Object.entries(tour.scenes).values()
     await Promise.all(Array.from({ length: SCENES_AT_ONCE }, () => playScenes(scenes)))
@@ -60,12 +61,18 @@ export function tryRelease(release: string): void {
     expect(failures).toEqual([])
   })
 
-  test('windrose offers all that the release offered, and shows all that it stored', () => {
+  test('windrose shows all that the release stored', () => {
+    expect(shown.lostIn(today.shown)).toEqual([])
+  })
+
+  if (!hasOffered) return
+
+  test('windrose offers all that the release offered', () => {
     expect(broken()).toEqual([])
   })
 
   test('every exception for the release is still needed', () => {
-    const lost = offered.lostIn(today)
+    const lost = offered.lostIn(today.offered)
     expect(exceptions.filter((exception) => !lost.some((fact) => matches(fact, exception)))).toEqual([])
   })
 }

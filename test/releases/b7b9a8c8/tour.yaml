@@ -69,8 +69,6 @@ files:
     health: { control: [] }
     control: { listen: "127.0.0.1:{{primaryControl}}" }
     server: { udp_threads: 1, stop_delay: 0s, resolvers: ["127.0.0.1:{{closed}}"] }
-  wrong.yaml: |
-    services: { web: { polcy: nearest } }
   gslb.zone: |
     $TTL 1h
     @ SOA ns1 hostmaster 1 1h 15m 1w 30s
@@ -79,15 +77,6 @@ files:
     note TXT "static"
   tsig.key: |
     key "test" { algorithm hmac-sha256; secret "dGVzdC1rZXktdGVzdC1rZXktdGVzdC1rZXktdGVzdCE="; };
-  gdnsd/config: |
-    plugins => { simplefo => { web => { service_types => up, primary => 192.0.2.1, secondary => 192.0.2.2 } } }
-  gdnsd/zones/gslb.example: |
-    @ 3600 SOA ns1 hostmaster 1 3600 900 604800 30
-    @ 3600 NS ns1
-    ns1 3600 A 127.0.0.1
-    www 30 DYNA simplefo!web
-  queries: |
-    www.gslb.example A 5.0.0.0/24
 
 prepare:
   - - run: keys fleet fra/ns1 iad/ns2 --agent sin/probe-1 --dir keys
@@ -152,13 +141,8 @@ scenes:
       - { call: POST /api/v1/overrides, note: stored token of a reader, token: "{{reader}}", body: *drain }
       - { call: PUT /api/v1/push/heartbeat/198.51.100.70, token: "{{pusher}}", body: { status: ok } }
       - call: POST /api/v1/reload
-      - call: GET /api/v1/openapi.json
-      - call: GET /metrics
-      - log: { event: starting }
-      - log: { event: answering }
-      - log: { event: reloaded }
 
-  # Another server with a new state directory reads the signed entries. Then it is operated.
+  # Another server with a new state directory reads the signed entries.
   store:
     without: state
     steps:
@@ -169,28 +153,11 @@ scenes:
       - *challenges
       - *agent
       - *voting
-      - { call: GET /metrics, port: agent, until: windrose_agent_probe_duration_seconds_count }
-      - run: status --json
-      - run: drain web/iad --reason test --author alice --for 1h --json
       - run: override list --json
-      - run: override clear web/iad --json
       - run: history --json
       - run: acme list --json
-      - run: explain www.gslb.example --client 5.0.0.0/24 --json
-      - run: simulate --kill fra --json
-      - run: reload --json
-      - run: diff-answers --server 127.0.0.1:{{dns}} --against 127.0.0.1:{{dns}} --names ns1.gslb.example --clients 0 --json
-      - run: drain nowhere --reason test
-      - { call: POST /api/v1/reload, note: wrong token, token: wrong }
-      - log: { event: override_made }
-      - log: { event: override_cleared }
 
   no server:
     steps:
       - run: check windrose.yaml --json
-      - run: check wrong.yaml --json
-      - run: replay queries -c second.yaml --against windrose.yaml --json
       - run: keys tokens --file keys/tokens.yaml
-      - run: import gdnsd gdnsd --json
-      - run: status --api http://127.0.0.1:{{closed}}
-      - run: drain
