@@ -101,9 +101,6 @@ export const CONDA_PEERS = {
   tofu: ['opentofu', 'terraform-provider-dns'],
 }
 
-/** The commits that slow tests pass to `buildRelease`. They are built before the tests start. */
-export const EARLIER_RELEASES = ['7a15fd1d']
-
 /**
  * Installs the missing ones of these peers. Without root, or off Debian, says what is missing and ends with 1.
  * @param {Record<string, string>} peers

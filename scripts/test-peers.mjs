@@ -34,7 +34,7 @@ async function run() {
   const isWhole = !args.some((arg) => arg.startsWith('-'))
   if (isWhole) for (const file of open) passes.forget(file)
   await installNeeds(open)
-  console.log(`Programs and earlier releases: ${printTime()}. Running ${open.length} of ${files.length} test files.`)
+  console.log(`Programs and the last release: ${printTime()}. Running ${open.length} of ${files.length} test files.`)
   exitOnSignals()
   // Each running job listens for the exit.
   process.setMaxListeners(0)

@@ -36,7 +36,7 @@ export const GATE_FILES = [...HEAVY_FILES, ...readList('test/gate-files.txt')]
 
 /** These tests depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
 const ALONE =
-  'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rollout|switchover|two-releases)|soak/year'
+  'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rolling-upgrade|rollout|switchover)|soak/year'
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 /** It takes as long as dozens of other heavy files. Among them it would start late, and leave a core idle at the end. */
 const LONG_MODULE = 'packages/server/src/features/lasting-faults/lasting-faults\\.'
@@ -64,7 +64,7 @@ export function groupOf(file) {
 }
 
 /**
- * Whether a test may run programs from conda-forge or earlier releases, which node_modules/.cache keeps. The gate has no time to
+ * Whether a test may run programs from conda-forge or the last release, which node_modules/.cache keeps. The gate has no time to
  * fetch and build them.
  * @param {string} file
  */

@@ -1,7 +1,7 @@
 // @ts-check
 import { delimiter, dirname, join } from 'node:path'
 import { installGenerator } from '../manual/build.mjs'
-import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS, installPeers, PEERS } from '../peers.mjs'
+import { CONDA_PEERS, HEAVY_PEERS, installPeers, PEERS } from '../peers.mjs'
 import { findPrograms } from '../release/verify/conda-programs.mjs'
 import { ROOT } from '../run.mjs'
 import { needsCache } from '../test-suites.mjs'
@@ -14,17 +14,17 @@ export async function installNeeds(files) {
   installPeers({ ...PEERS, ...HEAVY_PEERS })
   if (files.some(needsCache)) {
     installCondaPeers()
-    await buildEarlierReleases()
+    await buildLastRelease()
   }
   if (files.includes('test/browser/manual.test.ts')) await installGenerator()
 }
 
 /** A build installs packages, which the tests cannot do. They find the result in the cache. */
-async function buildEarlierReleases() {
+async function buildLastRelease() {
   // With what has just been installed.
   const { bundleProgram } = await import('../bundle-program.mjs')
-  const { buildRelease } = await import(await bundleProgram('test/support', 'release-build.ts'))
-  for (const commit of EARLIER_RELEASES) buildRelease(commit)
+  const { buildRelease, LAST_RELEASE } = await import(await bundleProgram('test/support', 'release-build.ts'))
+  buildRelease(LAST_RELEASE)
 }
 
 /** Puts the programs from conda-forge on the PATH of the tests. If that fails, says what to install and ends with 1. */

@@ -18,8 +18,7 @@ export interface Page {
   readonly kind: string
   readonly subject: string
   readonly text: string
-  /** Release bcc11872 sends none. */
-  readonly harms?: readonly { readonly kind: string; readonly service: string; readonly isNew: boolean }[]
+  readonly harms: readonly { readonly kind: string; readonly service: string; readonly isNew: boolean }[]
   readonly incident: IncidentBody
 }
 
@@ -51,18 +50,11 @@ export class Company {
     return this.#fleet
   }
 
-  /**
-   * Resolves when all servers see every application up. `releases` has built source trees for the servers that shall run another
-   * release. Unbound does not ask those, so the clients get the answers of this checkout. Such a fleet cannot have teams.
-   */
-  async start(releases: Readonly<Record<string, string>> = {}): Promise<void> {
-    const [lab, hasTeams] = [this.#lab, Object.keys(releases).length === 0]
+  /** Resolves when all servers see every application up. Without `hasTeams`, one file has all services. */
+  async start({ hasTeams = true } = {}): Promise<void> {
+    const lab = this.#lab
     await bootMachines(lab)
-    for (const [server, tree] of Object.entries(releases)) await lab.installRelease(server, tree)
     await writeFleetFiles(lab, hasTeams)
-    // Earlier releases do not know these keys.
-    for (const server of Object.keys(releases))
-      await lab.on('operator').run(`sed -i -e /check_ds:/d -e /check_name_servers:/d ${server}/windrose/windrose.yaml`)
     await this.#enterNetwork()
     this.#fleet = new FleetApi(lab.on('operator'))
     const certificate = { key: lab.on('internet').read('web.key'), cert: lab.on('internet').read('web.crt') }
@@ -70,8 +62,7 @@ export class Company {
     const installed = this.#applications.filter(({ endpoint }) => endpoint.address !== NEVER_INSTALLED)
     await Promise.all(installed.map((one) => one.set('healthy')))
     await lab.followNextSteps(SITES.map(({ server }) => server))
-    const avoided = SITES.filter(({ server }) => server in releases).map(({ ipv4 }) => ipv4)
-    await startUnbound(lab, { address: UNBOUND, zone: ZONE, avoided })
+    await startUnbound(lab, { address: UNBOUND, zone: ZONE })
     await eventually(
       async () => (await this.fleet.statuses()).flatMap(({ servers }) => servers.map(({ state }) => state)),
       (states) => states.filter((state) => state === 'voting').length === SITES.length ** 2,

@@ -100,7 +100,7 @@ export function servicesOf(team: string): readonly string[] {
   return Object.keys(readExample(`teams/${team}.yaml`).services)
 }
 
-/** The company before it had teams: one file with all services, which earlier releases can read. */
+/** The company before it had teams: one file with all services. */
 export function joinTeams() {
   const { teams: _grants, ...platform } = readExample('gslb.yaml')
   const teams = TEAMS.map((team) => readExample(`teams/${team}.yaml`))

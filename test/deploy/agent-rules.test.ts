@@ -12,7 +12,7 @@ const ENDPOINTS = ['127.33.0.10', '127.34.0.10']
 const ADDED = '127.33.0.11'
 
 /** The tests are one story. */
-describe('a fleet of init whose stores have the rules that release 3ca5e60c wrote', () => {
+describe('a fleet of init whose stores lack the rule for the votes of an agent', () => {
   const dir = mkdtempSync(join(tmpdir(), 'windrose-agent-rules-'))
   const settingsOf = (server) => join(dir, server, 'redis/redis-windrose.conf')
   const startStore = (server) => new Running('redis-server', [settingsOf(server)])

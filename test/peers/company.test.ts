@@ -9,13 +9,10 @@ import { EXAMPLE, readInventory, SITES } from '../company/inventory.ts'
 import { applyTeams } from '../company/machines.ts'
 import { Lab } from '../manual/lab/lab.ts'
 import { eventually } from '../support/processes.ts'
-import { buildRelease } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
 const inventory = readInventory()
 const clients = listClients(inventory)
-/** Its server runs bcc11872. That one votes, has a store and takes leases, but its answers and pages have the faults of its release. */
-const EARLIER = SITES[2]!
 /** These services answer with all sites, so their clients have no site to keep. */
 const SPREAD = ['fonts', 'mail']
 /** A manual failover waits for another round of probes (EC14). */
@@ -36,7 +33,7 @@ function needsFrankfurt({ service, country }: Client): boolean {
   return service === 'wiki' || (service === 'payments' && ['DE', 'GB'].includes(country))
 }
 
-describeAsRoot('the company, with one server of bcc11872', () => {
+describeAsRoot('the company', () => {
   let lab: Lab
   let company: Company
   let usual: Answer[]
@@ -64,13 +61,10 @@ describeAsRoot('the company, with one server of bcc11872', () => {
       .filter((line) => line.includes('"failback_waits"'))
       .map((line) => JSON.parse(line).pool)
 
-  /** Such a drain holds on all servers, as that of an operator does. */
-  const mustStay = (pool: string): boolean => keepsEnough(pool) && !heldBy(EARLIER.server).includes(pool)
-
   beforeAll(async () => {
     lab = new Lab()
     company = new Company(lab)
-    await company.start({ [EARLIER.server]: buildRelease('bcc11872') })
+    await company.start({ hasTeams: false })
     usual = await askAs(inventory, clients)
   }, LONG_MS)
 
@@ -80,14 +74,14 @@ describeAsRoot('the company, with one server of bcc11872', () => {
     await lab.close()
   })
 
-  test('every client begins with living addresses, and both releases choose the same sites', async () => {
+  test('every client begins with living addresses, and two servers choose the same sites', async () => {
     expect(usual.filter((one) => !isLiving(one)).map(nameOf)).toEqual([])
     const print = (answers: Answer[]): string[] =>
       answers.filter(({ service }) => !SPREAD.includes(service)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
     expect(print(usual)).toEqual(
       expect.arrayContaining(['web DE A: web/fra', 'web US AAAA: web/iad', 'web JP A: web/sin']),
     )
-    expect(print(await askAs(inventory, clients, EARLIER.ipv4))).toEqual(print(usual))
+    expect(print(await askAs(inventory, clients, SITES[2]!.ipv4))).toEqual(print(usual))
   })
 
   test(
@@ -108,7 +102,7 @@ describeAsRoot('the company, with one server of bcc11872', () => {
           if (poolsOf(answer) !== from) moves.set(`${from} to ${poolsOf(answer)}`, from)
         }
       }
-      expect([...moves].flatMap(([move, from]) => (mustStay(from) ? move : [])).sort()).toEqual([])
+      expect([...moves].flatMap(([move, from]) => (keepsEnough(from) ? move : [])).sort()).toEqual([])
     },
     LONG_MS,
   )
@@ -116,17 +110,17 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   test('the deploys page nobody for those pools, and leave none waiting for a manual failback', () => {
     const paged = company
       .pages()
-      .filter(({ server, kind }) => server !== EARLIER.server && kind === 'site_down')
+      .filter(({ kind }) => kind === 'site_down')
       .flatMap(({ incident }) => incident.services.map(({ service }) => `${service}/${incident.site}`))
-    const held = ['ns1', 'ns2'].flatMap(heldBy)
-    expect({ paged: [...new Set(paged)].filter(mustStay).sort(), held }).toEqual({ paged: [], held: [] })
+    const held = SITES.flatMap(({ server }) => heldBy(server))
+    expect({ paged: [...new Set(paged)].filter(keepsEnough).sort(), held }).toEqual({ paged: [], held: [] })
   })
 
   test(
     'after Frankfurt has burnt, every client who can have a living address has one',
     async () => {
       const lucky = clients.filter((one) => !needsFrankfurt(one))
-      const watched = lucky.filter(({ service }) => !SPREAD.includes(service) && mustStay(`${service}/fra`))
+      const watched = lucky.filter(({ service }) => !SPREAD.includes(service) && keepsEnough(`${service}/fra`))
       stopWatching = watchDepartures(inventory, watched, 'fra', SITES[1]!.ipv4)
       const [from, pagesBefore] = [Date.now(), company.pages().length]
       await company.burn('fra')
@@ -155,9 +149,9 @@ describeAsRoot('the company, with one server of bcc11872', () => {
     LONG_MS,
   )
 
-  test('the server of bcc11872 still votes, has left Frankfurt too, and follows a drain', async () => {
+  test('the server in Singapore still votes, has left Frankfurt too, and follows a drain', async () => {
     const web = clients.filter(({ service }) => service === 'web')
-    await untilServed(web, EARLIER.ipv4)
+    await untilServed(web, SITES[2]!.ipv4)
     await eventually(
       async () =>
         (await company.fleet.statuses()).flatMap(({ servers }) =>
@@ -167,20 +161,20 @@ describeAsRoot('the company, with one server of bcc11872', () => {
     )
     await lab.on('ns2').run('windrose drain web/sin --reason maintenance')
     await eventually(
-      async () => (await askAs(inventory, web, EARLIER.ipv4)).map(poolsOf),
+      async () => (await askAs(inventory, web, SITES[2]!.ipv4)).map(poolsOf),
       (pools) => pools.every((pool) => pool === 'web/iad'),
     )
   })
 
   test('the pages of the fire name every service, and the clients without an address', async () => {
     const services = new Set(company.select('fra').map(({ endpoint }) => endpoint.service))
-    const wanted = [...services].flatMap((service) => (mustStay(`${service}/fra`) ? `down ${service}` : []))
+    const wanted = [...services].flatMap((service) => (keepsEnough(`${service}/fra`) ? `down ${service}` : []))
     const findUntold = (): string[] => {
       const pages = company
         .pages()
         .slice(fire.pagesBefore)
         .filter(({ subject }) => subject === 'fra')
-      const told = pages.flatMap(({ harms = [] }) =>
+      const told = pages.flatMap(({ harms }) =>
         harms.flatMap(({ kind, service, isNew }) => (isNew ? `${kind} ${service}` : [])),
       )
       return [...wanted, 'no_address wiki', 'no_address payments'].filter((harm) => !told.includes(harm))
@@ -222,27 +216,13 @@ describeAsRoot('the company, with one server of bcc11872', () => {
   const applyPlatform = 'windrose apply gslb/gslb.yaml --yes'
 
   test(
-    'the first team is refused while the server of bcc11872 is in the fleet, and nothing is lost',
+    'five teams take over their services, which keep their answers, leases and drains',
     async () => {
-      const revisions = async () => (await company.fleet.statuses()).map(({ revision }) => revision)
-      await eventually(revisions, (all) => all.length === SITES.length)
-      const before = await revisions()
+      await eventually(
+        () => company.fleet.statuses(),
+        (all) => all.length === SITES.length,
+      )
       lab.on('operator').merge('gslb/gslb.yaml', { teams: parse(platform).teams })
-      expect(await lab.on('operator').shell(applyPlatform)).toMatchObject({
-        code: 1,
-        output: expect.stringMatching(/ns3.* earlier release/),
-      })
-      expect(await revisions()).toEqual(before)
-      await untilServed(clients)
-    },
-    LONG_MS,
-  )
-
-  test(
-    'after its upgrade, five teams take over their services, which keep their answers, leases and drains',
-    async () => {
-      await lab.installCheckout(EARLIER.server)
-      await lab.on(EARLIER.server).run('systemctl restart windrose')
       await lab.on('ns2').run('windrose drain web/sin --reason maintenance')
       // Pools return by themselves after a while, which would look like a change.
       const watched = clients.filter(

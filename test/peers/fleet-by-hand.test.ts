@@ -1,7 +1,6 @@
 import { followSteps } from '../manual/lab/follow-steps.ts'
 import { keepAsking } from '../manual/lab/keep-asking.ts'
 import { Lab, SERVERS } from '../manual/lab/lab.ts'
-import { buildRelease } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
 const pidsOfStores = (lab) => SERVERS.map((name) => lab.on(name).read('/run/lab/redis-server@windrose.pid'))
@@ -71,30 +70,6 @@ describeAsRoot('the printed steps of "windrose fleet"', () => {
     await lab.boot()
     await lab.startFleet()
     await addAndRemove(lab)
-  }, 900_000)
-
-  test('let a folder of bcc11872 grow by a server after one restart of each store, and then by an agent without one', async () => {
-    lab = new Lab()
-    await lab.boot()
-    await Promise.all([
-      lab.add('ns3', '203.0.113.53'),
-      lab.add('agent-syd', '203.0.113.41'),
-      lab.add('client', '203.0.113.9'),
-    ])
-    const operator = lab.on('operator')
-    await lab.installRelease('operator', buildRelease('bcc11872'))
-    await lab.startFleet()
-    await lab.installCheckout('operator')
-    const [before, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
-    const commands = await followSteps(lab, await readSteps(operator, 'windrose fleet add --server sin=203.0.113.53'), [
-      'check --production',
-    ])
-    expect(commands.length).toBeLessThanOrEqual(10)
-    const restarted = pidsOfStores(lab)
-    expect(restarted.filter((pid, i) => pid === before[i])).toEqual([])
-    await followSteps(lab, await readSteps(operator, 'windrose fleet add --agent syd'))
-    await lab.untilShown('operator', 'windrose status --all', /^(?=.*sin\/ns3 +voting)(?=.*syd\/agent +voting)/s)
-    expect([pidsOfStores(lab), await stopAsking()]).toEqual([restarted, []])
   }, 900_000)
 })
 

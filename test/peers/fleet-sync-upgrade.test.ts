@@ -1,12 +1,12 @@
 import { syncWithKills } from '../manual/lab/follow-steps.ts'
 import { keepAsking } from '../manual/lab/keep-asking.ts'
 import { ADDRESSES, Lab } from '../manual/lab/lab.ts'
-import { buildRelease } from '../support/release-build.ts'
+import { buildRelease, LAST_RELEASE } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
 const MACHINES = ['ns1', 'ns2', 'agent-sin']
 
-describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () => {
+describeAsRoot('on the folder and the machines of the last release, "fleet sync"', () => {
   let lab: Lab
   let stopAsking: () => Promise<string[]>
   const sync = (options = '') => lab.on('operator').shell(`windrose fleet sync --yes ${options}`)
@@ -14,7 +14,7 @@ describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () =>
   beforeAll(async () => {
     lab = new Lab()
     await lab.boot({ ...ADDRESSES, 'agent-syd': '203.0.113.41', client: '203.0.113.9' })
-    const tree = buildRelease('937e9205')
+    const tree = buildRelease(LAST_RELEASE)
     await lab.makePackage('old.deb', '1', { tree })
     await lab.makePackage('new.deb', '2')
     await lab.installPackage('old.deb')
@@ -77,7 +77,7 @@ describeAsRoot('on the folder and the machines of 937e9205, "fleet sync"', () =>
       MACHINES,
       ['2', '2', '2'],
     ])
-    await lab.untilShown('operator', 'windrose status --all', /^(?!.*937e9205).*all healthy/s)
+    await lab.untilShown('operator', 'windrose status --all', new RegExp(`^(?!.*${LAST_RELEASE}).*all healthy`, 's'))
     expect(await sync('--package old.deb')).toMatchObject({
       code: 1,
       output: expect.stringContaining('--allow-downgrade'),

@@ -1,10 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { askCluster, createPods, setPodsReady } from '../../bench/src/peers/kubernetes-programs.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { startCluster, type TestCluster } from '../support/kubernetes.ts'
 import { eventually, Running, WINDROSE } from '../support/processes.ts'
-import { buildRelease, programIn } from '../support/release-build.ts'
 
 jest.setTimeout(1_800_000)
 
@@ -40,7 +38,7 @@ services: { web: { policy: failover, pools: { fra: [] } } }
 zones: { gslb.example: { records: zone, steer: { www: web } } }
 `,
   )
-  start(process.execPath, programIn(buildRelease('3ca5e60c')), 'serve')
+  start(process.execPath, WINDROSE, 'serve')
   await eventually(
     () =>
       fetch(`http://${api}/readyz`).then(
@@ -102,18 +100,4 @@ test('a rotated tokenFile is used without a restart', async () => {
   write('login/rotated', cluster.token)
   await logged(controller, 'lists_sent')
   await controller.stop()
-})
-
-test('a server of 3ca5e60c gets the lists without readiness, and the controller says so', async () => {
-  const annotations = { 'windrose/hostname': 'www.gslb.example', 'windrose/address': '127.0.1.1' }
-  const spec = { type: 'LoadBalancer', ports: [{ port: 80 }] }
-  await askCluster(cluster, 'POST', '/api/v1/namespaces/default/services', {
-    metadata: { name: 'web', annotations },
-    spec,
-  })
-  await createPods(cluster, 'web')
-  await setPodsReady(cluster, 'web', false)
-  await logged(startController(writeLogin({ tokenFile: 'token' })), 'readiness_not_sent')
-  const { lists } = await (await fetch(`http://${api}/api/v1/sources`)).json()
-  expect(lists).toMatchObject([{ endpoints: [{ address: '127.0.1.1' }] }])
 })

@@ -2,21 +2,19 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Libc, loadLibc } from '@windrose/system'
 import { addresses, dig } from '../support/dig.ts'
 import { endProcess, eventually, isAlive, Running, WINDROSE } from '../support/processes.ts'
-import { buildRelease, programIn } from '../support/release-build.ts'
+import { buildRelease, LAST_RELEASE, programIn } from '../support/release-build.ts'
 import { type ServerOptions, startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 import { SupervisorSocket } from '../support/supervisor-socket.ts'
 import { ASHBURN, FILES, TESTBURG } from '../support/zone.ts'
 
-/** Its processes send no heartbeats. */
-const EARLIER = '7faabb54'
 const programs: Record<string, string> = { today: WINDROSE }
 let server: TestServer
 let pid: number
 
 // The first run installs and builds the release.
 beforeAll(() => {
-  programs[EARLIER] = programIn(buildRelease(EARLIER))
+  programs[LAST_RELEASE] = programIn(buildRelease(LAST_RELEASE))
 }, 1_800_000)
 
 afterEach(async () => {
@@ -59,7 +57,7 @@ describe.each([
   ['a stream socket', []],
   ['a pipe', ['bash', '-c', 'exec "$@" 2> >(exec cat >&2)', 'bash']],
 ])('if the log is %s', (_, through) => {
-  test.each(['today', EARLIER])(
+  test.each(['today', LAST_RELEASE])(
     'a stuck reader does not freeze the answers after an upgrade from %s',
     async (version) => {
       await start(version, { through })
@@ -80,7 +78,7 @@ describe.each([
   )
 })
 
-test('the watchdog stays on through an upgrade, and is off while a release without heartbeats runs', async () => {
+test('the watchdog stays on through upgrades from the last release and from this one', async () => {
   const systemd = new SupervisorSocket((await loadLibc()) as Libc)
   const hearing = setInterval(() => systemd.hear(), 20)
   const untilFed = (): Promise<boolean> => {
@@ -90,16 +88,13 @@ test('the watchdog stays on through an upgrade, and is off while a release witho
   }
   try {
     const env = { NOTIFY_SOCKET: systemd.path, WATCHDOG_USEC: '400000' }
-    await start('today', { env, through: ['sh', '-c', 'WATCHDOG_PID=$$ exec "$@"', 'sh'] })
+    await start(LAST_RELEASE, { env, through: ['sh', '-c', 'WATCHDOG_PID=$$ exec "$@"', 'sh'] })
     await untilFed()
     await upgradeTo('today')
     await untilFed()
-    await upgradeTo(EARLIER)
-    systemd.hear()
-    expect(systemd.timeouts).toEqual([400_000, 0])
     await upgradeTo('today')
     await untilFed()
-    expect(systemd.timeouts.at(-1)).toBe(400_000)
+    expect(systemd.timeouts).toEqual([400_000])
   } finally {
     clearInterval(hearing)
     systemd.close()

@@ -11,7 +11,6 @@ import { addresses, dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, Running } from '../support/processes.ts'
-import { buildRelease, programIn } from '../support/release-build.ts'
 import { startServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 import { ZONE } from '../support/zone.ts'
@@ -50,7 +49,7 @@ const env = { RES_OPTIONS: 'attempts:0' }
 const run = (command, ...args) => stopLater(new Running(command, args, { cwd: folder, env }))
 
 /** Starts a server and an agent that steer `db` by this check, and waits until fra is active and iad is passive. */
-async function steer(check, oldAgent) {
+async function steer(check) {
   const pages = []
   const receiver = Origin.http('127.0.0.1', await freePort(), async (request, response) => {
     const notice = JSON.parse((await request.toArray()).join(''))
@@ -60,7 +59,7 @@ async function steer(check, oldAgent) {
   await receiver.open()
   stops.push(() => receiver.close())
   const fleet = stopLater(await TestFleet.start({ servers: ['fra'], agents: ['sin'] }))
-  stopLater(fleet.startAgent('sin', fleet.stores, oldAgent))
+  stopLater(fleet.startAgent('sin'))
   const own = `${fleet.health('fra')}
 notify: [{ url: "http://127.0.0.1:${receiver.port}/", problems: ticket }]
 zones: { gslb.example: { records: zone, steer: { db: db } } }`
@@ -71,10 +70,9 @@ zones: { gslb.example: { records: zone, steer: { db: db } } }`
     await eventually(answer, (now) => now === address)
     await untilStatus(({ services: [{ endpoints }] }) => endpoints.up === 1 && endpoints.passive === 1)
   }
-  await untilStatus(({ agents }) => agents[0]?.targets === (oldAgent === undefined ? 2 : 0))
+  await untilStatus(({ agents }) => agents[0]?.targets === 2)
   await untilActive(FRA)
   return {
-    untilStatus,
     untilActive,
     /** Ends with a real fault. Its page shows that the receiver works, and that all earlier pages would have arrived. */
     async expectPageOnlyFor(fault) {
@@ -198,13 +196,4 @@ test('swapped roles of Redis move the clients and page nobody', async () => {
   await swapRoles(iad)
   await untilActive(FRA)
   await expectPageOnlyFor(() => fra.replicaof(IAD, port))
-})
-
-test('an agent of 749c1a34 does not vote on a tcp check with passive_when, and says so', async () => {
-  const { fra, iad, port, check } = await startRedis()
-  const { untilActive, untilStatus, expectPageOnlyFor } = await steer(check, programIn(buildRelease('749c1a34')))
-  await untilStatus(({ problems }) => problems.some(({ message }) => message.includes('type tcp using passive_when')))
-  await swapRoles(fra)
-  await untilActive(IAD)
-  await expectPageOnlyFor(() => iad.replicaof(FRA, port))
 })

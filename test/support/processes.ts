@@ -61,6 +61,12 @@ export async function windrose(...args: string[]): Promise<{ code: number | null
   return { code, output }
 }
 
+/** Runs a verb of this or another installation against a server. Throws with its output if it fails. */
+export async function runVerb(program: string, { api }: { readonly api: string }, ...args: string[]): Promise<void> {
+  const running = new Running(process.execPath, [program, ...args, '--api', api])
+  if ((await running.closed) !== 0) throw new Error(`windrose ${args.join(' ')}: ${running.output}`)
+}
+
 const NEED_A_PROCESS = ['serve', 'agent', 'kubernetes', 'demo', 'upgrade']
 
 /** Runs a verb in this process, with a directory, variables, an input or a Ctrl-C of its own. */

@@ -17,9 +17,6 @@ import { installPrograms } from '../verify/conda-programs.mjs'
  * @property {{ deb: string, program: string }} [earlier] The package and the command of the release to upgrade from.
  */
 
-/** Its stores give up at boot, and its example is a conffile. */
-const EARLIER = '7faabb54'
-
 /**
  * Builds the guest, unless the cache has it.
  * @returns {Promise<string>} Its folder.
@@ -63,19 +60,21 @@ export async function buildPackage(tree, out, suffix) {
 }
 
 /**
- * Builds the earlier release and its package, once.
+ * Builds the last release and its package, once.
  * @returns {Promise<NonNullable<Built['earlier']>>}
  */
 export async function buildEarlier() {
-  const { buildRelease, programIn } = await import(await bundleProgram('test/support', 'release-build.ts'))
-  const tree = buildRelease(EARLIER)
+  const { buildRelease, LAST_RELEASE, programIn } = await import(
+    await bundleProgram('test/support', 'release-build.ts')
+  )
+  const tree = buildRelease(LAST_RELEASE)
   const deb = join(tree, 'release/windrose.deb')
   if (!existsSync(deb)) await buildPackage(tree, join(tree, 'release'))
   return { deb, program: programIn(tree) }
 }
 
 /**
- * No earlier release has an archive, so the upgrade is to this tree with a later version.
+ * Builds two archives of this tree, the second with a later version.
  * @param {string} out A folder.
  * @returns {Promise<NonNullable<Built['archives']>>}
  */

@@ -1,9 +1,9 @@
 // @ts-check
-/** A server with a store, which was set up with the package and the steps of an earlier release, gets this package. */
+/** A server with a store, which was set up with the package of the last release, gets this package. */
 import { join } from 'node:path'
 import { claim, claimEqual } from '../verify/outcome.mjs'
 import { initFleet, startSecondStore, untilServerWorks } from './fleet.mjs'
-import { ADDRESS, Guest } from './guest.mjs'
+import { Guest } from './guest.mjs'
 import { underQueries } from './under-queries.mjs'
 
 const STORE = 'redis-server@windrose'
@@ -23,21 +23,18 @@ await guest.play(async () => {
 
 async function setUpEarlier() {
   await guest.copy(earlier.deb, join(dir, 'ns1'))
-  // These are steps 3 and 4 of its NEXT-STEPS.txt.
-  await guest.run(`apt update; apt install --yes redis-server ./windrose.deb; cd ns1
-    install -o redis -g redis -m 600 redis/* /etc/redis/
-    systemctl enable --now ${STORE}
-    install -o windrose -g windrose -m 600 windrose/* /etc/windrose/
-    systemctl restart windrose`)
+  await guest.run('apt update; apt install --yes ./windrose.deb; windrose setup ns1')
   await guest.run(`windrose drain iad --reason kept
     echo '# edited' | tee -a /etc/default/windrose-agent /etc/default/windrose-geo
     printf 'net.ipv4.ping_group_range = 0 65535\\nvm.swappiness = 7\\n' > /etc/sysctl.d/50-own.conf`)
-  // The store starts without its address, as at a boot with a late network. That is quicker than another boot.
-  await guest.run(`ip address del ${ADDRESS.guest}/24 dev eth0
-    systemctl restart ${STORE} || true
+  // systemd would start the store again, so it is told to give up.
+  await guest.run(`mkdir -p /run/systemd/system/${STORE}.service.d
+    printf '[Service]\\nRestart=no\\n' > /run/systemd/system/${STORE}.service.d/zz-give-up.conf
+    systemctl daemon-reload
+    systemctl kill --signal=KILL ${STORE}
     timeout 60 sh -c 'until systemctl --quiet is-failed ${STORE}; do sleep 1; done' || true
-    ip address replace ${ADDRESS.guest}/24 dev eth0`)
-  claimEqual('the store of the earlier release gives up', await guest.show(STORE, 'ActiveState'), 'failed')
+    rm /run/systemd/system/${STORE}.service.d/zz-give-up.conf`)
+  claimEqual('the store has failed before the upgrade', await guest.show(STORE, 'ActiveState'), 'failed')
 }
 
 async function upgrade() {
@@ -54,7 +51,7 @@ async function upgrade() {
   const status = await untilServerWorks(dir)
   claim('the new server has the drain', String(status.pid) !== pid && status.overrides[0]?.reason === 'kept')
 
-  // The earlier unit had no watchdog. The new one must not kill a successor that systemd has not started itself.
+  // The watchdog must not kill a successor that systemd has not started itself.
   await guest.run('sleep 130')
   const server = await guest.show('windrose', 'MainPID')
   claimEqual("the new server outlives the watchdog's time", server, String(status.pid))

@@ -74,8 +74,8 @@ export async function translate(internet: Machine, name: string, outer: string, 
   }' && ip route add ${outer} dev ${name}`)
 }
 
-/** Starts Unbound on the machine `resolver`. It follows the delegation from the lab's root. It never asks the servers at the addresses `avoided`. */
-export async function startUnbound(lab, { address, zone, avoided = [] }): Promise<void> {
+/** Starts Unbound on the machine `resolver`. It follows the delegation from the lab's root. */
+export async function startUnbound(lab, { address, zone }): Promise<void> {
   const resolver = lab.on('resolver')
   resolver.write('/etc/unbound/hints', lab.on('internet').read('/etc/bind/hints'))
   resolver.write(
@@ -88,7 +88,7 @@ export async function startUnbound(lab, { address, zone, avoided = [] }): Promis
   root-hints: /etc/unbound/hints
   module-config: "subnetcache iterator"
   client-subnet-zone: ${zone}
-${avoided.map((one) => `  do-not-query-address: ${one}\n`).join('')}`,
+`,
   )
   resolver.write('/etc/systemd/system/unbound.service', 'ExecStart=unbound -d -p\n')
   await resolver.run('systemctl start unbound')

@@ -65,7 +65,7 @@ export class Lab {
     await operator.run('windrose apply gslb/gslb.yaml --yes --reason "first change"')
   }
 
-  /** Does what `init --servers` of any release has printed in the operator's home: sets up these machines, and delegates the zone. */
+  /** Does what `init --servers` has printed in the operator's home: sets up these machines, and delegates the zone. */
   async followNextSteps(names: readonly string[]): Promise<void> {
     const operator = this.on('operator')
     const steps = operator.read('NEXT-STEPS.txt').split('\n\n')

@@ -7,21 +7,18 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { offerCommand } from '../../company/command.ts'
 import { Company } from '../../company/company.ts'
-import { buildRelease } from '../../support/release-build.ts'
 import { Lab } from './lab.ts'
 
-const USAGE = `usage: npm run lab -- [--empty | --company [--ns3 COMMIT]] [--run SCRIPT]
+const USAGE = `usage: npm run lab -- [--empty | --company] [--run SCRIPT]
   --empty       start no fleet
   --company     start examples/company in place of the fleet of the manual
-  --ns3 COMMIT  let its third server run that release
   --run SCRIPT  run this shell text with the lab's commands on its PATH, and end with its exit code`
 
-function readOptions(): { empty?: boolean; company?: boolean; ns3?: string; run?: string } {
+function readOptions(): { empty?: boolean; company?: boolean; run?: string } {
   const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const
   try {
-    const { values } = parseArgs({ options: { empty: flag, company: flag, ns3: text, run: text, help: flag } })
+    const { values } = parseArgs({ options: { empty: flag, company: flag, run: text, help: flag } })
     if (values.company && values.empty) throw new Error('--empty cannot be used with --company')
-    if (!values.company && values.ns3 !== undefined) throw new Error('--ns3 needs --company')
     if (!values.help) return values
     console.log(USAGE)
     process.exit(0)
@@ -50,7 +47,6 @@ async function runScript(script: string, { folder }: Lab, interrupted: Promise<u
 }
 
 const options = readOptions()
-const releases = options.ns3 === undefined ? {} : { ns3: buildRelease(options.ns3) }
 const lab = new Lab({ warmUp: true })
 const company = options.company ? new Company(lab) : undefined
 let endCommand: (() => void) | undefined
@@ -59,7 +55,7 @@ try {
     await lab.boot()
     if (!options.empty) await lab.startFleet()
   } else {
-    await company.start(releases)
+    await company.start()
     endCommand = await offerCommand(company, join(lab.folder, 'company'))
     console.log(`${join(lab.folder, 'company')} --help`)
   }
