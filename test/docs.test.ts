@@ -200,11 +200,9 @@ test.each(readdirSync(join(ROOT, 'docs/how-to')))(
       ])
       return
     }
-    // That page only leads to the notes, and one of these has commands.
-    const page = name === 'upgrade-from-older-releases' ? '../upgrades/from-0.2.0' : name
-    expect(readSteps(page)).not.toEqual([])
+    expect(readSteps(name)).not.toEqual([])
     expect(readFileSync(join(ROOT, `test/manual/${name}.test.ts`), 'utf8')).toMatch(
-      new RegExp(`testHowTo\\(\\s*'${page}'`),
+      new RegExp(`testHowTo\\(\\s*'${name}'`),
     )
   },
 )
@@ -217,15 +215,11 @@ test('packages and images are always mentioned with the present version', () => 
   expect([...new Set(named)]).toEqual([version])
 })
 
-test('the manual names the commit of each frozen release only in the table of versions', () => {
-  const pages = DOCUMENTS.filter((page) => /^(docs\/|README|CHANGELOG)/.test(page))
-  const lines = pages.flatMap((page) => readFileSync(join(ROOT, page), 'utf8').split('\n'))
-  for (const commit of readdirSync(join(ROOT, 'test/releases')).filter((name) => /^[\da-f]+$/.test(name))) {
-    expect([commit, ...lines.filter((line) => line.includes(commit))]).toEqual([
-      commit,
-      expect.stringMatching(/^\| \d+\.\d+\.\d+/),
-    ])
-  }
+test('only the page on upgrades names a release before the last one', () => {
+  // An address such as 10.0.1.0 is not a version.
+  const earlier = /(?<![\d.])0\.[1-6]\.0(?!\.?\d)|first build/
+  const naming = DOCUMENTS.filter((page) => earlier.test(readFileSync(join(ROOT, page), 'utf8')))
+  expect(naming).toEqual(['docs/how-to/upgrade.md'])
 })
 
 test('CONTRIBUTING.md names every Debian package that npm test unpacks', () => {

@@ -35,12 +35,10 @@ test('every link of the manual leads to a file and a heading, and every page can
   expect(collect(ROOT, 'errors')).toEqual([])
 })
 
-test('every link that a release has printed, or that the source prints now, leads to a page and its section', () => {
+test('every link that the source prints leads to a page and its section', () => {
   const read = (file) => readFileSync(join(ROOT, file), 'utf8')
   const sources = ['packages', 'deploy'].flatMap((folder) => listShipped(folder)).map(read)
-  const links = new Set(
-    [read('test/releases/printed-links.txt'), ...sources].join().match(/(?<![\w/-])docs\/[\w/.-]+\.md(#[\w-]+)?/g),
-  )
+  const links = new Set(sources.join().match(/(?<![\w/-])docs\/[\w/.-]+\.md(#[\w-]+)?/g))
   const root = writeRepository({ 'README.md': [...links].map((link) => `[a](${link})`).join('\n') })
   cpSync(join(ROOT, 'docs'), join(root, 'docs'), { recursive: true })
   expect(links.size).toBeGreaterThan(60)

@@ -31,7 +31,7 @@ export function collectPages(root) {
       else errors.push(`${path}:${line}: broken link ${link}: ${fault}`)
       return `/${pageOf(target)}${anchor === undefined ? '' : `#${anchor}`}`
     })
-    pages.set(pageOf(path), path.startsWith('docs/upgrades/') ? `---\nsearch: false\n---\n\n${text}` : text)
+    pages.set(pageOf(path), text)
   }
   for (const name of readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })) {
     if (name.endsWith('.md') && !reached.has(`docs/${name}`))

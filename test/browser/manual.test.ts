@@ -145,9 +145,8 @@ test('the first result answers the questions of a new operator, as keywords or a
   expect(missed).toEqual([])
 }, 600_000)
 
-test('the search does not find the notes on old upgrades, and finds an alert in its table', async () => {
+test('the search finds an alert in its table', async () => {
   await openPlainSearch()
-  expect((await search('watchdog')).filter((link) => link.includes('/upgrades/'))).toEqual([])
   expect((await search('WindroseThreadsCrash'))[0]).toContain('troubleshooting.html#other-alerts')
 })
 

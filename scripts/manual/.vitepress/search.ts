@@ -159,11 +159,7 @@ function rescore(hit: Hit): boolean {
 /** Most readers run windrose. They want today's steps before the past, the internals and the fine print. */
 function weightOf(page: string): number {
   if (page.startsWith('/docs/subjects.')) return 0.1
-  if (
-    /^\/(CHANGELOG|CONTRIBUTING|test\/)|\/(decisions\/|specification\/|architecture|upgrade-from-older)|^\/docs\/#/.test(
-      page,
-    )
-  )
+  if (/^\/(CHANGELOG|CONTRIBUTING|test\/)|\/(decisions\/|specification\/|architecture)|^\/docs\/#/.test(page))
     return 0.4
   if (/^\/bench\/|\/(configuration-keys|checks-from-others|tutorial)/.test(page)) return 0.6
   return /\/how-to\/(?!upgrade)|\/(configuration|services|zones|sources|server)\.html/.test(page) ? 1.15 : 1
