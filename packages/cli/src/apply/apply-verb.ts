@@ -74,7 +74,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   }
   await confirm('Apply this to all servers?', input)
   const request = {
-    ...revision,
+    files: revision.files,
     ...admitted,
     parent: head,
     origin: originOf(fleetFile),

@@ -67,7 +67,7 @@ async function takesRevisions(client: ControlClient): Promise<boolean> {
 
 async function revisionOf(file: string): Promise<PlanRequest> {
   const revision = await packRevision(file)
-  return 'problems' in revision ? refuse(revision.problems) : { revision }
+  return 'problems' in revision ? refuse(revision.problems) : { revision: { files: revision.files } }
 }
 
 /** The plan of a team's files, as `packTeamFiles` has read them from `file`. Throws a CommandFailure. */
