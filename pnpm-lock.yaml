@@ -182,9 +182,6 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
-      '@windrose/migrations':
-        specifier: workspace:*
-        version: link:../migrations
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -233,9 +230,6 @@ importers:
       '@windrose/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
-      '@windrose/migrations':
-        specifier: workspace:*
-        version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
@@ -323,9 +317,6 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
-      '@windrose/migrations':
-        specifier: workspace:*
-        version: link:../migrations
       '@windrose/text':
         specifier: workspace:*
         version: link:../text

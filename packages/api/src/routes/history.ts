@@ -43,7 +43,7 @@ const problem = () =>
     kind: z.literal('problem'),
     at: time,
     action: z.enum(['began', 'ended']),
-    problem: z.string().optional().describe('its kind, as in the status; missing in entries of earlier releases'),
+    problem: z.string().optional().describe('its kind, as in the status; absent if the entry does not name it'),
     level: z.enum(['error', 'warn']),
     subject: z.string().describe('the service, store, server or agent; empty for this server'),
     message: z.string(),

@@ -6,7 +6,11 @@ export const moved = () =>
   z.array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
 
 export const weighted = () =>
-  z.object({ by: Weight, units: z.number().describe('queries, people or networks of the service'), moved: moved() })
+  z.object({
+    by: Weight,
+    units: z.number().describe('queries, people or networks of the service; 0 if the record does not say'),
+    moved: moved(),
+  })
 
 export const endedAs = () => z.enum(['removed', 'emptied', 'forced'])
 
@@ -38,7 +42,9 @@ const service = () =>
   z.object({
     service: z.string(),
     reason: z.string(),
-    outages: z.array(outage()).describe('the failures of its pool, oldest first; empty in records of version 0.3.0'),
+    outages: z
+      .array(outage())
+      .describe('the failures of its pool, oldest first; empty if the records do not list them'),
     unserved: z
       .array(period().extend({ clients: z.string().describe('such as "web", or "web over IPv6 in country:DE"') }))
       .describe('the times in which some clients had no healthy address at any site, oldest first'),

@@ -9,7 +9,7 @@ interface Departure {
 
 const TOGETHER_MS = 5000
 
-/** When the site left the answers of its services, oldest first. Empty for a record of version 0.3.0, which has no such times. */
+/** When the site left the answers of its services, oldest first. Empty for a record without such times. */
 export function departuresOf({ services }: Pick<IncidentBody, 'services'>): readonly Departure[] {
   const left = services.flatMap(({ service, leftAt }) => (leftAt == null ? [] : { service, at: leftAt }))
   const groups: { at: string; services: string[] }[] = []

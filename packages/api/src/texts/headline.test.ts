@@ -1,5 +1,5 @@
 import type { SiteBody, StatusBody } from '../routes/status.ts'
-import { incidentAt, second } from '../testing/incident.ts'
+import { incidentAt, movedTo, second } from '../testing/incident.ts'
 import { type Headline, statusHeadline, strandedBy } from './headline.ts'
 
 /** A site with two endpoints. */
@@ -139,7 +139,7 @@ test.each<[string, Headline, boolean, string, string]>([
     'a lost site comes before one that failed later for one service, and the share is that of one service',
     answer({
       sites: [site('fra', 2), site('ams', 1), site('iad')],
-      incidents: [incidentAt('ams', { services: [{ service: 'billing', moved: [] }] }), incidentAt()],
+      incidents: [incidentAt('ams', { services: [{ service: 'billing', ...movedTo([]) }] }), incidentAt()],
       now: second(90),
     }),
     true,
@@ -178,7 +178,7 @@ test.each<[string, Headline, boolean, string, string]>([
     'a site fails in part, and keeps its clients',
     answer({
       sites: [site('fra', 1)],
-      incidents: [incidentAt('fra', { services: [{ service: 'web', moved: [] }] })],
+      incidents: [incidentAt('fra', { services: [{ service: 'web', ...movedTo([]) }] })],
       now: second(90),
     }),
     true,
@@ -187,7 +187,11 @@ test.each<[string, Headline, boolean, string, string]>([
   ],
   [
     'the clients behind a fence have nothing healthy',
-    answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'web in continent:EU') }),
+    answer({
+      sites: lost,
+      incidents,
+      problems: [{ ...problem('service_unhealthy', 'web in continent:EU')[0]!, service: 'web' }],
+    }),
     true,
     'fra is down: users of web in continent:EU reach no healthy site.',
     'Web in continent:EU is ill.',

@@ -1,4 +1,3 @@
-import { serviceOfSubject } from '@windrose/migrations'
 import { printCount, printFraction, printList, printNumber } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
@@ -124,7 +123,7 @@ export function strandedBy(
   { problems }: Pick<StatusBody, 'problems'>,
 ): readonly { readonly subject: string; readonly service: string }[] {
   const down = new Set(presentExtent(incident).down)
-  return problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
+  return problems.flatMap(({ kind, subject, service = subject }) =>
     kind === 'service_unhealthy' && down.has(service) ? { subject, service } : [],
   )
 }

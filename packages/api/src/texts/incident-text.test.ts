@@ -1,4 +1,4 @@
-import { incidentAt } from '../testing/incident.ts'
+import { incidentAt, movedTo } from '../testing/incident.ts'
 import { incidentEnd, incidentText, largestMove } from './incident-text.ts'
 
 const [web] = incidentAt().services
@@ -7,7 +7,7 @@ const moved = [{ to: 'iad', share: 0.6 }]
 test.each([
   [{ by: 'queries', moved }, '60 % of the recent queries of web go to iad'],
   [{ by: 'population', moved }, '60 % of the clients (by population) of web go to iad'],
-  [undefined, '25 % of the client networks of web go to iad, sin'],
+  [web.weighted, '25 % of the client networks of web go to iad, sin'],
 ])('an incident says what its share is a share of', (weighted, words) => {
   const incident = incidentAt('fra', { services: [{ ...web, weighted }] })
   expect(incidentText(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
@@ -22,7 +22,7 @@ test('the service that loses most queries speaks for incidents, not the one that
 })
 
 test('an incident does not count clients that get no answer as rerouted', () => {
-  const services = [{ ...web, moved: [...moved, { to: null, share: 0.1 }] }]
+  const services = [{ ...web, ...movedTo([...moved, { to: null, share: 0.1 }]) }]
   expect(incidentText(incidentAt('fra', { services }))).toMatch(/; 60 % of .* go to iad; 10 % of .* get no answer$/)
 })
 

@@ -36,11 +36,10 @@ export function ongoingServices({ services }: Pick<IncidentBody, 'services'>): I
 }
 
 /** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
-export function incidentEnd({ services, isRemoved, isEndUnknown }: IncidentBody): string {
+export function incidentEnd({ services, isEndUnknown }: IncidentBody): string {
   if (isEndUnknown) return 'was still down at the end of the record'
   const parts = Object.entries(ENDS).flatMap(([end, words]) => {
-    // Earlier releases record only `isRemoved`.
-    const some = services.filter(({ endedAs = isRemoved ? 'removed' : 'up' }) => endedAs === end)
+    const some = services.filter(({ endedAs = 'up' }) => endedAs === end)
     return some.length === 0 ? [] : `${words} ${listNames(some.map(({ service }) => service))}`
   })
   return parts.join(', and ')
@@ -66,13 +65,9 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
   readonly share: number
 }
 
-/**
- * Undefined until it is computed. Incidents that release b7b9a8c8 recorded lack `weighted`; the fallback to networks can go when
- * upgrades from that release end.
- */
-function moveOf({ service, moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
-  const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
-  return known && { ...known, service, share: sumShares(known.moved) }
+/** Undefined until it is computed. */
+function moveOf({ service, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+  return weighted && { ...weighted, service, share: sumShares(weighted.moved) }
 }
 
 function sumShares(moved: IncidentMove['moved']): number {

@@ -52,7 +52,7 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
     }),
   )
   if (groups.length === 0) {
-    // Records of version 0.3.0 do not say who had no address.
+    // A record without outages does not say who had no address.
     const isKnown = services.every(({ outages }) => outages.length > 0)
     return isKnown ? ['No server saw clients without a healthy address.'] : []
   }

@@ -46,7 +46,7 @@ function incidentRow({
       : `${isEndUnknown ? 'at least ' : '~'}${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   const names = services.map(({ service }) => service)
   const unserved = services.flatMap((one) => one.unserved ?? [])
-  // Records of version 0.3.0 have neither `leftAt` nor `unserved`.
+  // A record without `leftAt` lists no outages, so it does not say who had no address.
   const nobody = services.every(({ leftAt }) => leftAt === undefined) ? 'unknown' : '-'
   return [id, site, printTime(firstFailureAt), lasted, printFirst(names, 3), printFirst(unserved, 3) || nobody]
 }

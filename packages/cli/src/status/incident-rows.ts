@@ -11,7 +11,7 @@ export function incidentLine(incident: IncidentBody): string {
   if (incident.upAt !== null || moves.length < 2) return incidentText(incident)
   // One figure cannot stand for clients that get another site and for clients that get none.
   if (new Set(moves.flatMap(({ moved }) => moved.map(({ to }) => to === null))).size > 1) return incidentText(incident)
-  const services = incident.services.map(({ weighted: _, ...service }) => ({ ...service, moved: null }))
+  const services = incident.services.map(({ weighted: _, ...service }) => service)
   const { by } = largestMove(incident)!
   const shares = moves.filter((move) => move.by === by).map(({ share }) => Math.round(share * 100))
   const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`

@@ -1,6 +1,6 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { withSurroundings } from '@windrose/terminal'
-import { incidentAt } from '../../../api/src/testing/incident.ts'
+import { incidentAt, movedTo } from '../../../api/src/testing/incident.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { showStatus } from './show-status.ts'
@@ -178,7 +178,7 @@ test('status begins with problems and their duration, and what one more failure 
         id: 'fra-1',
         site: 'fra',
         services: [
-          { service: 'web', moved: [{ to: 'iad', share: 0.21 }] },
+          { service: 'web', ...movedTo([{ to: 'iad', share: 0.21 }]) },
           { service: 'api', moved: null },
         ],
         reason: 'timeout',
@@ -346,7 +346,7 @@ test('status of an unknown name lists the services and sites', async () => {
 test('the line on a lost site shows once where the clients of all its services go', () => {
   const services = ['a', 'b', 'c'].map((service, i) => ({
     service,
-    moved: [{ to: i ? 'ord' : 'sin', share: 0.23 + i / 100 }],
+    ...movedTo([{ to: i ? 'ord' : 'sin', share: 0.23 + i / 100 }]),
   }))
   const incident = { id: '1', site: 'ams', services, reason: 'timeout', downAt: NOW, upAt: null }
   expect(firstLines({ ...HEALTHY, incidents: [incident] })[0]).toBe(

@@ -1,5 +1,4 @@
 import type { StatusBody } from '@windrose/api'
-import { serviceOfSubject } from '@windrose/migrations'
 
 type Problem = StatusBody['problems'][number]
 
@@ -30,5 +29,5 @@ export function listHarms(problems: readonly Problem[]): readonly Harm[] {
   return problems
     .filter(({ kind, level }) => level !== 'warn' && OF_SERVICES.includes(kind))
     .sort((a, b) => severityOf(b) - severityOf(a))
-    .map(({ kind, subject, service = serviceOfSubject(subject) }) => ({ kind, subject, service }))
+    .map(({ kind, subject, service = subject }) => ({ kind, subject, service }))
 }

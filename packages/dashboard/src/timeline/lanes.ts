@@ -1,6 +1,5 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
 import { stagesOf, targetName } from '@windrose/api'
-import { isSiteFullEntry } from '@windrose/migrations'
 import { printList } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
@@ -65,9 +64,8 @@ export function layLanes(
   }
   for (const { kind, subject, since } of problems) if (kind === 'site_full') addFull(subject, Date.parse(since), end)
   for (const [i, action] of actions.entries()) {
-    if (action.kind !== 'problem' || action.action !== 'ended') continue
+    if (action.kind !== 'problem' || action.problem !== 'site_full' || action.action !== 'ended') continue
     const { subject, at } = action
-    if (!isSiteFullEntry(action)) continue
     const began = actions.slice(i + 1).find((one) => one.kind === 'problem' && one.subject === subject)
     addFull(subject, began === undefined ? start : Date.parse(began.at), Date.parse(at))
   }

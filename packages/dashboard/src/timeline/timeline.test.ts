@@ -58,7 +58,14 @@ test('what lasted is a bar in the lane of its site, of overrides or of configura
 
 test('a site that was or is too full has a bar, although no other site was down', () => {
   const message = 'site iad is too full: 9 of 8 queries'
-  const problem = (action: string, at: number) => ({ kind: 'problem', at: second(at), action, subject: 'iad', message })
+  const problem = (action: string, at: number) => ({
+    kind: 'problem',
+    problem: 'site_full',
+    at: second(at),
+    action,
+    subject: 'iad',
+    message,
+  })
   const { sites } = layLanes(
     {
       incidents: [incidentAt('fra', { full: [{ site: 'sin', since: second(90), until: null }] })],

@@ -31,7 +31,7 @@ export function slotOf(timeMs: number): number {
 /** The time in a block that has data. A clock that was set back has counted more than fits into it. */
 export function coveredMsOf({ from, to, tally }: Block): number {
   const countedMs = Math.round(countedMsOf(tally))
-  // Version 0.6.0 does not end its steps at midnight, so its whole days lack a few seconds.
+  // A stored day may lack the seconds around midnight, and still counts as whole.
   return countedMs > DAY_MS - SLOT_MS ? to - from : Math.min(countedMs, to - from)
 }
 

@@ -239,7 +239,7 @@ export class Days {
   }
 }
 
-/** Version 0.6.0 has one block for the whole day. On the day of the upgrade, it ends where this process has begun. */
+/** A row without times is one block for the whole day. On a day that is still open, it ends where this process has begun. */
 function endBefore(block: Block, openedAt: number): Block {
   if (block.to - block.from < DAY_MS) return block
   return { ...block, to: Math.min(DAY_MS, Math.max(openedAt, slotOf(countedMsOf(block.tally)) + SLOT_MS)) }

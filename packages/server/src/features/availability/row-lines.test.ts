@@ -35,7 +35,7 @@ const anyBlocks = fc
   )
 const lineWith = (blocks) => JSON.stringify(['web', null, [0, 0, 0, 0], [], [], blocks])
 
-test('a printed line keeps its blocks, and begins with their sums as version 0.6.0 reads them', () => {
+test('a printed line keeps its blocks, and begins with their sums', () => {
   fc.assert(
     fc.property(anyBlocks, (blocks) => {
       const line = printRow(readBlockRow(lineWith(blocks), DAY), DAY)

@@ -6,7 +6,7 @@ import { DAY_MS, type Row, type Tally, wholeMs } from './tally.ts'
  * A row is stored as a line of JSON. It has arrays, because a year has hundreds of thousands of lines. A later release may add to the
  * end of each array. Times are seconds since the start of the day.
  *
- * The sums of the day come first, as version 0.6.0 reads them. Unless the row is one block for the whole day, its blocks follow after a
+ * The sums of the day come first. Unless the row is one block for the whole day, its blocks follow after a
  * tab. To JSON that is a space, and a report stops there.
  */
 

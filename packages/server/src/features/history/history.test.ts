@@ -71,6 +71,13 @@ test('loads are listed in steps of five minutes, with gaps for times when the se
   expect(body.sites[0]).toEqual({ site: 'fra', answers: [12, null, 14], load: [null, null, null] })
 })
 
+test('the audit gives a stored line about a full site its kind', async () => {
+  const line = { action: 'began', level: 'error', subject: 'iad', message: 'site iad is too full: 9 of 8 queries' }
+  server.history.files.add({ kind: 'problem', at: clock.wallMs(), ...line })
+  const { actions } = (await api.get('/api/v1/audit')).json() as AuditBody
+  expect(actions.filter(({ kind }) => kind === 'problem')).toMatchObject([{ ...line, problem: 'site_full' }])
+})
+
 test('an override from a server whose clock is a year ahead is listed, and does not hide the last week', async () => {
   const { fleet, history, lifecycle } = server
   await history.flush()

@@ -1,5 +1,6 @@
 import type { ActionBody, SourceChangeBody, TransitionBody } from '@windrose/api'
 import { type GrowingSet, isExpired, type Override } from '@windrose/health'
+import { upgradeProblemLine } from '@windrose/migrations'
 import { printList } from '@windrose/text'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
@@ -38,7 +39,7 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
   routes.add('GET /api/v1/audit', async ({ limit, ...asked }, { signal }) => {
     const range = rangeOf(asked, signal)
     const configurations = await history.files.newest<ConfigurationLine>('configuration', range, limit)
-    const problems = await history.files.newest<ProblemLine>('problem', range, limit)
+    const problems = (await history.files.newest<ProblemLine>('problem', range, limit)).map(upgradeProblemLine)
     const overrides = listActions(await history.overrides(), host.clock.wallMs()).filter(
       ({ at }) => at >= range.from && at <= range.to,
     )

@@ -38,7 +38,7 @@ type TransitionLine = HistoryLine & LoggedTransition & { readonly kind: 'transit
 export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | 'subject' | 'message'> {
   readonly kind: 'problem'
   readonly action: 'began' | 'ended'
-  /** Its kind. Earlier releases do not write it. */
+  /** Its kind. A stored line may lack it. */
   readonly problem?: string
 }
 

@@ -26,7 +26,7 @@ export interface Incident extends Cause {
   readonly isRemoved: boolean
   /** This server was stopped, paused or cut off for a part of it, until this time. */
   readonly resumedAt?: number
-  /** Since when this server had run and seen without a break, when it opened the incident. Absent in older records. */
+  /** Since when this server had run and seen without a break, when it opened the incident. A stored record may lack it. */
   readonly watchingSince?: number
 }
 

@@ -19,7 +19,7 @@ export interface Period {
 /** Why something has failed. */
 export interface Cause {
   readonly reason: string
-  /** The reason only names another place, whose own reason has not arrived yet. Absent in records of 0.4.0. */
+  /** The reason only names another place, whose own reason has not arrived yet. A stored record may lack it. */
   readonly awaitsReason?: boolean | undefined
 }
 
@@ -50,7 +50,7 @@ export interface UnservedClients {
 }
 
 export interface Periods {
-  /** Oldest first. Records of version 0.3.0 have neither list. */
+  /** Oldest first. A stored record may have neither list: its periods are then unknown. */
   readonly outages?: readonly Outage[]
   readonly unserved?: readonly (Period & UnservedClients)[]
   readonly periodsLeftOut?: number

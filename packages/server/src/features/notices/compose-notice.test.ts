@@ -1,3 +1,4 @@
+import { movedTo } from '../../../../api/src/testing/incident.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { composeNotice } from './compose-notice.ts'
 import { SLACK, TEAMS } from './formats/chats.ts'
@@ -6,7 +7,7 @@ const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
 const INCIDENT: Incident = {
   id: 'fra-1',
   site: 'fra',
-  services: [{ service: 'web', moved: [{ to: 'iad', share: 0.25 }] }],
+  services: [{ service: 'web', ...movedTo([{ to: 'iad', share: 0.25 }]) }],
   reason: 'status 500 <b>',
   firstFailureAt: DOWN_AT - 10_000,
   downAt: DOWN_AT,
@@ -58,7 +59,8 @@ test('a notice of missing health data calls the site by its title, and has its n
 })
 
 test('a notice of a dead site that was removed from the configuration does not claim that it is up again', () => {
-  const { text } = compose({ ...ENDED, isRemoved: true }, WELL)
+  const services = ENDED.services.map((one) => ({ ...one, endedAs: 'removed' }))
+  const { text } = compose({ ...ENDED, services, isRemoved: true }, WELL)
   expect(text).toMatch(/: site fra was removed from the configuration of web, after 7 min\.$/)
 })
 

@@ -25,7 +25,7 @@ afterEach(() => rmSync(folder, { recursive: true }))
 
 const fileOf = (name, day) => join(folder, name, 'availability', `${dayOf(day)}.jsonl.gz`)
 
-/** Writes a day as version 0.6.0 does. */
+/** Writes a day without times. */
 function writeDay(name, day, measuredMs, lostMs = 0) {
   mkdirSync(join(folder, name, 'availability'), { recursive: true })
   writeFileSync(fileOf(name, day), gzipSync(`["web",null,[${measuredMs},${lostMs},0,0],[],[]]\n`))
@@ -87,7 +87,7 @@ async function pass(seconds) {
   }
 }
 
-test('a replaced server gets the last 400 days from another, also those of version 0.6.0, and passes them on', async () => {
+test('a replaced server gets the last 400 days from another, also those without times, and passes them on', async () => {
   for (const i of [...Array(67).keys(), 399, 400].slice(1)) writeDay('fra', TODAY - i * DAY_MS, 86_398_000, 1000)
   const [fra, iad] = [start('fra'), start('iad')]
   await pass(2)
@@ -100,7 +100,7 @@ test('a replaced server gets the last 400 days from another, also those of versi
   expect(sin.exchange.lacking).toEqual([])
 })
 
-test('of a day from version 0.6.0, the server that has measured more counts, unless both have all but seconds', async () => {
+test('of a day without times, the server that has measured more counts, unless both have all but seconds', async () => {
   for (const [name, measuredMs, lostMs] of [
     ['fra', 86_400_000, 5000],
     ['iad', 86_396_000, 4000],

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { at, recordAt } from '../../../testing/incident-records.ts'
-import { Archive, RECORDS_MAX } from './archive.ts'
+import { Archive, RECORDS_MAX, recordOf } from './archive.ts'
 import { RecordExchange } from './record-exchange.ts'
 
 async function open(files = new Map()) {
@@ -30,6 +30,13 @@ test('the latest copy of each record outlasts a restart, also beside a damaged f
   await archive.flush()
   const next = await open(files.set('damaged.json', '{"format":1'))
   expect([next.archive.all.map(({ savedAt }) => savedAt), next.warnings]).toEqual([[at(30)], ['state_unreadable']])
+})
+
+test("a stored record is read in today's form, and keeps its text", async () => {
+  const record = recordAt('ns1')
+  const json = JSON.stringify({ ...record, incident: { ...record.incident, isRemoved: true } })
+  const [kept] = (await open(new Map([['a.json', json]]))).archive.all
+  expect([kept.json, recordOf(kept).incident.services[0].endedAs]).toEqual([json, 'removed'])
 })
 
 test('a record is written when a full disk has room again', async () => {

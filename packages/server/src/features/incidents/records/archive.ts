@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
+import { upgradeIncident } from '@windrose/migrations'
 import { minOf } from '@windrose/system'
 import type { Server } from '../../../core/server.ts'
 import { type IncidentRecord, readRecord } from './record.ts'
@@ -182,5 +183,6 @@ function keyOf(server: string, id: string): string {
 }
 
 export function recordOf({ json }: KeptRecord): IncidentRecord {
-  return JSON.parse(json) as IncidentRecord
+  const record = JSON.parse(json) as IncidentRecord
+  return { ...record, incident: upgradeIncident(record.incident) }
 }

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isInMinority } from '@windrose/fleet'
+import { type IncidentLine, recordOfIncidentLine } from '@windrose/migrations'
 import { minOf, type StateFile } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { countedLoad } from '../../../core/query-rates.ts'
 import type { Server } from '../../../core/server.ts'
-import type { HistoryLine } from '../../history/history-files.ts'
 import type { History } from '../../history/recorder.ts'
 import { findEvidence } from '../evidence.ts'
 import type { Incident } from '../incident.ts'
@@ -23,9 +23,6 @@ interface Draft {
   comparedAt: number
   readonly countedTo: Map<string, number>
 }
-
-/** Version 0.3.0 kept incidents in the history. The last line of each counts. */
-type IncidentLine = HistoryLine & { readonly kind: 'incident'; readonly incident: Incident }
 
 /** Writes this server's record of each incident: at its beginning and its end, and a while after other changes. */
 export class IncidentRecorder {
@@ -57,10 +54,10 @@ export class IncidentRecorder {
     const ids = this.#tracked.load(log)?.['ids']
     this.#savedIds = Array.isArray(ids) ? ids.map(String) : undefined
     await (this.#savedIds === undefined ? this.#archive.load() : this.#archive.loadSome(self, this.#savedIds))
-    for await (const { at, incident } of this.#history.files.read<IncidentLine>('incident', this.#history.week)) {
+    for await (const line of this.#history.files.read<IncidentLine<Incident>>('incident', this.#history.week)) {
       // The line must not replace a later record that is still unread.
-      if (!this.#archive.isLoaded) await this.#archive.loadSome(self, [incident.id])
-      this.#archive.put(newRecord(self, incident, at))
+      if (!this.#archive.isLoaded) await this.#archive.loadSome(self, [line.incident.id])
+      this.#archive.put(recordOfIncidentLine(self, line))
     }
     const own = this.#archive.all.filter(({ server }) => server === self).sort((a, b) => b.downAt - a.downAt)
     // After the loss of a disk, the others return records that were open then. A later one has taken their place.

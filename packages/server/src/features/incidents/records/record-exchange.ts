@@ -41,7 +41,7 @@ export class RecordExchange {
     })
   }
 
-  /** The other servers that may have records which this one cannot get: they are not heard, or are of version 0.3.0. */
+  /** The other servers that may have records which this one cannot get: they are not heard, or have not published their records. */
   get unheard(): readonly string[] {
     return this.#fleet.peers
       .filter(({ kind, isAlive, key }) => kind === 'server' && (!isAlive || this.#part.of(key) === undefined))
