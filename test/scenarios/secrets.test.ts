@@ -119,7 +119,7 @@ test('with the token of a reader, replay sends the texts of a candidate that the
     const { code, output } = await server.verb(
       'replay',
       file('queries'),
-      '-c',
+      '--candidate',
       file('new.yaml'),
       '--token-file',
       file('ci.token'),

@@ -14,10 +14,7 @@ export type AvailabilityFiguresBody = BodyOf<typeof AvailabilityFiguresBody>
 export const AvailabilityFiguresBody = named('AvailabilityFiguresBody', () =>
   figures()
     .extend({
-      lastResortSeconds: z
-        .number()
-        .exactOptional()
-        .describe('the share that the service of on_all_down served, times its duration; servers of 0.6.0 lack it'),
+      lastResortSeconds: z.number().describe('the share that the service of on_all_down served, times its duration'),
       announcedSeconds: z.number().describe('the time in which an override announced an outage'),
       announcedLostSeconds: z.number().describe('the time lost in announced outages; not part of lostSeconds'),
       noDataSeconds: z.number().describe('the time that is not measured, announced or on the last resort'),

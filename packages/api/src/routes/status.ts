@@ -74,7 +74,7 @@ export const KnownServerBody = named('KnownServerBody', () =>
           .describe('queries dropped because a buffer was full or sending failed; null if unknown'),
       })
       .nullable()
-      .describe('one-minute average; null while the server is unreachable, or if its version does not report it'),
+      .describe('one-minute average; null while the server is unreachable, or has not reported it'),
     dashboard: z.string().nullable().describe('its URL; null if other machines cannot open it'),
   }),
 )
@@ -83,9 +83,7 @@ export type KnownAgentBody = BodyOf<typeof KnownAgentBody>
 export const KnownAgentBody = named('KnownAgentBody', () =>
   witness().extend({
     targets: z.number().describe('number of targets of this server that the agent has a result for'),
-    skipped: count
-      .nullable()
-      .describe('due probes that it skipped in the last hour; null if its version does not report them'),
+    skipped: count.nullable().describe('due probes that it skipped in the last hour; null if it has not reported them'),
   }),
 )
 

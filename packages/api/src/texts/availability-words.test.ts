@@ -24,7 +24,7 @@ test.each([
 })
 
 test('the last resort, announced outages and time without data are named apart from the figure', () => {
-  const nothing = { availability: null, lostSeconds: 0, announcedSeconds: 0, noDataSeconds: 300 }
+  const nothing = { availability: null, lostSeconds: 0, lastResortSeconds: 0, announcedSeconds: 0, noDataSeconds: 300 }
   expect(figuresWords(nothing)).toBe('no data')
   expect(figuresWords({ ...nothing, lastResortSeconds: 60 })).toBe('last resort for 1 min, no data for 5 min')
   expect(figuresWords({ ...nothing, availability: 0.9995, lostSeconds: 43, announcedSeconds: 3600 })).toBe(

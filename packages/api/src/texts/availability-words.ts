@@ -24,7 +24,7 @@ const UNITS = ['d', 'h', 'min', 's']
 
 /** `99.95 %, 43 s lost, last resort for 5 min, announced outage for 1 h, no data for 5 min` */
 export function figuresWords(figures: AvailabilityFiguresBody): string {
-  const { availability, lostSeconds, lastResortSeconds = 0, announcedSeconds, noDataSeconds } = figures
+  const { availability, lostSeconds, lastResortSeconds, announcedSeconds, noDataSeconds } = figures
   if (availability === null && announcedSeconds + lastResortSeconds === 0) return 'no data'
   return [
     availability !== null && availabilityWords(availability),

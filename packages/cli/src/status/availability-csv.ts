@@ -23,7 +23,7 @@ export function printCsv({ from, to, services }: AvailabilityBody): string {
     percentCell(one.availability),
     // Seconds have at most three decimals, so none is printed with an exponent.
     one.lostSeconds,
-    one.lastResortSeconds ?? '',
+    one.lastResortSeconds,
     one.measuredSeconds,
     one.noDataSeconds,
     one.announcedSeconds,

@@ -48,8 +48,8 @@ export function AvailabilityList({ status }: { readonly status: StatusBody }): J
                     <span class="faint"> of {printRoughDuration(one.measuredSeconds * 1000)}</span>
                   )}
                 </span>
-                {Boolean(one.lastResortSeconds) && (
-                  <span class="resort-time">last resort for {secondsWords(one.lastResortSeconds!)}</span>
+                {one.lastResortSeconds > 0 && (
+                  <span class="resort-time">last resort for {secondsWords(one.lastResortSeconds)}</span>
                 )}
                 <DayStrip service={one} from={body.from} />
               </li>

@@ -13,7 +13,10 @@ test.each([
   'a day with availability %p in %p of 100 s, and %p s announced, is %s',
   (availability, measuredSeconds, announcedSeconds, grade, known) => {
     const noDataSeconds = 100 - measuredSeconds - announcedSeconds
-    expect(gradeDay({ availability, measuredSeconds, announcedSeconds, noDataSeconds })).toEqual({ grade, known })
+    expect(gradeDay({ lastResortSeconds: 0, availability, measuredSeconds, announcedSeconds, noDataSeconds })).toEqual({
+      grade,
+      known,
+    })
   },
 )
 

@@ -15,7 +15,7 @@ export function gradeDay(day: AvailabilityFiguresBody): {
   readonly grade: keyof typeof GRADES
   readonly known: number
 } {
-  const { availability, measuredSeconds, lastResortSeconds = 0, announcedSeconds, noDataSeconds } = day
+  const { availability, measuredSeconds, lastResortSeconds, announcedSeconds, noDataSeconds } = day
   const seconds = measuredSeconds + lastResortSeconds + announcedSeconds
   if (availability === null && seconds === 0) return { grade: 'none', known: 0 }
   const known = seconds / (seconds + noDataSeconds)

@@ -29,7 +29,7 @@ export class ProbingFleet {
     return server
   }
 
-  /** Its name is its vantage. `read` stands for what an earlier release makes of a target. Returns what stops it. */
+  /** Its name is its vantage. `read` changes each target before the agent probes it. Returns what stops it. */
   startAgent(name: string, read: (target: ProbeTarget) => ProbeTarget = (target) => target): () => Promise<void> {
     const agent = startAgent({
       host: {

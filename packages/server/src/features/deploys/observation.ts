@@ -48,7 +48,7 @@ export class Observation {
         const { check } = targets[group[0]!]!
         const tally = tallyOf(probes, check)
         if (tally === undefined || check.type === 'push') continue
-        // Until then, a vantage may report a probe of the former release.
+        // Until then, a vantage may report a probe from before the deploy.
         if (now - this.#beganAt >= check.intervalMs + BEAT_MS)
           tally.addCounted(target.index, target.reliability.votes, group, now - this.#countedAt)
         if (tally.credit >= PROVING_CREDIT || now >= probes.settlesAt) continue

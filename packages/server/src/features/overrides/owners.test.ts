@@ -90,7 +90,7 @@ test('a team ends the override that an earlier owner has left in its service', a
   expect((await send('mailer', 'DELETE /overrides/api')).cleared).toMatchObject([{ team: 'shop' }])
 })
 
-test('an override that 0.4.0 has stored is in force, and belongs to the team that made it', async () => {
+test('a stored override is in force, and belongs to the team that made it', async () => {
   const stored = readFileSync('test/releases/7faabb54/stored.yaml', 'utf8')
   const [text] = /\{"id":"\w+","target":\{"kind":"pool","service":"cart".*?"createdAt":\d+\}/.exec(stored)
   const { fleet } = fixture.server
