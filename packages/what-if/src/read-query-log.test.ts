@@ -103,3 +103,9 @@ test('any text is read without an error, and each line is a query, bad, or nothi
     }),
   )
 })
+
+test('a name with octets that were not UTF-8 is refused with the cause', () => {
+  expect(read('b\ufffdro.example.org A')).toEqual([
+    expect.stringMatching(/^1: invalid name .* save the file as UTF-8$/),
+  ])
+})

@@ -105,3 +105,7 @@ test('whatever a visitor sends, a report has at most five samples in range, all 
 test('a number whose comma adds a cell is refused', () => {
   expect(read('time,client,site,ms', '1798225200,81.2.69.0,fra,1,200')).toEqual([expect.stringContaining('more cells')])
 })
+
+test('a site with octets that were not UTF-8 is refused with the cause', () => {
+  expect(read('time,client,site,ms', '2026-12-25T20:00:00Z,81.2.69.0,k\ufffdln,23')).toEqual(['this is not UTF-8 text'])
+})

@@ -44,3 +44,9 @@ test('each token of a file keeps its own start, or its lack of one', () => {
     }),
   )
 })
+
+test('a token file with a no-break space is refused with the place', () => {
+  expect(readTokens(`a:\u00a0{ role: read, sha256: ${'a'.repeat(64)} }`)).toEqual({
+    problem: expect.stringContaining('line 1, column 3: a no-break space'),
+  })
+})

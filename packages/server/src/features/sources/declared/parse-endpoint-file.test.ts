@@ -108,3 +108,11 @@ test('YAML without groups is an empty list, and too much YAML is refused', () =>
   for (const text of ['---\n', '# none\n', '# none\n[]\n']) expect(parseEndpointFile(text, { job: 'web' })).toEqual([])
   expect(parseEndpointFile('---'.padEnd(YAML_LENGTH_MAX + 1), {}).problem).toContain('256 KiB allowed for YAML')
 })
+
+test('octets that were not UTF-8 do no harm in a comment, and are refused in a label', () => {
+  expect(parseEndpointFile('192.0.2.1 # K\ufffdln\n', {})).toEqual([{ address: '192.0.2.1', weight: 1 }])
+  expect(parseEndpointFile('[{ "targets": [],\n"labels": { "city": "K\ufffdln" } }]', { city: 'Köln' })).toEqual({
+    line: 2,
+    problem: expect.stringContaining('save the file as UTF-8'),
+  })
+})
