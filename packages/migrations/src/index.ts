@@ -4,6 +4,7 @@
  */
 
 export { upgradeConfigurationText } from './configuration/earlier-keys.ts'
+export { escapeOddCharacters } from './configuration/odd-characters.ts'
 export { FILES_FORMAT, upgradeFiles } from './configuration/upgrades.ts'
 export { PART_UPGRADES } from './entries/part-upgrades.ts'
 export { upgradeSourceList } from './entries/source-lists.ts'

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { FILES_FORMAT } from '@windrose/migrations'
 import { printProblems } from '../problems/print-problem.ts'
 import { readConfiguration } from '../read-configuration.ts'
 import { listProblems, readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
@@ -39,7 +40,7 @@ test.each([
   const { revision, bareRevision, listen, server, stateDir } = one.configuration
   expect(two.configuration).toMatchObject({ revision, bareRevision, listen, server, stateDir })
   const packed = await packRevision(path('windrose.yaml'))
-  expect(packed).toEqual({ files: { 'windrose.yaml': fleet, zone: ZONE_FILE } })
+  expect(packed).toEqual({ files: { 'windrose.yaml': fleet, zone: ZONE_FILE }, filesFormat: FILES_FORMAT })
   expect(await packRevision(path('gslb.yaml'))).toEqual(packed)
   const applied = await readConfiguration(path('windrose.yaml'), { revision: packed, isSent: true })
   expect(applied.configuration).toMatchObject({ revision, listen, stateDir })

@@ -44,6 +44,18 @@ test.each([
   },
 )
 
+test("a stored revision keeps working with characters that new files must escape, also in a team's file", async () => {
+  const check = (name, text) => `checks: { ${name}: { type: http, expect: { body: ${text} } } }\n`
+  const service = 'services: { shop: { policy: failover, checks: [own], pools: { fra: [192.0.2.2] } } }'
+  const main = `${MAIN.replace('networks: [', 'networks: [feed.csv, ').replace('failover,', 'failover, checks: [page],')}
+teams: { shop: { names: [shop.example.com], networks: [192.0.2.0/24] } }\n${check('page', 'caf\ufffd')}`
+  const files = { 'windrose.yaml': main, 'feed.csv': '10.1.0.0/16,DE,DE-BY,M\ufffdnchen,\n' }
+  const teams = { shop: { files: { 'team.yaml': check('own', "'a\u00a0b'") + service } } }
+  const earlier = await read(files, { teams })
+  expect(errorsOf(earlier)).toEqual([])
+  expect(JSON.stringify(earlier.configuration.endpoints)).toMatch(/caf\ufffd.*a\u00a0b/)
+})
+
 test('a stored zone keeps its raw octets', () => {
   const zone = stored(`${ZONE}@ 60 TXT "caf\u00e9"\n`, 'latin1')
   expect(layOutRevision({ files: { ...FILES, zone } }).others.get('zone')).toBe(zone)

@@ -1,4 +1,5 @@
 import type { Problem } from '@windrose/dns'
+import { escapeOddCharacters } from '@windrose/migrations'
 import { type Compilation, isKnown } from '../compilation.ts'
 import type { compileConfiguration } from '../compile-configuration.ts'
 import { isError } from '../problems/is-error.ts'
@@ -15,7 +16,7 @@ import { Platform } from './platform.ts'
 import { type ReadTeam, readTeam } from './read-team.ts'
 import { refuseBeyondGrant } from './refuse-beyond-grant.ts'
 import type { LeftOutEntry, Team, TeamGrant } from './team.ts'
-import { filesOfTeam, readTeamFileName, type TeamsFiles } from './team-files.ts'
+import { filesOfTeam, readTeamFileName, TEAM_FILE, type TeamsFiles } from './team-files.ts'
 import { refuseOverLimits } from './team-limits.ts'
 
 type Compiled = ReturnType<typeof compileConfiguration>
@@ -68,8 +69,10 @@ function readMember(
   sentBy: string | undefined,
 ): Member {
   const { files = {}, isOverruled = false } = filesOfTeam(all, grant.name) ?? {}
+  // Files that were just sent have been checked as they are.
+  const texts = { ...files, [TEAM_FILE]: escapeOddCharacters(files[TEAM_FILE] ?? '') }
   const written =
-    Object.keys(files).length === 0 ? undefined : readTeam(grant.name, files, compilation.problems, compilation.cache)
+    Object.keys(files).length === 0 ? undefined : readTeam(grant.name, texts, compilation.problems, compilation.cache)
   const isSender = grant.name === sentBy
   if (written === undefined || isSender) return { grant, read: written, isSender, leftOut: undefined, closedFences: [] }
   const { settings, dropped, closed } = dropSites(

@@ -3,6 +3,7 @@ import { matchGlob } from '@windrose/health'
 import { applyUpgrades, type Upgrade } from '@windrose/system'
 import { findTextFiles, upgradeStoredText } from './earlier-keys.ts'
 import { guessText, readWindows1252, withLineFeeds } from './guessed-text.ts'
+import { escapeOddCharacters } from './odd-characters.ts'
 
 /** The files of a configuration, by path. A path with a `*` stands for something else, such as the result of a pattern. */
 type Files = ReadonlyMap<string, Uint8Array>
@@ -21,6 +22,10 @@ export function upgradeFiles(files: Files, format = 1): Files {
   return applyUpgrades(UPGRADES, format, files)
 }
 
+function isYaml(path: string, text: string): boolean {
+  return /\.(ya?ml|json)$/i.test(path) || /^[\s{-]{0,100}["']?\w+["']?:\s/m.test(text)
+}
+
 function withoutGuesses(files: Files): Files {
   const texts = new Map([...files].flatMap(([path, octets]) => (path.includes('*') ? [] : [[path, guessText(octets)]])))
   let textFiles: readonly string[] | undefined
@@ -31,7 +36,10 @@ function withoutGuesses(files: Files): Files {
   const upgraded = new Map(files)
   for (const [path, guessed] of texts) {
     const octets = files.get(path)!
-    const text = guessed ?? (isText(path) ? readWindows1252(octets) : undefined)
+    let text = guessed ?? (isText(path) ? readWindows1252(octets) : undefined)
+    // In a table or a list of names, U+FFFD can only have stood in a column that nothing reads.
+    if (text?.includes('\ufffd') && isText(path))
+      text = isYaml(path, text) ? escapeOddCharacters(text) : text.replaceAll('\ufffd', '?')
     upgraded.set(path, text === undefined ? withLineFeeds(octets) : Buffer.from(upgradeStoredText(text)))
   }
   return upgraded

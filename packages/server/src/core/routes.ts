@@ -129,7 +129,7 @@ export function urlOf(path: string): string {
   return path.replace(LAST, '*').replace(/\{(\w+)\}/g, ':$1')
 }
 
-/** The row of a route, by its method and its path in Fastify's syntax. Undefined for the page, and for routes of earlier releases. */
+/** The row of a route, by its method and its path in Fastify's syntax. Undefined for the page. */
 export function findRoute(method: string, url: string | undefined): Route | undefined {
   return ROUTES_BY_URL.get(`${method === 'HEAD' ? 'GET' : method} ${url}`)
 }

@@ -1,0 +1,24 @@
+import { parseDocument, Scalar, visit } from 'yaml'
+
+/**
+ * Releases up to 0.7.0 took U+FFFD in a value of YAML as it was. So they did with characters that look like spaces, if a team had
+ * sent them through the API. Today both are refused unless they are escaped, so this escapes them. Never throws.
+ */
+export function escapeOddCharacters(text: string): string {
+  if (text.search(ODD) < 0) return text
+  try {
+    const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false })
+    visit(document, {
+      Scalar: (_, node) => {
+        if (String(node.value).search(ODD) >= 0) node.type = Scalar.QUOTE_DOUBLE
+      },
+    })
+    const escaped = (one: string): string => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`
+    return document.toString({ lineWidth: 0 }).replace(ODD, escaped)
+  } catch {
+    // The reader of the configuration says what is wrong with it.
+    return text
+  }
+}
+
+const ODD = /[\u00a0\u2002-\u200b\u202f\ufeff\ufffd]/g
