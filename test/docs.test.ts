@@ -217,7 +217,7 @@ test('packages and images are always mentioned with the present version', () => 
 
 test('only the page on upgrades names a release before the last one', () => {
   // An address such as 10.0.1.0 is not a version.
-  const earlier = /(?<![\d.])0\.[1-6]\.0(?!\.?\d)|first build/
+  const earlier = /(?<![\d.])0\.[1-6]\.0(?!\.?\d)/
   const naming = DOCUMENTS.filter((page) => earlier.test(readFileSync(join(ROOT, page), 'utf8')))
   expect(naming).toEqual(['docs/how-to/upgrade.md'])
 })

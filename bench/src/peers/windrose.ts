@@ -137,7 +137,7 @@ export function checkOfInit(folder: string, url: string, command: string = COMMA
   const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']
   execFileSync(process.execPath, [command, 'init', '--dir', folder, ...answers, '--check', url], { stdio: 'pipe' })
   const written = readFileSync(join(folder, 'windrose.yaml'), 'utf8')
-  // Earlier releases write all keys into the check. A check cannot have the key `inherit`.
+  // A check cannot have the key `inherit`.
   const defaults = /^check_defaults:\n(?: .*\n)+/m.exec(written)?.[0].match(/(?<=^ {2})(?!inherit:)\w.*/gm) ?? []
   return `{ ${[/^ {2}web: \{ (type: .*) \}$/m.exec(written)![1]!, ...defaults].join(', ')} }`
 }
