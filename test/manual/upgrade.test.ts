@@ -26,9 +26,9 @@ testHowTo(
     await lab.on('operator').run(`windrose endpoint add web/iad/198.51.100.11 &&
       windrose drain web/iad/198.51.100.10 --reason repair --outage web --for 1h`)
     await lab.on('ns1').run(`ln -sf ${programIn('/run/lab/earlier')} /run/lab/bin/windrose`)
-    expect(await page.through('windrose upgrade')).toMatch(new RegExp(` to .*${LAST_RELEASE}`))
-    await lab.untilShown('ns1', 'windrose status --all --token-file reader.token', /^sin\/agent +voting/m)
-    await page.through('windrose status')
+    await page.through('restart windrose')
+    const wentBack = new RegExp(`^(?=.*${LAST_RELEASE})(?=.*sin/agent +voting)`, 's')
+    await lab.untilShown('ns1', 'windrose status --all --token-file reader.token', wentBack)
     await lab.untilAnswered(LONDON, '198.51.100.11')
     await lab.untilAnswered('applied.gslb.example.com TXT', 'once')
 

@@ -5,6 +5,7 @@ import { ROOT } from '../source-files.ts'
 import { writeVolume } from '../support/kubelet-volume.ts'
 import { startCluster, type TestCluster } from '../support/kubernetes.ts'
 import { windrose } from '../support/processes.ts'
+import { buildRelease, LAST_RELEASE } from '../support/release-build.ts'
 
 jest.setTimeout(1_800_000)
 
@@ -286,6 +287,17 @@ test.each(['ClusterIP', 'NodePort'])('Kubernetes accepts a Service of the type %
   const { services, pod } = await apply({ service: { type }, geoUpdate: { enabled: false } })
   expect(services).toMatchObject([{ spec: { type } }])
   expect(pod.spec.containers).toMatchObject([{ name: 'windrose' }])
+})
+
+test('the chart needs no value that the last release lacks, as after helm upgrade --reuse-values', async () => {
+  const earlier = parse(readFileSync(join(buildRelease(LAST_RELEASE), 'deploy/helm/windrose/values.yaml'), 'utf8'))
+  // Helm drops a default that is set to null.
+  const withoutNew = (today, kept) =>
+    today?.constructor === Object && kept?.constructor === Object
+      ? Object.fromEntries(Object.keys({ ...today, ...kept }).map((key) => [key, withoutNew(today[key], kept[key])]))
+      : (kept ?? null)
+  const { servers } = await apply(withoutNew(DEFAULTS, earlier))
+  expect(servers.spec.replicas).toBe(earlier.replicas)
 })
 
 test('the ConfigMap keeps the lines of a file, however it is indented and saved', async () => {

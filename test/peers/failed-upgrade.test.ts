@@ -87,8 +87,10 @@ async function restartAs(program: string, signal?: NodeJS.Signals): Promise<void
 /** The pages of both changes end, and none was sent twice. */
 async function expectPagesToEnd(): Promise<void> {
   for (const address of ['192.0.2.31', '192.0.2.32']) await push(address, 'ok')
-  for (const site of ['fra', 'iad'])
-    expect((await pager.until('up', site)).id).toBe((await pager.until('down', site)).id)
+  for (const site of ['fra', 'iad']) {
+    const [opened, resolved] = [await pager.until('down', site), await pager.until('up', site)]
+    expect(resolved.incident.id).toBe(opened.incident.id)
+  }
   expect(pager.pages).toHaveLength(4)
 }
 
@@ -106,20 +108,15 @@ test('the last release restarts with its state after this one was killed, and th
   await expectPagesToEnd()
 })
 
-test('windrose upgrade goes forward, back and forward again, and loses neither a change nor a query', async () => {
-  const upgradeTo = async (program: string, wanted: readonly string[]): Promise<void> => {
-    await runVerb(program, server, 'upgrade')
-    const { commit } = await statusOf(server)
-    expect([commit!.startsWith(LAST_RELEASE), await answers()]).toEqual([program === earlier, wanted])
-  }
+test('windrose upgrade loses no query, also when the last release cannot take over again', async () => {
   const stopAsking = askOn(server.port, 'drained.gslb.example')
   try {
-    await upgradeTo(WINDROSE, FIRST)
-    await upgradeTo(earlier, FIRST)
-    await change(2, 'iad')
-    await upgradeTo(WINDROSE, SECOND)
+    await runVerb(WINDROSE, server, 'upgrade')
+    const { pid, commit } = await statusOf(server)
+    expect([commit!.startsWith(LAST_RELEASE), await answers()]).toEqual([false, FIRST])
+    await expect(runVerb(earlier, server, 'upgrade')).rejects.toThrow('the old server keeps running')
+    expect([(await statusOf(server)).pid, await answers()]).toEqual([pid, FIRST])
   } finally {
     expect((await stopAsking()).lost).toBe(0)
   }
-  await expectPagesToEnd()
 })

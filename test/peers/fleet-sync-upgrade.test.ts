@@ -1,6 +1,6 @@
 import { syncWithKills } from '../manual/lab/follow-steps.ts'
 import { keepAsking } from '../manual/lab/keep-asking.ts'
-import { ADDRESSES, Lab } from '../manual/lab/lab.ts'
+import { ADDRESSES, Lab, SERVERS } from '../manual/lab/lab.ts'
 import { buildRelease, LAST_RELEASE } from '../support/release-build.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
@@ -109,8 +109,20 @@ describeAsRoot('on the folder and the machines of the last release, "fleet sync"
     expect(await sync()).toMatchObject({ code: 0, output: expect.stringContaining('Give ns1 the edited') })
   }, 900_000)
 
-  test('goes back when it is asked to, and has lost no query', async () => {
+  test('has lost no query', async () => {
+    expect(await stopAsking()).toEqual([])
+  })
+
+  test('goes back when it is asked to, and each server is restarted', async () => {
+    for (const name of SERVERS) {
+      expect(await sync('--package old.deb --allow-downgrade')).toMatchObject({
+        code: 1,
+        output: expect.stringContaining(`stopped at ${name}: the new version has not taken over`),
+      })
+      await lab.on(name).run('systemctl restart windrose')
+      await lab.untilShown(name, 'windrose status --all', new RegExp(`^(?=.*${LAST_RELEASE})(?=.*all healthy)`, 's'))
+    }
     await lab.on('operator').run('windrose fleet sync --yes --package old.deb --allow-downgrade')
-    expect([await versions(), await stopAsking()]).toEqual([['1', '1', '1'], []])
+    expect(await versions()).toEqual(['1', '1', '1'])
   }, 900_000)
 })

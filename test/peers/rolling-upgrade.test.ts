@@ -61,6 +61,8 @@ let ns1: TestServer
 let ns2: TestServer
 const servers: TestServer[] = []
 let probesWithoutHeader = 0
+/** When the fleet was ready for its upgrade, in ISO 8601. */
+let since: string
 let before: { readonly pages: number; readonly overrides: string[]; readonly transitions: unknown[] }
 let stopWatching: () => Promise<{ lost: number; moves: string[] }>
 
@@ -154,7 +156,7 @@ async function observe(): Promise<typeof before> {
   return {
     pages: pager.pages.length,
     overrides: overrides.flat().flatMap(({ id, target }) => (target.startsWith('free') ? [] : id)),
-    transitions: transitions.flat(),
+    transitions: transitions.flat().filter(({ at, endpoint }) => at > since && !endpoint.startsWith('free')),
   }
 }
 
@@ -221,6 +223,7 @@ test('the fleet of the last release gets a revision, a drain, a manual hold and 
     () => statusOf(ns2),
     ({ overrides }) => overrides.some(({ target }) => target === 'held/fra'),
   )
+  await pager.until('down', 'fra')
   await push(FRA, 'ok')
   await dead.close()
   await pager.until('down', 'sin')
@@ -228,6 +231,7 @@ test('the fleet of the last release gets a revision, a drain, a manual hold and 
   await untilAllVote(3)
   // The page of the hold ends by itself.
   await pager.until('up', 'fra')
+  since = new Date().toISOString()
   before = await observe()
   const stops = servers.map(watch)
   stopWatching = async () => {
@@ -289,6 +293,6 @@ test('the upgraded fleet resolves the page that the last release opened', async 
   const opened = await pager.until('down', 'sin')
   await dead.open()
   const resolved = await pager.until('up', 'sin')
-  expect([resolved.id, pager.pages.slice(before.pages)]).toEqual([opened.id, [resolved]])
+  expect([resolved.incident.id, pager.pages.slice(before.pages)]).toEqual([opened.incident.id, [resolved]])
   await untilAnswered({ ...ANSWERS, failed: DEAD })
 })

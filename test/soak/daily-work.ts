@@ -72,7 +72,7 @@ export class DailyWork {
     else {
       const revision = await packRevision(operator.pathOf('gslb/gslb.yaml'))
       await fleet.call('ns1', 'POST', '/api/v1/rollouts', {
-        ...revision,
+        files: revision.files,
         parent: (await rollouts()).head,
         author: 'soak',
       })

@@ -4,10 +4,9 @@ import { eventually } from './processes.ts'
 
 /** The fields of a message that tests read. */
 export interface Page {
-  readonly id: string
   readonly status: 'down' | 'up'
   readonly subject: string
-  readonly text: string
+  readonly incident: { readonly id: string }
 }
 
 /** A receiver that keeps all messages. It asks for no tickets. */
