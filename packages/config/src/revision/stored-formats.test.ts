@@ -53,7 +53,7 @@ teams: { shop: { names: [shop.example.com], networks: [192.0.2.0/24] } }\n${chec
   const teams = { shop: { files: { 'team.yaml': check('own', "'a\u00a0b'") + service } } }
   const earlier = await read(files, { teams })
   expect(errorsOf(earlier)).toEqual([])
-  expect(JSON.stringify(earlier.configuration.endpoints)).toMatch(/caf\ufffd.*a\u00a0b/)
+  expect(JSON.stringify(earlier.configuration.probeTargets)).toMatch(/caf\ufffd.*a\u00a0b/)
 })
 
 test('a stored zone keeps its raw octets', () => {
