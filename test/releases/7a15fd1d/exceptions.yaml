@@ -18,6 +18,10 @@
     - "*status*endpoints[].realReason"
     - "*, override clear *: override"
     - "*, override clear *: override.*"
+    - "*, undrain *: override"
+    - "*, undrain *: override.*"
+    - "*, deploy end *: override"
+    - "*, deploy end *: override.*"
     - "*, DELETE /api/v1/overrides/*: override"
     - "*, DELETE /api/v1/overrides/*: override.*"
     - "*, check *: problems[].place*"
@@ -26,6 +30,7 @@
   facts:
     - "*, log override_*: component"
 
-- reason: Only a server of an older release caused this event.
+- reason: Only a server of an older release caused these events.
   facts:
     - "log events: readiness_not_sent"
+    - "log events: server_lacks_endpoints"
