@@ -230,6 +230,14 @@ describe('a check', () => {
     expect(check.argv).toEqual(['check_it', '/srv'])
   })
 
+  test('a command with a path beside the configuration is refused without local_dir, and warned of with it', async () => {
+    const checks = 'checks: { a: { type: command, command: [bin/probe] } }\n'
+    expect(await listProblems(checks)).toContain('set health.local_dir to bin, and write "probe"')
+    const { configuration, problems } = await readWritten(`${checks}health: { local_dir: bin }`)
+    expect(configuration).toBeDefined()
+    expect(problems).toContainEqual(expect.objectContaining({ hint: 'put the program there, and write "probe"' }))
+  })
+
   test('gRPC checks may have metadata, TCP checks a pattern, and DNS checks TLS on its own port', async () => {
     const checks = await compile(`  a: { type: grpc, port: 1, headers: { X-Tenant: probe } }
   b: { type: tcp, port: 22, expect_matches: ^SSH-2\\.0- }

@@ -1,3 +1,4 @@
+import { dirname, relative, resolve } from 'node:path'
 import {
   CHECK_DEFAULTS,
   type Check,
@@ -15,7 +16,7 @@ import {
 import { readAddress } from '@windrose/ip'
 import { printDuration } from '@windrose/text'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
-import { localFile } from '../files/local-file.ts'
+import { localDirOf, localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
 import { type CheckDefaults, TIMING_KEYS } from '../schema/check-defaults.ts'
@@ -198,15 +199,7 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
     case 'command': {
       const [program = '', ...args] = check.command ?? []
       const path = ['checks', name, 'command', 0]
-      if (valueAt(compilation.document, path) !== check.command?.[0]) {
-        const message = `the folder does not count: this runs "${program}" in health.local_dir`
-        report(compilation, {
-          severity: 'warning',
-          path,
-          message,
-          hint: `put the program there, and write "${program}"`,
-        })
-      }
+      reportFolder(compilation, path, program)
       return withoutUndefined({
         type: 'command',
         ...timing,
@@ -283,4 +276,17 @@ function compileTls(compilation: Compilation, name: string, check: CheckSettings
     maxVersion: settings.max_version && (`TLSv${settings.max_version}` as const),
     minDaysLeft: settings.min_days_left,
   })
+}
+
+/** Only the name of a program counts. A check that names a program beside the configuration would be blind without `local_dir`. */
+function reportFolder(compilation: Compilation, path: DocumentPath, program: string): void {
+  const written = String(valueAt(compilation.document, path) ?? '')
+  if (written === program) return
+  const message = `the folder does not count: this runs "${program}" in health.local_dir`
+  const isOwn = !relative(dirname(compilation.file), resolve(dirname(compilation.file), written)).startsWith('..')
+  if (isOwn && localDirOf(compilation) === undefined && !compilation.isOffServer) {
+    const hint = `set health.local_dir to ${dirname(written)}, and write "${program}"`
+    report(compilation, { severity: 'error', path, message: `${message}, which is not set`, hint })
+  } else
+    report(compilation, { severity: 'warning', path, message, hint: `put the program there, and write "${program}"` })
 }
