@@ -15,6 +15,7 @@ export function upgradeSourceList(list: unknown): unknown {
   const added: Fields = {
     ...(team !== undefined && { service: `*:${team}` }),
     ...(writtenAt === undefined && { writtenAt: at }),
+    ...(writtenAt === undefined && list['expiresAt'] !== undefined && { mayHaveLapsed: true }),
     ...(since === undefined && endpoints.length > 0 && { since: endpoints.map(() => 0) }),
     ...(content === undefined && readContent(author)),
     ...(isUpdated && endpoints.some(lacksTtl) && { endpoints: endpoints.map(withTtl) }),

@@ -1,5 +1,5 @@
 import { leaseOf } from './leases.ts'
-import type { ListState } from './list-state.ts'
+import { hasEndpoints, type ListState } from './list-state.ts'
 import { type SourceList, timeAfter } from './source-list.ts'
 
 /** What a new version of a list asks of this server. Durations are in milliseconds from now. */
@@ -14,8 +14,9 @@ export interface ListTerms {
 
 /** The terms of a version that replaces `before`. `wallMs` is the time of day here. */
 export function readTerms(list: SourceList, before: ListState | undefined, wallMs: number): ListTerms {
+  const isUnknown = list.mayHaveLapsed === true && (before === undefined || !hasEndpoints(before))
   return {
-    leaseMs: leaseOf(list),
+    leaseMs: isUnknown ? leaseLeftAt(list, wallMs) : leaseOf(list),
     // A new server may get the version long after it was written.
     holdMs: (until) => Math.min(timeAfter(list, until), before ? Number.POSITIVE_INFINITY : until - wallMs),
     isForced: before !== undefined && wasForcedSince(before.list, list),
@@ -30,7 +31,11 @@ function wasForcedSince(before: SourceList, { at, forcedAt, edits }: SourceList)
 
 /** The terms of a saved list if it is unknown when this server saw it. Only the time of day can then tell whether its lease runs. */
 export function readTermsByTimeOfDay(list: SourceList, wallMs: number): ListTerms {
-  const leaseMs = list.expiresAt === undefined ? undefined : list.expiresAt - wallMs
+  const leaseMs = leaseLeftAt(list, wallMs)
   const terms = { ...readTerms(list, undefined, wallMs), leaseMs }
   return leaseMs !== undefined && leaseMs <= 0 ? { ...terms, holdMs: () => 0 } : terms
+}
+
+function leaseLeftAt({ expiresAt }: SourceList, wallMs: number): number | undefined {
+  return expiresAt === undefined ? undefined : expiresAt - wallMs
 }

@@ -38,6 +38,8 @@ export interface SourceList {
   readonly staleAt?: number
   /** A server has seen its lease end. The version stays the same, so any renewal replaces it. */
   readonly hasLapsed?: true
+  /** Its writer did not record `hasLapsed`, so only the time of day can tell a new server whether the lease still runs. */
+  readonly mayHaveLapsed?: true
   /** The addresses that were healthy when it lapsed, for servers that join later. */
   readonly lastResort?: readonly string[]
   /** This version and all earlier ones that its writer knew had a lease, or were empty. Its tombstone expires sooner. */
@@ -185,6 +187,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     staleAt: TIME.optional(),
     writtenAt: TIME,
     hasLapsed: FLAG,
+    mayHaveLapsed: FLAG,
     lastResort: z
       .array(z.string().max(64))
       .max(2 * SOURCE_LIMITS.endpoints)
