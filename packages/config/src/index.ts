@@ -96,6 +96,7 @@ export {
   type TeamFiles,
   type TeamsFiles,
   type TeamTexts,
+  upgradedTeamTexts,
 } from './teams/team-files.ts'
 export { TEAM_LIMITS } from './teams/team-limits.ts'
 export { findOtherTeam, teamOfService, teamsIn } from './teams/team-of-service.ts'

@@ -30,6 +30,8 @@ type Maybe<T> = T | null | undefined
 /**
  * The cluster and the user of a context, by default of the current one. As in kubectl, the first file that has a name or a current
  * context wins, and a path is relative to its file. Throws an Error with a message for people.
+ *
+ * The loader of the client library refuses a name that two files have, and drops `tokenFile` and `as-groups`.
  */
 export function readKubeconfig(
   files: readonly string[],

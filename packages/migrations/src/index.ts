@@ -3,12 +3,11 @@
  * docs/decisions/stored-data-has-a-format.md. Read `state/upgrades.ts` first.
  */
 
-export { upgradeConfigurationText } from './configuration/earlier-keys.ts'
 export { escapeOddCharacters } from './configuration/odd-characters.ts'
 export { FILES_FORMAT, upgradeFiles } from './configuration/upgrades.ts'
 export { PART_UPGRADES } from './entries/part-upgrades.ts'
 export { upgradeSourceList } from './entries/source-lists.ts'
-export { type AuditEntry, earlierAcl } from './first-build/earlier-store.ts'
+export type { AuditEntry } from './first-build/earlier-store.ts'
 export { readFirstVerdicts } from './first-build/earlier-verdicts.ts'
 export { Migration } from './first-build/migration.ts'
 export { isFormerExample, upgradeSetupDigest } from './folder/installed-files.ts'

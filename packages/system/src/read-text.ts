@@ -78,7 +78,7 @@ function refuse(path: string, found: Unreadable | undefined): void {
 }
 
 /**
- * The text of a log of any size, in pieces, as `decodeText` would give it. `-` is standard input, and `.gz` is unpacked. Throws if
+ * The text of a log of any size, in pieces, with LF as its line ends. `-` is standard input, and `.gz` is unpacked. Throws if
  * it begins with something else than text; the reader of its lines judges the rest.
  */
 export async function* streamText(path: string, from: { readonly stdin: Readable } = process): AsyncGenerator<string> {

@@ -1,5 +1,4 @@
 import type { Problem } from '@windrose/dns'
-import { escapeOddCharacters } from '@windrose/migrations'
 import { type Compilation, isKnown } from '../compilation.ts'
 import type { compileConfiguration } from '../compile-configuration.ts'
 import { isError } from '../problems/is-error.ts'
@@ -16,7 +15,7 @@ import { Platform } from './platform.ts'
 import { type ReadTeam, readTeam } from './read-team.ts'
 import { refuseBeyondGrant } from './refuse-beyond-grant.ts'
 import type { LeftOutEntry, Team, TeamGrant } from './team.ts'
-import { filesOfTeam, readTeamFileName, TEAM_FILE, type TeamsFiles } from './team-files.ts'
+import { filesOfTeam, readTeamFileName, type TeamsFiles, upgradedTeamTexts } from './team-files.ts'
 import { refuseOverLimits } from './team-limits.ts'
 
 type Compiled = ReturnType<typeof compileConfiguration>
@@ -69,8 +68,7 @@ function readMember(
   sentBy: string | undefined,
 ): Member {
   const { files = {}, isOverruled = false } = filesOfTeam(all, grant.name) ?? {}
-  // Files that were just sent have been checked as they are.
-  const texts = { ...files, [TEAM_FILE]: escapeOddCharacters(files[TEAM_FILE] ?? '') }
+  const texts = upgradedTeamTexts(files)
   const written =
     Object.keys(files).length === 0 ? undefined : readTeam(grant.name, texts, compilation.problems, compilation.cache)
   const isSender = grant.name === sentBy

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { posix } from 'node:path'
+import { escapeOddCharacters } from '@windrose/migrations'
 import type { Configuration } from '../configuration.ts'
 import { buildKey } from '../files/build-key.ts'
 
@@ -40,6 +41,12 @@ export function pathInTeam(written: string): string {
 /** The files of a team, if a revision has some. The name may be one such as `constructor`. */
 export function filesOfTeam(teams: TeamsFiles | undefined, team: string): TeamFiles | undefined {
   return teams !== undefined && Object.hasOwn(teams, team) ? teams[team] : undefined
+}
+
+/** Stored texts as the team would write them today. They have no format, because that would change their hash: new ones stay as they are. */
+export function upgradedTeamTexts(texts: TeamTexts): TeamTexts {
+  const main = texts[TEAM_FILE]
+  return main === undefined ? texts : { ...texts, [TEAM_FILE]: escapeOddCharacters(main) }
 }
 
 /** Whether a team has applied nothing, or an empty file. */

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
-import { filesOfTeam, type RevisionFiles, upgradedFilesOf } from '@windrose/config'
+import { filesOfTeam, type RevisionFiles, upgradedFilesOf, upgradedTeamTexts } from '@windrose/config'
 import { ApiError } from '../../core/api-error.ts'
 import { requireTeam } from '../../core/choose-services.ts'
 import type { Call } from '../../core/routes.ts'
@@ -43,7 +43,10 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     const partOf = (revision: RevisionFiles | undefined): Pick<ConfigBody, 'content' | 'files'> => {
       const files = owner === undefined ? revision?.files : filesOfTeam(revision?.teams, owner)?.files
       if (revision === undefined || files === undefined) return { content: null, files: {} }
-      return { content: hashOf({ files }), files: owner === undefined ? upgradedFilesOf(revision) : files }
+      return {
+        content: hashOf({ files }),
+        files: owner === undefined ? upgradedFilesOf(revision) : upgradedTeamTexts(files),
+      }
     }
     if (named !== undefined) return { ...about, ...partOf(await obtainOf(rollouts, named)) }
     const content = headOf(ledger)?.content ?? null

@@ -100,7 +100,7 @@ function line(request: HandOverRequest): Uint8Array {
   return Buffer.from(`${JSON.stringify(request)}\n`)
 }
 
-/** A server may hand over only the descriptors that its successor names. */
+/** These are part of the request, although this program hands over all descriptors without them. */
 const WANTED = { xdp: true, xdpRouting: true } as const
 /** The main thread of a server is never busy for that long. */
 const TIMEOUT_MS = 10_000
