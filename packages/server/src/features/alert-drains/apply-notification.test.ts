@@ -108,15 +108,16 @@ describe('a group with more alerts than its drain knows', () => {
   })
 })
 
-test('migrated drains of single alerts are joined, and end with their alerts', () => {
+test('migrated drains of single alerts stay until one is renewed, and end with their alerts', () => {
   const singles = ['A', 'B'].map((key) => ({
     ...{ id: `alert-${key}-${(1000).toString(36)}-1`, target: FRA, action: 'drain', reason: `alert ${key}` },
     ...{ author: 'am', createdAt: 0, expiresAt: 4 * HOUR },
   }))
   const migrated = (made) => ({ ...EMPTY_SET, made: byId(PART_UPGRADES.overrides[0]({ made }).made) })
-  const joined = fire(migrated(singles), 1)
-  expect(reasons(joined, 1)).toEqual(['alert A (and 1 more)'])
-  expect(reasons(resolve(joined, 2, alert()), 2)).toEqual(['alert B'])
+  const both = fire(migrated(singles), 1)
+  expect(reasons(both, 1)).toEqual(['alert A', 'alert B'])
+  expect(reasons(fire(both, 2 * HOUR), 2 * HOUR)).toEqual(['alert A (and 1 more)'])
+  expect(reasons(resolve(both, 2, alert()), 2)).toEqual(['alert B'])
   const set = migrated(singles.slice(0, 1))
   expect(reasons(fire(set, 2 * HOUR), 5 * HOUR)).toEqual(['alert A'])
   expect(reasons(resolve(set, 1, alert()), 1)).toEqual([])

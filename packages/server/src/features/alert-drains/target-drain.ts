@@ -70,7 +70,8 @@ export class TargetDrain {
     this.#timeMs = timeMs
     this.#version = Math.max(0, maxOf(versions.map(({ alerts }) => alerts?.version ?? 0))) + 1
     this.#inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
-    this.#isChanged = this.#inForce.length > 1
+    // Rival versions are joined. A stored drain with version 0 holds one alert of its own, and stays until an alert changes.
+    this.#isChanged = this.#inForce.filter(({ alerts }) => alerts?.version !== 0).length > 1
     this.#endedBy = owner.author + ALERT_ENDS.resolved
     const ended = new Set(versions.flatMap((one) => this.#readEnds(one, clearings.get(one.id))).map(tagOf))
     for (const alert of this.#inForce.flatMap(firingOf)) {
