@@ -28,8 +28,6 @@ export interface Predecessor extends Build {
   readonly state: SavedFleet
   /** Tells it that this process answers now. Returns its last state; undefined if it ended before it had sent all of it. */
   end(): Promise<SavedFleet | undefined>
-  /** Resolves when it has exited. */
-  readonly exited: Promise<void>
   /** Tells it why this process cannot replace it. */
   refuse(problem: string): void
 }
@@ -47,7 +45,6 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
     isMore = received.text[0] === 1
   }
   const socket = new Socket({ fd: over })
-  const exited = new Promise<void>((resolve) => socket.once('close', () => resolve()))
   const states: HandOverState[] = []
   readLines(socket, (text) => states.push(JSON.parse(text)))
   const next = async (): Promise<HandOverState | undefined> => {
@@ -79,7 +76,6 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
       const last = await next()
       return last === undefined || 'problem' in last ? undefined : upgrade(last.state)
     },
-    exited,
     refuse,
   }
 }
