@@ -15,6 +15,8 @@ test.each([
     'services: { a: { policy: [{ geo: { areas: { b: { policy: { failover: {} } } } } }, { failover: {} }] } }',
   ],
   ['health: { hold_down: 1m, quorum: { share: 0.5 }, max_eject: off, damping: off }', 'health: {}'],
+  ['health:\n  damping: off\n  quorum:\n    share: 1\ngeo: {}', 'health: {}\ngeo: {}'],
+  ['health:\n  ramp:\n    step: 5s\ngeo: {}', 'health: { ramp: 20s }\ngeo: {}'],
   ['health: { ramp: on }', 'health: { ramp: 120s }'],
   ['health: { ramp: true }', 'health: { ramp: 120s }'],
   ['health: { ramp: { step: 1m30s } }', 'health: { ramp: 4m120s }'],
@@ -35,10 +37,11 @@ test.each([
   expect(read(upgradeConfigurationText(earlier))).toEqual(read(today))
 })
 
-test('comments, the order of keys, empty values and the spelling of numbers stay', () => {
-  const text = (key) =>
-    `# ours\nsites:\n  9: { code: 007 }\n  1: { version: 1.10 }\ngeo:\n  learnt:\n  ${key}: [] # offices\n`
-  expect(upgradeConfigurationText(text('overrides'))).toBe(text('networks'))
+test('only the lines with earlier keys change, whatever the style and the line ends of the file', () => {
+  const text = (key, more) =>
+    `# ours\r\nsites:\r\n  9: {code: 007, title: "B\u00fcro"}\r\ngeo:\r\n  learnt:\r\n  ${key}: [a]   # offices\r\nhealth:\r\n${more}  ramp: 1m\r\n`
+  const earlier = text('overrides', '  quorum:\r\n    share: 0.5 # half\r\n  damping: off\r\n')
+  expect(upgradeConfigurationText(earlier)).toBe(text('networks', ''))
 })
 
 test.each([

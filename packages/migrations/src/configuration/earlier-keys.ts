@@ -4,7 +4,7 @@ import { YamlEntries } from './yaml-entries.ts'
 
 /**
  * Gives a file of the configuration today's fleet settings in place of those of release 8ff3baa, which all releases up to 0.7.0
- * accepted. Comments stay. Returns the same text if it has no such key, or is not YAML. Never throws.
+ * accepted. All else stays. Returns the same text if it has no such key, or is not YAML. Never throws.
  */
 export function upgradeConfigurationText(text: string): string {
   return EARLIER_WORD.test(text) ? editYaml(text, upgradeFleetSettings) : text
@@ -36,12 +36,11 @@ function editYaml(text: string, edit: (entries: YamlEntries) => void): string {
   const isList = /[-[]/.test(/^[ \t]*(?!#|---|%)(\S)/m.exec(text)?.[1] ?? '')
   if (isList || !SECTION.test(text)) return text
   try {
-    // Without types, a number or a name such as 007 is printed as it was written.
     const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false })
     if (document.errors.length > 0) return text
-    const entries = new YamlEntries(document)
+    const entries = new YamlEntries(text, document)
     edit(entries)
-    return entries.isChanged ? document.toString({ lineWidth: 0 }) : text
+    return entries.print()
   } catch {
     // The reader of the configuration says what is wrong with it.
     return text
@@ -52,21 +51,20 @@ function upgradeFleetSettings(entries: YamlEntries): void {
   for (const [pattern, key] of Object.entries(RENAMED_KEYS))
     for (const entry of entries.find(pattern)) entries.rename(entry, key)
   for (const pattern of IGNORED_KEYS) for (const entry of entries.find(pattern)) entries.remove(entry)
-  for (const { pair } of entries.find('services.*.capacity'))
-    if (CAPACITY_MODES.test(entries.textOf(pair.value) ?? '')) pair.value = entries.replacing(pair.value, 'on')
+  for (const entry of entries.find('services.*.capacity'))
+    if (CAPACITY_MODES.test(entries.textOf(entry.pair.value) ?? '')) entries.replace(entry, 'on')
   upgradeRamp(entries)
   upgradeCheckFiles(entries)
 }
 
 /** `ramp: on` and `ramp: { step }` become the duration of the four steps. */
 function upgradeRamp(entries: YamlEntries): void {
-  for (const { pair } of entries.find('health.ramp')) {
-    if (!isMap(entries.resolve(pair.value)) && !/^(on|true|True|TRUE)$/.test(entries.textOf(pair.value) ?? '')) continue
-    const step = entries.textOf(entries.find('step', pair.value)[0]?.pair.value) ?? '30s'
-    pair.value = entries.replacing(
-      pair.value,
-      step.replaceAll(/\d+/g, (count) => `${Number(count) * RAMP_STEPS}`),
-    )
+  for (const entry of entries.find('health.ramp')) {
+    const { value } = entry.pair
+    if (!isMap(entries.resolve(value)) && !/^(on|true|True|TRUE)$/.test(entries.textOf(value) ?? '')) continue
+    const step = entries.textOf(entries.find('step', value)[0]?.pair.value) ?? '30s'
+    const whole = step.replaceAll(/\d+/g, (count) => `${Number(count) * RAMP_STEPS}`)
+    if (/^\w+$/.test(whole)) entries.replace(entry, whole)
   }
 }
 
@@ -76,7 +74,7 @@ function upgradeCheckFiles(entries: YamlEntries): void {
     for (const entry of entries.find(pattern)) {
       entries.rename(entry, key)
       const path = entries.textOf(entry.pair.value) ?? ''
-      if (path.includes('/')) entry.pair.value = entries.replacing(entry.pair.value, basename(path))
+      if (path.includes('/')) entries.replace(entry, JSON.stringify(basename(path)))
     }
   }
 }

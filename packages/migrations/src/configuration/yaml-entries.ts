@@ -6,13 +6,15 @@ export interface Entry {
   readonly pair: Pair
 }
 
-/** Finds and edits the entries of a document whose scalars are all text. */
+/** Finds the entries of a document whose scalars are all text, and edits them in the text that it was parsed from. */
 export class YamlEntries {
-  isChanged = false
+  readonly #text: string
+  readonly #edits: { readonly start: number; readonly end: number; readonly text: string }[] = []
   readonly #document: Document
   readonly #targets = new Map<unknown, Node>()
 
-  constructor(document: Document) {
+  constructor(text: string, document: Document) {
+    this.#text = text
     this.#document = document
     // The library's `resolve` walks the whole document for each alias.
     const anchors = new Map<string, Node>()
@@ -51,34 +53,61 @@ export class YamlEntries {
     return isScalar(target) ? String(target.value) : undefined
   }
 
-  /** Leaves a mapping that has both keys as it is. */
-  rename({ map, pair }: Entry, key: string): void {
-    if (map.has(key) || !isScalar(pair.key)) return
-    pair.key.value = key
-    this.isChanged = true
+  /** The text with all edits. The rest of it stays as it is, so that its owner can review the change. */
+  print(): string {
+    let [text, end] = ['', 0]
+    for (const edit of this.#edits.toSorted((a, b) => a.start - b.start)) {
+      // An edit within a part that has gone.
+      if (edit.start < end) continue
+      text += this.#text.slice(end, edit.start) + edit.text
+      end = edit.end
+    }
+    return text + this.#text.slice(end)
   }
 
-  /** A node with this text, to put in the place of `former`. */
-  replacing(former: unknown, text: string): Node {
-    this.#release(former)
-    return Object.assign(this.#document.createNode(text), { comment: (former as Node | null)?.comment ?? null })
+  /** Leaves a mapping that has both keys as it is. */
+  rename({ map, pair }: Entry, key: string): void {
+    if (!map.has(key)) this.#put(pair.key, this.#sourceOf(pair.key).replace(/\w+/, key))
+  }
+
+  /** `source` is the new value in YAML. */
+  replace({ pair }: Entry, source: string): void {
+    this.#release(pair.value)
+    this.#put(pair.value, source)
   }
 
   remove({ map, pair }: Entry): void {
     this.#release(pair.value)
     map.items = map.items.filter((one) => one !== pair)
+    const [start, end] = [rangeOf(pair.key)[0], this.#endOf(pair.value ?? pair.key)]
+    const rest = (pattern: RegExp): number => end + (pattern.exec(this.#text.slice(end))?.[0].length ?? 0)
+    if (map.flow) this.#edits.push({ start, end: rest(/^(\s|#.*\n)*, ?/), text: '' })
+    else if (map.items.length === 0) this.#edits.push({ start, end, text: '{}' })
+    else this.#edits.push({ start: this.#text.lastIndexOf('\n', start) + 1, end: rest(/^[^\n]*\n?/), text: '' })
   }
 
   /** The aliases of a node that goes get copies of it. */
   #release(node: unknown): void {
-    this.isChanged = true
     const anchored = new Set<unknown>()
     if (isNode(node)) visit(node, { Node: (_, one) => void (!isAlias(one) && one.anchor && anchored.add(one)) })
     if (anchored.size === 0) return
-    visit(this.#document, {
-      Alias: (_, alias) =>
-        anchored.has(this.resolve(alias)) ? (this.#targets.get(alias)!.clone() as Node) : undefined,
-    })
+    for (const [alias, target] of this.#targets) {
+      if (anchored.has(target)) this.#put(alias, isScalar(target) ? this.#sourceOf(target) : JSON.stringify(target))
+    }
+  }
+
+  #put(node: unknown, text: string): void {
+    this.#edits.push({ start: rangeOf(node)[0], end: this.#endOf(node), text })
+  }
+
+  #sourceOf(node: unknown): string {
+    return this.#text.slice(rangeOf(node)[0], this.#endOf(node))
+  }
+
+  /** The range of a block includes the end of its last line. */
+  #endOf(node: unknown): number {
+    const [start, end] = rangeOf(node)
+    return start + this.#text.slice(start, end).trimEnd().length
   }
 
   #childrenOf(node: unknown): readonly unknown[] {
@@ -100,4 +129,8 @@ export class YamlEntries {
     }
     return entries
   }
+}
+
+function rangeOf(node: unknown): readonly [start: number, end: number, ...number[]] {
+  return (node as Node).range!
 }

@@ -1,5 +1,6 @@
+import { isUtf8 } from 'node:buffer'
 import { posix } from 'node:path'
-import { decodeKeepingOctets } from '@windrose/system'
+import { decodeText, isUtf16 } from '@windrose/system'
 import { upgradeConfigurationText } from '../configuration/earlier-keys.ts'
 import { digestOfText, type FolderChanges, type FolderFiles, fieldsIn, textIn } from './folder-upgrade.ts'
 import { recordMembers } from './record-members.ts'
@@ -91,7 +92,10 @@ function listYaml(folder: FolderFiles, top: string, depth = 0): string[] {
 const DEPTH_MAX = 4
 
 function upgradeKeys(folder: FolderFiles, path: string, files: Files): void {
-  const before = decodeKeepingOctets(folder.read(path) ?? new Uint8Array())
+  const octets = Buffer.from(folder.read(path) ?? [])
+  // Latin-1 gives each octet back as it was, so `check` can still name what is not UTF-8.
+  const encoding = isUtf8(octets) || isUtf16(octets) ? 'utf8' : 'latin1'
+  const before = isUtf16(octets) ? decodeText(octets) : octets.toString(encoding)
   const text = upgradeConfigurationText(before)
-  if (text !== before) files.set(path, Buffer.from(text, /[\udc80-\udcff]/u.test(text) ? 'latin1' : 'utf8'))
+  if (text !== before) files.set(path, Buffer.from(text, encoding))
 }

@@ -40,7 +40,7 @@ test("a configuration that was kept without a format gets today's keys, and one 
   mkdirSync(folder)
   writeFileSync(join(folder, 'earlier.gz'), gzipSync('[["/windrose.yaml",22]]\ngeo: { overrides: [] }'))
   writeFileSync(join(folder, 'newer.gz'), gzipSync('[["/windrose.yaml",2],["*format",1]]\n{}\x7f'))
-  expect(String((await kept.read('earlier')).get('/windrose.yaml'))).toBe('geo: { networks: [] }\n')
+  expect(String((await kept.read('earlier')).get('/windrose.yaml'))).toBe('geo: { networks: [] }')
   expect(await kept.read('newer')).toBeUndefined()
 })
 
