@@ -116,6 +116,14 @@ describe('a state file with upgrades', () => {
     expect(readFileSync(file)).toEqual(before)
   })
 
+  test('the log says so if the former program has run again, and its state wins', async () => {
+    await programOf(2).save(() => ({ words: ['lost'] }))
+    await state.save(() => ({ word: 'last' }))
+    const log = { warn: jest.fn() }
+    expect(programOf(2).load(log)).toEqual({ words: ['last'] })
+    expect(log.warn.mock.calls).toEqual([[{ event: 'state_overtaken', file: programOf(2).path }, expect.any(String)]])
+  })
+
   test('a former file that is deleted or damaged changes nothing', async () => {
     await state.save(() => ({ word: 'first' }))
     await programOf(2).save(() => ({ words: ['second'] }))
@@ -155,7 +163,7 @@ describe('a state file with upgrades', () => {
         await programs[format - 1]
           .save(() => content)
           .then(() => (last = { content: { words: [i], count: 1 } }), String)
-        expect(programOf(3).read()).toEqual(last)
+        expect(programOf(3).read()?.content).toEqual(last?.content)
       }
     })
     await fc.assert(law, { numRuns: 25 })

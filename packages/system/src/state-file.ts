@@ -30,7 +30,8 @@ interface Unreadable {
   readonly loss?: string
 }
 
-type Read = { readonly content: SavedContent } | { readonly problem: string } | undefined
+/** `overtaken` is a file of a later format that does not count, because the former one was written after it. */
+type Read = { readonly content: SavedContent; readonly overtaken?: string } | { readonly problem: string } | undefined
 
 /**
  * State that survives restarts, in a file that only its owner can read. The first line is the SHA-256 of the rest, which is JSON
@@ -63,19 +64,27 @@ export class StateFile {
     const checksums: string[] = []
     let latest: Read
     let format = 1
+    let overtaken: string | undefined
     for (const [i, { path }] of [...this.#formers, this].entries()) {
       const { read, checksum } = readChecked(this.#disk, path, i + 1)
-      if (read !== undefined && !isOvertaken(read, checksums)) [latest, format] = [read, i + 1]
+      if (read !== undefined && isOvertaken(read, checksums)) overtaken = path
+      else if (read !== undefined) [latest, format, overtaken] = [read, i + 1, undefined]
       checksums.push(checksum)
     }
     if (latest === undefined || 'problem' in latest) return latest
     const { format: _, formers: __, isRemoved, ...content } = latest.content
-    return isRemoved === true ? undefined : { content: applyUpgrades(this.#upgrades, format, content) }
+    return isRemoved === true
+      ? undefined
+      : { content: applyUpgrades(this.#upgrades, format, content), ...(overtaken && { overtaken }) }
   }
 
   /** Reads the file. One that is not usable is logged, and counts as missing. */
   load(log: Log, { level = 'warn', event = 'state_unreadable', loss }: Unreadable = {}): SavedContent | undefined {
     const read = this.read()
+    if (read !== undefined && 'content' in read && read.overtaken !== undefined) {
+      const why = 'another version has saved its own state since; changes that only this file has are lost'
+      log.warn({ event: 'state_overtaken', file: read.overtaken }, `state file ${read.overtaken} ignored: ${why}`)
+    }
     if (read === undefined || 'content' in read) return read?.content
     const file = this.path
     log[level]({ event, file }, `state file ${file} ignored: ${read.problem}${loss === undefined ? '' : `; ${loss}`}`)
