@@ -80,7 +80,7 @@ describe('a takeover', () => {
     server.write('windrose.yaml', 'sites: 7')
     expect(await server.verb('upgrade')).toMatchObject({
       code: 3,
-      output: expect.stringContaining('the old server keeps running'),
+      output: expect.stringMatching(/the old server keeps running.*run "windrose check \S+windrose.yaml"/),
     })
     expect(await pidNow()).toBe(first)
     server.write('windrose.yaml', good)

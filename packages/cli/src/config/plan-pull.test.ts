@@ -93,6 +93,10 @@ test.each([
   ['does not include all its fleet settings', () => write('windrose.yaml', 'revisions: on\nsites: {}\n')],
   ['has machine settings, such as "revisions"', () => write('gslb.yaml', 'revisions: on\n')],
   ['zones/org is in the way', () => write('zones/org', 'a key')],
+  [
+    'gslb.yaml cannot be read, so it is not known whether zones/org',
+    () => [write('zones/org', ''), write('gslb.yaml', 'a: [')],
+  ],
   ['d/other.yaml is in the way', () => write('d/other.yaml', 'sites: {}')],
   ['zones is a link', () => symlinkSync('..', join(dir, 'zones'))],
   ['gslb.yaml is a link', () => symlinkSync('../outside', join(dir, 'gslb.yaml'))],

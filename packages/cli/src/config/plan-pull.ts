@@ -52,16 +52,17 @@ function plan(dir: string, revision: LaidOutRevision, from: Pick<ConfigBody, 'he
   for (const name of [...wanted.keys(), ...folders, PULLED_LIST, ...BASE_FILES]) refuseLinks(dir, name)
 
   const pulled = readPulledList(join(dir, PULLED_LIST))
-  const configured = new Set(
-    outlineFile(join(dir, main))
-      ?.listFiles()
-      .map((path) => relative(dir, path)),
-  )
+  const outline = outlineFile(join(dir, main))
+  const configured = new Set(outline?.listFiles().map((path) => relative(dir, path)))
   const saves: string[] = []
   const replace = (name: string): void => {
     const path = join(dir, name)
     // It may be a key or a token of the server.
     const isKnown = name === main || configured.has(name) || pulled.has(name)
+    if (!isKnown && outline === undefined && existsSync(join(dir, main))) {
+      const why = `${join(dir, main)} cannot be read, so it is not known whether ${name} belongs to it`
+      throw refusal(why, `correct what "windrose check ${join(dir, main)}" reports`)
+    }
     if (!isKnown || !lstatSync(path).isFile())
       throw refusal(`${path} is in the way, and is not a plain file of ${main}`, 'move it away')
     if (pulled.get(name) !== hashOf(readFileSync(path))) saves.push(name)
