@@ -108,7 +108,7 @@ test('any entry of a store is accepted, or refused with a reason', () => {
   })
   for (let i = 0; i < 10 * INPUTS; i++) {
     const json = Buffer.from(mutated(good, random))
-    for (const entry of [readBeat(json, []), readPart(json, [])]) {
+    for (const entry of [readBeat(json, []), readPart(json, [], [(body) => body])]) {
       if (typeof entry === 'string') expect(entry).not.toBe('')
       else expect(Number.isSafeInteger(entry.incarnation)).toBe(true)
     }

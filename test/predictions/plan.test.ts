@@ -60,7 +60,7 @@ async function judge(draw, before, { settings, path }) {
     runPlan(was.present, { file, contents }, { states: was.states }, CLOCK, probe, readSource)
   const [plan, beside] = [await planOf(), await planOf(withNewRecord())]
   if (!('changed' in plan)) return undefined
-  const headline = planHeadline(plan)
+  const headline = planHeadline({ ...plan, chains: [] })
   const effect = () => (answersDiffer(before, after) ? 'changes answers' : 'changes no answer')
   // Included files are part of the configuration: their settings are named.
   const keys = path[0] === 'include' ? [] : path.filter((key) => typeof key === 'string')

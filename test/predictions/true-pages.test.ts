@@ -76,7 +76,7 @@ function play(history) {
   const world = history.at(-1)
   const sites = SITES.map((name, i) => {
     const up = world[i].reduce((sum, count) => sum + Math.min(count, 2), 0)
-    return { name, title: name, endpoints: { total: 6, up, down: 6 - up, flapping: 0, unknown: 0 } }
+    return { name, title: name, endpoints: { total: 6, up, down: 6 - up, failing: 6 - up, flapping: 0, unknown: 0 } }
   })
   const all = kept.map(printIncident)
   const status = {
@@ -86,6 +86,7 @@ function play(history) {
       prober: { targets: 30 },
       config: {},
       problems: [],
+      notes: [],
       causes: [],
       overrides: [],
     },
