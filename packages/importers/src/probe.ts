@@ -2,7 +2,7 @@ import type { Position } from '@windrose/dns'
 import { type Draft, type Origin, section, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
 
-/** A check in terms that are common to all sources. Times are in seconds; missing values mean the defaults of windrose. */
+/** A check in terms that are common to all sources. Times are in seconds; missing values are the most usual ones. */
 export interface Probe {
   readonly type: string
   readonly port?: number | undefined
@@ -25,18 +25,19 @@ export interface Probe {
   readonly source?: string | undefined
 }
 
-/** The defaults of windrose.yaml. */
 const [RISE, FALL] = [5, 3]
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
 
-/** Returns the name of a check for the probe. Default values are not written. */
+/**
+ * Returns the name of a check for the probe. It states its whole timing and how it counts, so that neither the defaults of windrose
+ * nor a `check_defaults` change when it fails over.
+ */
 export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: string): string {
   const { type, port, path = '/', host, headers, tls, redirects, command, status, body, bodyLimit, source } = probe
   const { rise = RISE, fall = FALL, tolerant = 1 } = probe
   const interval = Math.min(Math.max(probe.interval ?? 10, 1), 3600)
-  const usual = Math.min(3, interval / 2)
   // A probe must end before the next one begins.
-  const timeout = Math.min(probe.timeout ?? usual, interval - 0.1)
+  const timeout = Math.min(probe.timeout ?? Math.min(3, interval / 2), interval - 0.1)
   const isHttp = type === 'http' || type === 'https'
   const expect = section({
     status,
@@ -56,11 +57,15 @@ export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: stri
     command,
     expect: isHttp && expect.size > 0 ? expect : undefined,
     tls,
-    interval: interval === 10 ? undefined : print(interval),
-    timeout: timeout === usual ? undefined : print(timeout),
-    rise: times(rise) === RISE ? undefined : times(rise),
-    fall: times(fall) === FALL ? undefined : times(fall),
+    interval: print(interval),
+    timeout: print(timeout),
+    rise: times(rise),
+    fall: times(fall),
     tolerant: times(tolerant) === 1 ? undefined : times(tolerant),
+    down_after: 'off',
+    fast_interval: 'off',
+    keep_connection: isHttp ? 'off' : undefined,
+    when_unreliable: 'note',
     source_address: source,
   })
   const [program] = command ?? []

@@ -1,3 +1,4 @@
+import { parse } from 'yaml'
 import { type Imported, imported } from '../testing/imported.ts'
 
 const SOA = '@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n'
@@ -53,6 +54,12 @@ checks:
     expect: { status: [200] }
     interval: 5s
     timeout: 2s
+    rise: 5
+    fall: 3
+    down_after: off
+    fast_interval: off
+    keep_connection: off
+    when_unreliable: note
 
 services:
   shop:
@@ -254,17 +261,23 @@ describe('resources', () => {
 })
 
 test.each<[string, string, string]>([
-  ['tcp_connect', 'port => 25', 'type: tcp, port: 25, timeout: 5s, rise: 20, fall: 10, tolerant: 10'],
+  [
+    'tcp_connect',
+    'port => 25',
+    'type: tcp, port: 25, interval: 10s, timeout: 5s, rise: 20, fall: 10, tolerant: 10, COUNTED',
+  ],
   ['extfile', 'file => states', 'type: push, ttl: 7d'],
   [
     'extmon',
     'cmd => [/bin/check, "%%ITEM%%"], direct => true',
-    'type: command, command: [t.sh], timeout: 5s, rise: 1, fall: 1',
+    'type: command, command: [t.sh], interval: 10s, timeout: 5s, rise: 1, fall: 1, COUNTED',
   ],
 ])('a service type of the plugin %s is a check', async (plugin, keys, check) => {
   const config = `service_types => { t => { plugin => ${plugin}, ${keys} } } plugins => { multifo => { r => { service_types => t, a => 192.0.2.1 } } }`
-  const { yaml, files } = await gdnsd(config)
-  expect(yaml).toContain(`  t: { ${check} }\n`)
+  const { checks, files } = await gdnsd(config)
+  expect(checks['t']).toEqual(
+    parse(`{ ${check.replace('COUNTED', 'down_after: off, fast_interval: off, when_unreliable: note')} }`),
+  )
   if (plugin === 'extmon') expect(files['local/t.sh']).toBe('#!/bin/sh\n/bin/check "$WINDROSE_ENDPOINT" || exit 2\n')
 })
 

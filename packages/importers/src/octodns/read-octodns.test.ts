@@ -39,6 +39,14 @@ checks:
     host: shop.example.com
     expect: { status: [200] }
     tls: { verify: off }
+    interval: 10s
+    timeout: 3s
+    rise: 5
+    fall: 3
+    down_after: off
+    fast_interval: off
+    keep_connection: off
+    when_unreliable: note
 
 services:
   # The shop, Frankfurt first.

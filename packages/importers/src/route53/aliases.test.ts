@@ -40,10 +40,31 @@ test('AAAA records are listed, not imported, if only one address family has the 
   ])
   expect(files['zones/example.com.zone']).toMatch(/^plain +A 192\.0\.2\.1$/m)
   expect(services).toEqual({
-    f: expect.objectContaining({ pools: { primary: ['192.0.2.1'], secondary: [{ alias: 'lb.example.net.' }] } }),
+    f: expect.objectContaining({
+      pools: {
+        primary: ['192.0.2.1'],
+        secondary: [{ alias: 'lb.example.net.', checks: [{ any: ['https', 'http'] }] }],
+      },
+    }),
   })
   const what = 'windrose uses an alias for IPv4 and IPv6 alike, but A is routed differently'
   expect(findings.filter((finding) => finding.includes('left out'))).toEqual(
     ['plain', 'f'].map((name) => `sets:1 left out: ${name}.example.com AAAA: ${what}`),
   )
+})
+
+test('an alias that relied on the health of its target gets checks that ask for the name of the record', async () => {
+  const sorry = set('f.', 'A', '->sorry.example.net', { SetIdentifier: 'b', Failover: 'SECONDARY' })
+  const { checks, services } = await route53([
+    set('f.', 'A', '->lb.example.net', { SetIdentifier: 'a', Failover: 'PRIMARY' }),
+    { ...sorry, AliasTarget: { ...sorry.AliasTarget, EvaluateTargetHealth: false } },
+  ])
+  expect(services.f).toMatchObject({
+    checks: [{ any: ['https', 'http'] }],
+    pools: { primary: [{ cname: 'lb.example.net.' }], secondary: [{ cname: 'sorry.example.net.', checks: [] }] },
+  })
+  expect(checks).toMatchObject({
+    https: { host: 'f.example.com', tls: { verify: 'off' }, expect: { status: '200-499' } },
+    http: { host: 'f.example.com', redirects: 3, expect: { status: ['200-299', '400-499'] } },
+  })
 })

@@ -1,10 +1,10 @@
-import type { Position } from '@windrose/dns'
+import { type Position, printName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { type Draft, section, valueKey, type YamlValue } from '../draft.ts'
 import type { PlannedEndpoint } from '../plan.ts'
 import { addProbe } from '../probe.ts'
 import type { SourceValue } from '../source-value.ts'
-import { fixedAnswer, type HealthChecks, type Owners } from './record-sets.ts'
+import { fixedAnswer, type HealthChecks, type Owners, type RecordSet } from './record-sets.ts'
 
 export interface CheckedSet {
   readonly id: string
@@ -41,6 +41,21 @@ export function rulesOf(source: Source, { id, position, targets }: CheckedSet): 
     draft.change(position, `${what}; windrose probes what it answers with: ${own}`, hint)
   }
   return ruleOf(source, id, [])
+}
+
+/**
+ * A rule in place of `EvaluateTargetHealth`. A load balancer without healthy targets answers 503, but still redirects HTTP to HTTPS. So a
+ * redirect that the probe cannot follow does not pass over HTTP.
+ */
+export function guessTargetHealth(draft: Draft, { owner, position }: RecordSet): YamlValue {
+  const name = printName(owner).slice(0, -1)
+  const common = { host: name.includes('*') ? undefined : name, interval: 10, timeout: 6, rise: 3, fall: 3 }
+  const probes = [
+    { type: 'https', tls: section({ verify: 'off' }), status: '200-499' },
+    { type: 'http', redirects: 3, status: ['200-299', '400-499'] },
+  ]
+  const origin = { position, above: ['A guess: Route 53 evaluated the health of the target itself'] }
+  return section({ any: probes.map((probe) => addProbe(draft, { ...common, ...probe }, origin)) })
 }
 
 /** The addresses and names that a health check and its children probe. */

@@ -4,7 +4,7 @@ import type { Draft, YamlValue } from '../draft.ts'
 import { entryName, freeName, readTarget } from '../names.ts'
 import type { Area, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { endpointsOf, outsideAlias, planWithAliases, type ServedAs } from './aliases.ts'
-import { rulesOf } from './health-checks.ts'
+import { guessTargetHealth, rulesOf } from './health-checks.ts'
 import { type HealthChecks, type Owners, type RecordSet, readRoute53Name } from './record-sets.ts'
 import { REGIONS } from './regions.ts'
 
@@ -193,8 +193,9 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
     const outside = outsideAlias({ draft, position, name: title(set) }, target, as)
     const isEvaluated = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
     if (isEvaluated && id === undefined) {
-      const what = `Route 53 knows whether ${printName(target)} is healthy, and windrose does not`
-      draft.change(position, `${title(set)}: ${what}`, 'add a check to the endpoint, or it always serves')
+      const what = `Route 53 knew the health of ${printName(target)}, so the import has guessed a check: "/" over HTTPS or HTTP, with a status below 500`
+      draft.change(position, `${title(set)}: ${what}`, 'correct the check if the target serves another port or path')
+      return withChecks(outside, [guessTargetHealth(draft, set)])
     }
     return checked(outside)
   }

@@ -228,8 +228,14 @@ describe('health checks', () => {
     host: www.example.com
     expect: { status: 200-399, body: fine, body_limit: 5120 }
     tls: { verify: off }
+    interval: 10s
     timeout: 8s
     rise: 3
+    fall: 3
+    down_after: off
+    fast_interval: off
+    keep_connection: off
+    when_unreliable: note
 `)
     expect(services).toMatchObject({ h: { checks: ['https'] } })
   })
@@ -381,7 +387,7 @@ test.each<[string, readonly Keys[], string]>([
       set('f.', 'A', '->lb.example.net', { SetIdentifier: 'a', Failover: 'PRIMARY' }),
       set('f.', 'A', '192.0.2.2', { SetIdentifier: 'b', Failover: 'SECONDARY' }),
     ],
-    'changed: f.example.com A, a: Route 53 knows whether lb.example.net. is healthy, and windrose does not',
+    'changed: f.example.com A, a: Route 53 knew the health of lb.example.net., so the import has guessed a check: "/" over HTTPS or HTTP, with a status below 500',
   ],
   [
     'an alias in a circle',
