@@ -25,6 +25,8 @@ export function readTable(compilation: Compilation, name: string): NetworkRow[] 
   const areSites = siteTest(compilation)
   const rows = readNetworkTable(octets, areSites)
   if (rows === undefined && !TABLE_NAME.test(name)) return undefined
+  // A table that is too large is refused before it is decoded.
+  if (rows !== undefined && 'problem' in rows) return rows
   const found = findUnreadable(decodeText(octets), (text) => withoutTableComments(text, areSites) ?? text)
   if (found !== undefined)
     return { line: found.line, problem: `${found.message} in column ${found.column}: ${found.hint}` }
