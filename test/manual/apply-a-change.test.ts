@@ -11,7 +11,7 @@ testHowTo('apply-a-change', async (lab, page) => {
 
   await page.upTo('fleet sync')
   await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('local configuration')
-  expect(await page.through('config show')).toContain('/usr/bin/test')
+  expect(await page.through('config show')).toMatch(/- test\s+- -d\s+- \/srv/)
 
   await page.upTo('api()')
   await lab.untilAnswered(LONDON, '192.0.2.12')
