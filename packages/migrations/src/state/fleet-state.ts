@@ -8,7 +8,11 @@ export function upgradeFleetState(state: Readonly<Fields>): Fields {
   return {
     ...state,
     pools: state['pools'] ?? poolsOfVerdicts(fieldsIn(state['verdicts'])['']),
-    unreliable: { ...unreliable, moves: unreliable['moves'] ?? movesOfEpisodes(unreliable['pools'], machines) },
+    unreliable: {
+      pools: {},
+      ...unreliable,
+      moves: unreliable['moves'] ?? movesOfEpisodes(unreliable['pools'], machines),
+    },
     overrides: upgradeAlertDrains(state['overrides']),
   }
 }
