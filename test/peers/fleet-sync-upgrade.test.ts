@@ -73,8 +73,10 @@ describeAsRoot('on the folder and the machines of the last release, "fleet sync"
       .run(`{ perl -MFcntl -e 'open $f, ">", "/var/lib/dpkg/lock-frontend"; fcntl $f, F_SETLK, $l = pack("s x62", F_WRLCK) or die;
       sleep 1 until \`pgrep -f "^apt-get install --yes"\`; sleep 3' & } 2> /dev/null`)
     const { steps } = await syncWithKills(lab, '--package new.deb')
-    expect([steps.flatMap((step) => /^(.*): Replace/.exec(step)?.[1] ?? []), await versions()]).toEqual([
-      MACHINES,
+    // An installation that has begun before a kill ends by itself, and then no run reports it.
+    const replaced = steps.flatMap((step) => /^(.*): Replace/.exec(step)?.[1] ?? [])
+    expect([replaced, await versions()]).toEqual([
+      MACHINES.filter((name, i) => i === 0 || replaced.includes(name)),
       ['2', '2', '2'],
     ])
     await lab.untilShown('operator', 'windrose status --all', new RegExp(`^(?!.*${LAST_RELEASE}).*all healthy`, 's'))

@@ -337,7 +337,8 @@ test.each([
 test('behind NAT, each server uses its private address for itself alone, and its files tell both addresses', async () => {
   await init('fra=192.0.2.53/10.0.1.5,fra=2001:db8::53,iad=198.51.100.53')
   expect((await fleet('add', '--server', 'sin=203.0.113.53/10.0.3.5', '--store')).output).not.toMatch(
-    /10\.0\.|NAT|login/,
+    // A random key may have these letters too.
+    /10\.0\.|\sNAT\b|\slogin/,
   )
   const addressesIn = (path) => [...new Set(read(path).match(/\b(?!127)\d+(\.\d+){3}/g))].sort()
   expect(addressesIn('ns1/windrose/windrose.yaml')).toEqual(['10.0.1.5', '198.51.100.53', '203.0.113.53'])
