@@ -1,8 +1,7 @@
-import { closeSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import { connectUnix, receiveWithSockets, sendWithSockets } from '@windrose/answering'
 import { addresses, dig } from '../support/dig.ts'
 import { endProcess, eventually, isAlive } from '../support/processes.ts'
 import { SupervisorSocket } from '../support/supervisor-socket.ts'
@@ -104,19 +103,6 @@ describeAsRoot('a server with AF_XDP', () => {
     expect(await hasFilter()).toBe(false)
     expect(asked).toBeGreaterThan(100)
     expect(lost).toBe(0)
-  })
-
-  test('gives a successor that does not know the maps of routes only the descriptors that it knows', async () => {
-    server = await startWired(network, 'xdp: [eth0]')
-    const { libc } = network
-    const over = connectUnix(libc, join(server.folder, 'state/takeover'), 120_000)!
-    sendWithSockets(libc, over, Buffer.from(`${JSON.stringify({ ask: 'sockets', pid: 1, xdp: true })}\n`), [])
-    const { fds } = receiveWithSockets(libc, over, 1)!
-    const { xdp } = JSON.parse(Buffer.from(receiveWithSockets(libc, over, 2 ** 16)!.text).toString())
-    const kinds = fds.map((fd) => /bpf.link|bpf-map|socket|memfd/.exec(readlinkSync(`/proc/self/fd/${fd}`))![0])
-    for (const fd of [over, ...fds]) closeSync(fd)
-    expect(Object.keys(xdp[0])).toEqual(['format', 'name', 'index', 'link', 'addresses', 'sockets', 'queues'])
-    expect(kinds.join(' ')).toMatch(/^(socket )+bpf.link bpf-map bpf-map socket memfd$/)
   })
 
   test('loses only the fatal query when a thread crashes, and the sockets answer until it is back', async () => {

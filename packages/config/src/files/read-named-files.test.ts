@@ -65,5 +65,5 @@ test("a server's own files are not held to the limit", async () => {
 test('only a line feed begins a line that counts, so a run of other separators is read once', async () => {
   const s = `# ${'\u2028x'.repeat(600_000)}${'\u2028'.repeat(500_000)}\n`
   const file = write({ 'windrose.yaml': zones(3, () => 'records: z, steer_file: s'), z: ZONE_FILE, s })
-  expect(Object.keys(await packRevision(file))).toEqual(['files'])
+  expect(Object.keys(await packRevision(file))).toEqual(['files', 'filesFormat'])
 })

@@ -30,7 +30,7 @@ export class ProbingFleet {
   }
 
   /** Its name is its vantage. `read` changes each target before the agent probes it. Returns what stops it. */
-  startAgent(name: string, read: (target: ProbeTarget) => ProbeTarget = (target) => target): () => Promise<void> {
+  startAgent(name: string): () => Promise<void> {
     const agent = startAgent({
       host: {
         clock: this.clock,
@@ -41,13 +41,7 @@ export class ProbingFleet {
       stores: [new MemoryStore(this.#memory, 'store')],
       keys: {},
       control: [],
-      startProber: (_, onStateChange) => {
-        const prober = this.#startProber(name, onStateChange)
-        const { setTargets, changeTargets } = prober
-        prober.setTargets = (targets, control) => setTargets(targets.map(read), control)
-        prober.changeTargets = (added, gone) => changeTargets(added.map(read), gone)
-        return prober
-      },
+      startProber: (_, onStateChange) => this.#startProber(name, onStateChange),
       scanCertificates: async () => ({ ends: this.agentCertificates, unreadable: [] }),
       saved: {},
       save: async () => undefined,

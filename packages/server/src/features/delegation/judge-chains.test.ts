@@ -178,7 +178,7 @@ test.each([
 })
 
 test('keys that a reload was refused for are not served by a renewal or a learnt map either', async () => {
-  await post('reload', { reason: 'an earlier release took any field' })
+  await post('reload')
   writeKeys(OTHER)
   expect(refusal(await post('reload'))).toMatch(NEEDS_OPTION)
   await server.zoneRenewer.renewZones()

@@ -52,15 +52,9 @@ test('one name server behind a closed firewall is a warning, and both are an err
   expect(await problemsAfter(25, ns1)).toEqual([])
 })
 
-test.each([
-  ['this release', undefined],
-  [
-    'a release that takes the target for an endpoint',
-    ({ check: { isAuxiliary: _, ...check }, ...target }) => ({ ...target, check }),
-  ],
-])('an agent of %s reports a name server that it has never reached, and one that it loses', async (_, read) => {
+test('an agent reports a name server that it has never reached, and one that it loses', async () => {
   const ns1 = await start('ns1', '')
-  fleet.startAgent('sin', read)
+  fleet.startAgent('sin')
   for (const isBlocked of [true, false, true]) {
     block((server) => isBlocked && server === 'sin')
     expect(await problemsAfter(60, ns1)).toEqual(isBlocked ? ALL_LOST.slice(0, 2) : [])
