@@ -103,7 +103,7 @@ test('the sent texts are planned, not another file at the same path', async () =
 
 test('a revision is planned with the machine settings of a server that takes revisions', async () => {
   server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 20s').replace('state_dir: state', 'state_dir: elsewhere'))
-  const revision = await packRevision(server.configFile)
+  const revision = { files: (await packRevision(server.configFile)).files }
   expect((await asReader({ revision })).statusCode).toBe(422)
   server.writeConfig(`${CONFIG}\nrevisions: on\n`)
   await server.reloader.reload('api')
