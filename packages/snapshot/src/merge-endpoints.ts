@@ -1,4 +1,4 @@
-import type { Configuration } from '@windrose/config'
+import { type Configuration, withImpliedSettings } from '@windrose/config'
 import type { ProbeTarget } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
@@ -136,21 +136,22 @@ function renewServices(
   }
   const rows = new Set(changed)
   /** The service with its present endpoints, including those of nested services. */
-  const renew = (service: Service): Service => ({
-    ...service,
-    pools: service.pools.map((pool) => {
-      if (pool.nested !== undefined) {
-        return { ...pool, nested: { ...pool.nested, service: renew(pool.nested.service) } }
-      }
-      const present = pool.endpoints
-        .filter(({ index }) => index < configured)
-        .map(({ index }) => endpoints[index]!.endpoint)
-      const kept = pool.endpoints.filter(({ index }) => index >= configured && !rows.has(index))
-      // Rows depend on the order in which endpoints came. All servers must have the same pools.
-      const added = [...kept, ...(joined.get(poolOf(service.index, pool.site)) ?? [])].sort(byId)
-      return { ...pool, endpoints: [...present, ...added] }
-    }),
-  })
+  const renew = (service: Service): Service =>
+    withImpliedSettings({
+      ...service,
+      pools: service.pools.map((pool) => {
+        if (pool.nested !== undefined) {
+          return { ...pool, nested: { ...pool.nested, service: renew(pool.nested.service) } }
+        }
+        const present = pool.endpoints
+          .filter(({ index }) => index < configured)
+          .map(({ index }) => endpoints[index]!.endpoint)
+        const kept = pool.endpoints.filter(({ index }) => index >= configured && !rows.has(index))
+        // Rows depend on the order in which endpoints came. All servers must have the same pools.
+        const added = [...kept, ...(joined.get(poolOf(service.index, pool.site)) ?? [])].sort(byId)
+        return { ...pool, endpoints: [...present, ...added] }
+      }),
+    })
   const services = [...before.services]
   for (const index of touched) services[index] = renew(before.services[index]!)
   return services

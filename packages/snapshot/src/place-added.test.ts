@@ -31,3 +31,16 @@ services: { web: { policy: all, checks: [${check}], pools: { ams: [{ alias: grou
     })
   },
 )
+
+test('the weights of a source split the clients, for as long as it lists them', async () => {
+  const { configuration } = await readWritten(`sites: { ams: { country: NL }, iad: { country: US } }
+services: { web: { policy: nearest, pools: { ams: [192.0.2.1], iad: [198.51.100.1] } } }
+`)
+  let last: ReturnType<typeof mergeEndpoints> | undefined
+  const formWith = (...added) => {
+    const listed = added.map((one) => ({ service: 'web', site: 'ams', source: 'api', ...one }))
+    last = mergeEndpoints(configuration, listed, new Map(), last)
+    return last.configuration.services[0].answers
+  }
+  expect([formWith({ address: '192.0.2.2', weight: 99 }), formWith({ address: '192.0.2.2' })]).toEqual([1, Infinity])
+})

@@ -118,6 +118,8 @@ export interface Service {
   readonly minAnswers: number
   /** What to answer if the chosen site lacks the family of the question: the next site that has it, or no address. */
   readonly missingFamily: 'next_site' | 'same_site'
+  /** The fields that the file leaves open, and that follow from the endpoints. Steering reads only their present values. */
+  readonly implied?: { readonly answers: boolean; readonly missingFamily: boolean }
   /** A pool whose share of up weight is below this is passed over while another has enough: 0 to 1, 0.5 by default. */
   readonly panic: number
   readonly onAllDown: OnAllDown

@@ -114,7 +114,7 @@ const serviceSchema = z.strictObject({
     .union([integerBetween(1, 64), z.literal('all')], { error: 'expected a number of answers\n1 to 64, or all' })
     .optional()
     .describe(
-      'How many addresses an answer contains. `all` means as many addresses as fit into the response. If you write a number that is too large for a UDP response, resolvers ask again over TCP. Default: if the policy contains the step `weighted`, `consistent` or `round_robin`, the value of `min_answers`. Otherwise `all`.',
+      'How many addresses an answer contains. `all` means as many addresses as fit into the response. If you write a number that is too large for a UDP response, resolvers ask again over TCP. Default: if the policy contains the step `weighted`, `consistent` or `round_robin`, the value of `min_answers`. Otherwise `all`, but `1` if an answer would have endpoints with different weights and `min_answers` is not set.',
     ),
   min_answers: integerBetween(1, 64)
     .prefault(1)
@@ -131,7 +131,7 @@ const serviceSchema = z.strictObject({
     .enum(['next_site', 'same_site'])
     .prefault('same_site')
     .describe(
-      'What clients get if their site has only IPv4 endpoints, or only IPv6 endpoints. With `same_site`, a client gets the same site for AAAA as for A. If that site has no IPv6 endpoint, the AAAA answer is empty. With `next_site`, windrose chooses the site separately for A and for AAAA, so the two sites can differ. See docs/decisions/one-site-for-both-families.md.',
+      'What clients get if their site has only IPv4 endpoints, or only IPv6 endpoints. With `same_site`, a client gets the same site for AAAA as for A. If that site has no IPv6 endpoint, the AAAA answer is empty. With `next_site`, windrose chooses the site separately for A and for AAAA, so the two sites can differ. It always does that if no site has both families. See docs/decisions/one-site-for-both-families.md.',
     ),
   ttl: z
     .union(

@@ -155,7 +155,7 @@ function refuseUseless(
   }
 }
 
-function isDraw(kind: Step['kind']): kind is DrawKind {
+export function isDraw(kind: Step['kind']): kind is DrawKind {
   return kind === 'weighted' || kind === 'consistent' || kind === 'round_robin' || kind === 'all'
 }
 

@@ -10,7 +10,7 @@ import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
 import { steeredServices } from '../zones/compile-steer-file.ts'
 import type { NamedArea } from './compile-geo-step.ts'
-import { type CompiledPolicy, compilePolicy } from './compile-policy.ts'
+import { type CompiledPolicy, compilePolicy, isDraw } from './compile-policy.ts'
 import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
 import { type DraftService, findService } from './draft-service.ts'
 import { groupSites } from './group-sites.ts'
@@ -94,6 +94,13 @@ export function compileServices(
         answers,
         minAnswers: service.min_answers,
         missingFamily: service.missing_family,
+        implied: {
+          answers:
+            service.answers === undefined &&
+            service.min_answers === 1 &&
+            !allSteps(policy.steps).some(({ kind }) => isDraw(kind)),
+          missingFamily: service.missing_family === 'same_site',
+        },
         panic: service.panic,
         onAllDown: isWord ? whenDown : 'serve_all',
         ...(isWord ? {} : { lastResort: whenDown }),

@@ -6,6 +6,7 @@ import { didYouMean } from '../problems/did-you-mean.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import type { DraftPool } from './compile-pools.ts'
 import { type DraftService, findService, noService } from './draft-service.ts'
+import { withImpliedSettings } from './implied-settings.ts'
 
 /**
  * Puts services into the pools that refer to them. A nested service is a copy: it uses the client class of the outermost service,
@@ -51,7 +52,7 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
       }
       return [{ ...pool, nested: { service: nest(child, [...chain, service], numbering), weight } }]
     })
-    return { ...rest, steps, pools }
+    return withImpliedSettings({ ...rest, steps, pools })
   }
   // A service for a single pool is named after its reference: `web/fra`.
   return drafts.map((draft) => nest(draft, [draft.name.includes('/') ? '' : draft.name], { next: 0, nested: 0 }))

@@ -54,11 +54,11 @@ test('the warning that the geo data cannot tell two sites apart ends with a tole
   expect(await listProblems(filesOf(SHARING, near))).toBe('')
 })
 
-test('weights that only order the addresses of neighbours get a warning', async () => {
-  expect(await listProblems(filesOf(SHARING, { weight: 3 }))).toContain(
+test('weights split the clients of neighbours, unless the policy asks for all addresses', async () => {
+  expect(await listProblems(filesOf(`[${SHARING}, all]`, { weight: 3 }))).toContain(
     'the weights at fra2, fra1 only order an answer',
   )
-  expect(await listProblems(filesOf(`[${SHARING}, weighted]`, { weight: 3 }))).toBe('')
+  expect(await listProblems(filesOf(SHARING, { weight: 3 }))).toBe('')
 })
 
 test('a tolerance joins the sites within it, also through a site between them', async () => {

@@ -1,6 +1,7 @@
-import { allSteps, type Family, type Pool, type Service } from '@windrose/steering'
+import { allSteps, type Pool, type Service } from '@windrose/steering'
 import { printPlainCount } from '@windrose/text'
 import { type Compilation, reportAtKey } from '../compilation.ts'
+import { hasFamily } from '../services/implied-settings.ts'
 import { valueAt } from '../yaml/source-document.ts'
 
 /** Warns if some sites of a service have only one address family while others have both: a client goes to one site for both. */
@@ -31,12 +32,6 @@ export function warnOfMissingFamilies(compilation: Compilation, services: readon
 
 function listSites(pools: readonly Pool[]): string {
   return pools.map(({ siteName }) => siteName).join(', ')
-}
-
-/** Whether a pool, or the service nested in it, can ever answer a family. */
-function hasFamily({ endpoints, nested }: Pool, family: Family): boolean {
-  if (nested !== undefined) return nested.weight > 0 && nested.service.pools.some((pool) => hasFamily(pool, family))
-  return endpoints.some(({ kind, weight }) => weight > 0 && (kind === family || kind === 'name'))
 }
 
 function hasIpv6Address({ endpoints, nested }: Pool): boolean {

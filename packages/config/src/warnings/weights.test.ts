@@ -3,7 +3,6 @@ import { listProblems, ZONE_FILE } from '../testing/written-configuration.ts'
 const CANARY = 'fra: [{ address: 192.0.2.1, weight: 95 }, { address: 192.0.2.2, weight: 5 }], iad: [192.0.2.3]'
 const BY_SITE = 'fra: [{ address: 192.0.2.1, weight: 9 }], iad: [192.0.2.3]'
 const MANY = 'fra: [{ address: 192.0.2.1, weight: 2 }, 192.0.2.2, 192.0.2.4, 192.0.2.5], iad: [192.0.2.3]'
-const END = 'end the policy with weighted'
 
 function warningsOf(keys, pools) {
   return listProblems({
@@ -16,14 +15,10 @@ zones: { example.org: { records: org.zone, steer: { www: web } } }
 }
 
 test.each([
-  ['policy: nearest', CANARY, END],
-  ['policy: failover', CANARY, END],
   ['policy: all', CANARY, 'write weighted in place of all'],
   ['policy: [nearest, weighted], answers: 2', CANARY, 'write answers: 1'],
   ['policy: [nearest, consistent], min_answers: 2', CANARY, 'remove min_answers'],
-  ['policy: { failover: [[fra, iad]] }', BY_SITE, END],
-  ['policy: { failover: [[fra, iad]] }, distinct_by: site', BY_SITE, END],
-  ['policy: { geo: { areas: { "country:DE": [fra], default: [] } } }', BY_SITE, END],
+  ['policy: { failover: [[fra, iad]] }, answers: all', BY_SITE, 'write answers: 1'],
   ['policy: nearest, answers: 3', MANY, 'write answers: 1'],
 ])('weights that only order an answer are a warning with %s and %s', async (keys, pools, advice) => {
   expect(await warningsOf(keys, pools)).toMatch(
@@ -32,6 +27,7 @@ test.each([
 })
 
 test.each([
+  ['policy: nearest', CANARY],
   ['policy: [nearest, weighted]', CANARY],
   ['policy: [nearest, consistent]', CANARY],
   ['policy: [nearest, round_robin], answers: 2', CANARY],

@@ -176,9 +176,10 @@ const canary = (percent, policy = '[nearest, weighted]') =>
 
 test.each([
   ['a new canary', BASE, canary(5), [0, 0.05]],
+  ['a new canary without a last step', BASE, canary(5, 'nearest'), [0, 0.05]],
   ['a larger canary', canary(25), canary(100), [0.25, 1]],
-  ['a canary whose weight only orders the answer', BASE, canary(5, 'nearest'), [0, 0.5]],
-  ['a policy that makes weights hold', canary(5, 'nearest'), canary(5), [0.5, 0.05]],
+  ['a canary whose weight only orders the answer', BASE, canary(5, '[nearest, all]'), [0, 0.5]],
+  ['a policy that makes weights hold', canary(5, '[nearest, all]'), canary(5), [0.5, 0.05]],
 ])(
   'a plan shows the clients that %s moves within a site, apart from moves between sites',
   async (_, was, is, [before, after]) => {
@@ -198,7 +199,7 @@ test('a shift that only one area has is not said to be for all', async () => {
 })
 
 test.each([
-  ['weights that only order an answer', canary(5, 'nearest'), canary(25, 'nearest')],
+  ['weights that only order an answer', canary(5, '[nearest, all]'), canary(25, '[nearest, all]')],
   ['the loss of a whole site', BASE, WITHOUT_FRA],
 ])('a change of %s moves nobody within a site', async (_, was, is) => {
   expect((await planOf(is, {}, undefined, was)).shifts).toEqual([])
@@ -227,7 +228,7 @@ test('a plan of files without their keys keeps the zone, and finds that it is no
 })
 
 test('a plan of files has the warning of weights, but no line of the file', async () => {
-  const { warnings } = await planFromFile(write('old.yaml', BASE), write('new.yaml', canary(5, 'nearest')))
+  const { warnings } = await planFromFile(write('old.yaml', BASE), write('new.yaml', canary(5, '[nearest, all]')))
   expect(JSON.stringify(warnings)).toContain('only order an answer')
   expect(new Set(warnings.map(({ sourceLine }) => sourceLine))).toEqual(new Set(['']))
 })

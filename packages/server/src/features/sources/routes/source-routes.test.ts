@@ -317,12 +317,15 @@ test('an endpoint without a check counts as unchecked also while its source call
   expect((await api.get('/api/v1/setup')).json().unchecked).toEqual(['plain', 'bare'])
 })
 
-test('a weight that only orders an answer is a warning', async () => {
+test('a weight is a warning only in a service that asks for all addresses', async () => {
   const put = async (weight) => {
     const headers = { host: 'localhost', authorization: `Bearer ${TOKEN}`, 'content-type': 'application/json' }
     const path = '/api/v1/services/plain/pools/fra/endpoints/192.0.2.77'
     return (await api.call('PUT', path, headers, JSON.stringify({ weight }))).json().warnings
   }
+  expect(await put(19)).toEqual([])
+  server.writeConfig(CONFIG.replace('{ failover: [fra, sin] }', '$&, all'))
+  await server.reloader.reload('api')
   expect(await put(1)).toEqual([])
   expect(await put(19)).toEqual([expect.stringMatching(/^plain: the weights at fra only order .* weighted/)])
 })
