@@ -16,7 +16,7 @@ test('the true share follows caches, weights and shuffled answers, and ignores a
   const [cached, weighted, shuffled, misjudged] = [
     { ...withStandby(DEAD), ttlSeconds: 100 },
     { ...withStandby({ ...DEAD, override: 'up', weight: 3 }), policy: ['weighted'] },
-    withStandby({ ...erring(0.2), override: 'up', weight: 9 }, {}),
+    { ...withStandby({ ...erring(0.2), override: 'up', weight: 9 }, {}), policy: ['failover', 'all'] },
     withStandby({ failure: { effect: 'errors', share: 1, from: 'ams' } }),
   ].map((scene) => observe(history, scene).users)
   expect((await play(history)).breach).toBeUndefined()
