@@ -115,7 +115,9 @@ function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name,
   // Other programs evaluate each family separately, even if a site has both.
   if (new Set(families).size === 1) return sites.size > 1 && families[0] === 'ipv4 ipv6'
   if (keepsSite !== true) return true
-  const what = 'where a site has no IPv4 address, its clients get that of the next site'
+  // windrose decides each family alone if no site has both.
+  const lacking = families.includes('ipv4 ipv6') ? 'IPv4 address' : 'address of a family'
+  const what = `where a site has no ${lacking}, its clients get that of the next site`
   if (families.includes('ipv6') && origin.position !== undefined) draft.change(origin.position, `${name}: ${what}`)
   return false
 }
