@@ -1,4 +1,4 @@
-import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
+import { CHECK_DEFAULTS, checkTimeMs, makeProbeTarget, TargetState } from '@windrose/health'
 import { realClock } from '@windrose/system'
 import { startProber } from '../prober.ts'
 import { Doubts } from './doubts.ts'
@@ -66,6 +66,20 @@ describe('a check with down_after', () => {
     await pass(60_000)
     expect(world.starts).toHaveLength(24)
     expect(world.prober.takeDoubts()).toEqual([])
+  })
+
+  test.each([
+    ['fails', () => ({ outcome: 'failure', afterMs: 2000 }), TargetState.down],
+    ['fails now and then', (_, count) => ({ outcome: count % 3 ? 'success' : 'failure', afterMs: 2000 }), undefined],
+  ])('never starts a slow command that %s while it still runs', async (_, origin, state) => {
+    const world = await watch(1, { type: 'command', whenUnreliable: 'avoid' })
+    await world.change((address) => origin(address, world.starts.length))
+    const [{ check }] = world.targets
+    if (state !== undefined) expect(await world.msUntil(state)).toBeLessThan(checkTimeMs(check)[0])
+    await pass(60_000)
+    const gapsMs = world.starts.slice(1).map(({ at }, i) => at - world.starts[i].at)
+    expect(gapsMs.length).toBeGreaterThan(12)
+    expect(Math.min(...gapsMs)).toBeGreaterThanOrEqual(2000)
   })
 
   test('finds silence in little more than one timeout, and tells the other places once', async () => {

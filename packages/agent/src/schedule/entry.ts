@@ -24,6 +24,8 @@ export interface Entry {
   /** The number of its running probes, and what ends them all. */
   running: number
   abort: ProbeAbort | undefined
+  /** Of a command: the end of its last run, while one runs or waits. */
+  lastRun: Promise<unknown> | undefined
   /** The slot of its last counted probe. Undefined if that has proved nothing, so that the next probe counts. */
   countedSlot: number | undefined
   /** So many of its next scheduled probes leave a kept connection, because a quick sample has failed on a new one. */
@@ -49,6 +51,15 @@ export interface Entry {
   firstSlotAt: number
   /** The slot that the timer is set for. Before the first probe, the slot before that of the second. */
   slot: number
+}
+
+/** A program may take a lock, or much memory, so it never runs twice at once for one target. */
+export async function runAlone<Result>(entry: Entry, run: () => Promise<Result>): Promise<Result> {
+  const own = entry.lastRun?.then(run) ?? run()
+  entry.lastRun = own
+  const result = await own
+  if (entry.lastRun === own) entry.lastRun = undefined
+  return result
 }
 
 /** The slot of a probe that begins at `time`. Timers may be a little early. */

@@ -121,8 +121,8 @@ export class ProbeRunner {
   enqueueExtra(entry: Entry, mustConnect: boolean): boolean {
     const { id, check } = entry.target
     const reason = this.refuse(entry, true)
-    if (reason === 'too_many_running' || (reason !== undefined && this.#sharedLimitOf(check) === undefined))
-      return false
+    const isLimited = reason !== 'too_many_running' && reason !== 'still_running'
+    if (reason !== undefined && !(isLimited && this.#sharedLimitOf(check) !== undefined)) return false
     if (mustConnect) this.#connections.close(id)
     this.#awaitTurn(entry, 'withdrawExtra', 'urgent', () => {
       if (this.refuse(entry, true) === undefined) this.start(entry, true)
@@ -180,7 +180,9 @@ export class ProbeRunner {
   }
 
   /** Why a probe may not start now; undefined if it may. */
-  refuse({ target: { check, owner } }: Entry, isExtra: boolean): SkipReason | undefined {
+  refuse({ target: { check, owner }, lastRun }: Entry, isExtra: boolean): SkipReason | undefined {
+    // A probe of the schedule waits for the command instead, or extra ones could take all its turns.
+    if (isExtra && lastRun !== undefined) return 'still_running'
     const { descriptors = 0, maxRunning = Math.max(RUNNING_MIN, descriptors - this.#connections.size) } = this.#options
     const own = this.#running.of(owner)
     const left = maxRunning - (this.#running.total - own)

@@ -1,9 +1,9 @@
-import { COMPARISON, type ProbeTarget, SUSPICION } from '@windrose/health'
+import { COMPARISON, type ProbeResult, type ProbeTarget, SUSPICION } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
 import { ProbeAbort } from '../probes/probe-signal.ts'
 import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
-import { type Entry, slotFrom } from './entry.ts'
+import { type Entry, runAlone, slotFrom } from './entry.ts'
 import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
 import { type QuickOptions, QuickSamples } from './quick-samples.ts'
 import { type Behind, RealIntervals } from './real-intervals.ts'
@@ -58,7 +58,8 @@ export class Scheduler {
       onSuspicion: (id) => options.onDoubt(`${SUSPICION}${id}`),
     })
     const probe: RunnerOptions['probe'] = async (target, signal, hooks, pace) => {
-      const result = await options.probe(target, signal, hooks, pace)
+      const run = (): Promise<ProbeResult> => options.probe(target, signal, hooks, pace)
+      const result = await (target.check.type === 'command' ? runAlone(this.#entries.get(target.id)!, run) : run())
       const entry = this.#entries.get(target.id)
       return entry === undefined ? result : this.#quick.review(entry, result)
     }
@@ -154,6 +155,7 @@ export class Scheduler {
       routineAt: undefined,
       running: 0,
       abort: undefined,
+      lastRun: undefined,
       countedSlot: undefined,
       newConnections: 0,
       reached: 'nothing',

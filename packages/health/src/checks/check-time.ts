@@ -29,7 +29,9 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
     // The silence of a kept connection is no failure.
     return [failingMs, failingMs + intervalMs * (1 + jitter + Number(check.keepConnectionMs !== undefined))]
   }
-  const followedMs = (fall - 1) * FOLLOW_UP_MS + timeoutMs
+  // The runs of a command do not overlap, and the next one may begin a quarter of `down_after` late.
+  const stepMs = check.type === 'command' ? timeoutMs + Math.max(FOLLOW_UP_MS, downAfterMs / 4) : FOLLOW_UP_MS
+  const followedMs = (fall - 1) * stepMs + timeoutMs
   // The verdict comes with a result, and follow-ups are a quarter of `down_after` apart.
   const lateMs = 2 * OVERDUE_MIN_MS + (followedMs < downAfterMs ? Math.min(downAfterMs / 4, intervalMs) : 0)
   const failingMs = Math.max(followedMs, downAfterMs)
