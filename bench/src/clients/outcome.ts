@@ -24,7 +24,5 @@ export interface Outcome {
 
 export interface Played {
   readonly outcomes: readonly Outcome[]
-  /** The value that `init` writes. */
-  readonly linger: string
   readonly busyShare: number
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -42,7 +41,7 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
     .map((scene, i) => makeTrial(scene, i, { folder, certificates, hasHttp2, nameServer: `127.0.0.1:${port}` }))
   const sites = trials.flatMap(({ fra, iad }) => [fra, iad])
   const clients = new ClientPrograms(join(folder, 'clients'), certificates.authority)
-  const { yaml, linger } = configure(join(folder, 'init'), trials)
+  const yaml = configure(join(folder, 'init'), trials)
   const running: { readonly stop: () => Promise<void> }[] = [clients, ...sites]
   await nft(
     'table ip clients { set silent { type ipv4_addr; }; chain input { type filter hook input priority 0; ip daddr @silent drop; ip saddr @silent drop; }; }',
@@ -74,7 +73,7 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
     }
     const outcomes = await Promise.all(trials.map(play))
     const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
-    return { outcomes, linger, busyShare }
+    return { outcomes, busyShare }
   } finally {
     for (const one of running) await one.stop()
     await nft('delete table ip clients')
@@ -122,18 +121,16 @@ function makeTrial(scene: Scene, index: number, { folder, nameServer, ...stage }
   return { scene, name, url: `https://${host}:${PORT}/`, fra: fra!, iad: iad! }
 }
 
-/** Each service has the check and the `linger` that `init` writes. */
-function configure(folder: string, trials: readonly Trial[]): { readonly yaml: string; readonly linger: string } {
+/** Each service has the check that `init` writes. */
+function configure(folder: string, trials: readonly Trial[]): string {
   const check = checkOfInit(folder, `https://${ZONE}:${PORT}/healthz`).replace(/ }$/, ', tls: { verify: "off" } }')
-  const linger = /^ +linger: (\w+)$/m.exec(readFileSync(join(folder, 'windrose.yaml'), 'utf8'))![1]!
   const checks = trials.map(({ name }) => `  ${name}: ${check.replace(ZONE, `${name}.${ZONE}`)}`)
   const services = trials.map(({ name, scene, fra, iad }) => {
     const pools = { fra: [fra.address], iad: [iad.address] }
-    return [name, { policy: 'failover', checks: [name], linger, min_answers: scene.minAnswers, pools }]
+    return [name, { policy: 'failover', checks: [name], min_answers: scene.minAnswers, pools }]
   })
-  const yaml = `sites: { fra: {}, iad: {} }
+  return `sites: { fra: {}, iad: {} }
 checks:\n${checks.join('\n')}
 services: ${JSON.stringify(Object.fromEntries(services))}
 zones: { ${ZONE}: { records: zone, steer: { ${trials.map(({ name }) => `${name}: ${name}`).join(', ')} } } }\n`
-  return { yaml, linger }
 }

@@ -22,7 +22,7 @@ function report(siteAt = () => 'fra', busyShare = 0.5, at = 0) {
       requests: requests.filter(({ site }) => site !== 'absent'),
     }))
   })
-  return reportScenes([{ outcomes, linger: '70s', busyShare }], 'versions')
+  return reportScenes([{ outcomes, busyShare }], 'versions')
 }
 
 const only = (title, client, result) => (scene, one, second) =>

@@ -26,7 +26,7 @@ export function reportScenes(played: readonly Played[], versions: string): Secti
     title: 'Seconds lost',
     text: `Each cell has the seconds with HTTP/2 and with HTTP/1.1 at the proxy. "all" means that the client still failed after ${WATCH_S} s.
 Without a recipe, the proxy is nginx. A deploy takes the application away for ${INSTALL_S} s, and has no \`linger\` unless it is the how-to's.
-\`linger\` is ${played[0]!.linger}, as \`init\` writes it.
+Where there is a \`linger\`, it is the default.
 When the application died behind a recipe, the clients lost ${mean(lost).toFixed(1)} s on average, and ${Math.round(Math.max(...lost))} s at most.
 With \`min_answers: 2\`, ${Math.round(100 * mean(before.map(({ site }) => Number(site === 'iad'))))} % of the requests went to the second site before any fault.
 The programs were ${versions}. The machine was ${Math.round(100 * busyShare)} % busy.`,

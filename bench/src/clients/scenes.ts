@@ -4,7 +4,7 @@ import { RECIPES, type Recipe } from './recipes.ts'
 export interface Deploy {
   /** The script reloads the proxy first, as the how-to's does. */
   readonly reloads: boolean
-  /** With the `linger` of `init`. */
+  /** With the default `linger`. */
   readonly lingers: boolean
   readonly stopsProxy?: true
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { COMMAND, commandIn, OTHER_VERSION } from '../peers/windrose.ts'
+import { COMMAND, commandIn, OTHER_VERSION, withoutKeptConnections } from '../peers/windrose.ts'
 import type { Goal } from '../report/section.ts'
 import type { Suite } from '../suites/bench.ts'
 import { countEndpoints, Estate, type Size } from './estate.ts'
@@ -19,8 +19,7 @@ export const largeSites: Suite = async (bench) => {
     return figures
   }
   const windrose = (title: string, size: Size, extras?: Extras, command = COMMAND): Promise<Figures> => {
-    const edit = (check: string): string =>
-      size.scheme === 'http' ? check.replace(/, keep_connection: \w+/, '') : check
+    const edit = size.scheme === 'http' ? withoutKeptConnections : String
     return run(title, size, () => startWindrose(bench, estate, size, command, { edit }), extras)
   }
   const haproxy = (size: Size): Promise<Figures> => {

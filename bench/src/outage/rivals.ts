@@ -30,18 +30,9 @@ export interface Rival {
 }
 
 interface FleetOptions {
-  readonly edit?: (check: string) => string
   readonly command?: string
   /** Each has a store. The other vantages have agents, which need less processor time. */
   readonly servers?: 1 | 2
-}
-
-/** The column of a check that has only its target. */
-export const WITH_DEFAULTS = 'windrose, defaults'
-
-/** Removes what a check of `init` inherits from `check_defaults`, which begins with the interval. */
-export function withoutAdvice(check: string): string {
-  return check.replace(/, interval: .*/, ' }')
 }
 
 /** Starts programs in a folder, and remembers how to stop them. */
@@ -56,16 +47,12 @@ export class Rivals {
   }
 
   /** Three vantages with the check that `init` writes. The last is an agent that probes from an address of its own. */
-  async windrose(
-    title: string,
-    path: string,
-    { edit = String, command = COMMAND, servers = 2 }: FleetOptions = {},
-  ): Promise<Rival> {
+  async windrose(title: string, path: string, { command = COMMAND, servers = 2 }: FleetOptions = {}): Promise<Rival> {
     const stores = await Promise.all(Array.from({ length: servers }, () => RedisProcess.start()))
     for (const store of stores) this.#stops.push(() => store.stop())
     const yaml = windroseSettings(
       this.#sites,
-      edit(checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`, command)),
+      checkOfInit(join(this.#folder, `init-${takePort()}`), `http://${ZONE}:${ORIGIN_PORT}${path}`, command),
     )
     const vantages = { a: {}, b: {}, c: {} }
     const ports: number[] = []

@@ -132,6 +132,11 @@ state_dir: state
   writeFileSync(join(folder, 'windrose.yaml'), `${settings}${yaml}`)
 }
 
+/** A check of `checkOfInit` that opens a connection for each probe. */
+export function withoutKeptConnections(check: string): string {
+  return check.replace(/, keep_connection: \w+/, '').replace(/ }$/, ', keep_connection: off }')
+}
+
 /** The check that `init` writes for a URL, with the keys that it inherits, as YAML. `folder` must not exist. */
 export function checkOfInit(folder: string, url: string, command: string = COMMAND): string {
   const answers = ['--zone', ZONE, '--site', 'fra=192.0.2.1', '--site', 'iad=192.0.2.2']

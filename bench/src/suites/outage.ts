@@ -4,7 +4,7 @@ import { SeededRandom } from '../load/seeded-random.ts'
 import { mean } from '../measure/statistics.ts'
 import { MoveWatch } from '../outage/move-watch.ts'
 import { FAILURES, type Failure, Origins, SITES, SITES_EACH, type Site, SPARE_NETWORK } from '../outage/origins.ts'
-import { type Rival, Rivals, TTL_S, WITH_DEFAULTS, withoutAdvice } from '../outage/rivals.ts'
+import { type Rival, Rivals, TTL_S } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import type { Bench, Suite } from './bench.ts'
 
@@ -16,9 +16,8 @@ export const outage: Suite = async (bench) => {
   await origins.start()
   try {
     for (const rival of [
-      await rivals.windrose('windrose, as `init` writes it', '/init'),
-      await rivals.windrose(WITH_DEFAULTS, '/plain', { edit: withoutAdvice }),
-      // The check of `init` also probes every 5 s, and needs three failures.
+      await rivals.windrose('windrose', '/init'),
+      // windrose also probes every 5 s, and needs three failures.
       await rivals.powerdns({ intervalS: 5, ttlS: INIT_TTL_S }),
       await rivals.gdnsd('gdnsd, `interval` 5, `down_thresh` 3', { interval: 5, down_thresh: 3 }, INIT_TTL_S),
       await rivals.gdnsd('gdnsd, defaults'),
@@ -43,7 +42,7 @@ export const outage: Suite = async (bench) => {
 const SPARE = { name: 'spare', address: `${SPARE_NETWORK}1` }
 /** Each site has several names, so that a cache holds its addresses with several ages. */
 const NAMES_EACH = 6
-/** What windrose answers with under the check of `init`. A peer with a longer TTL would lose by that alone. */
+/** What windrose answers with by default. A peer with a longer TTL would lose by that alone. */
 const INIT_TTL_S = 15
 const LATE_MAX_MS = 1000
 const DIRECT_MS = 100
@@ -160,7 +159,7 @@ function report(all: readonly Figures[]): Section {
     text: `${SITES_EACH} sites for each kind of failure, with two endpoints each, die at random times, and their names fail over to a spare
 site. All balancers probe the same origins over loopback, in the same run. windrose has two servers and an agent, and needs two of
 these three places. Each server is asked every ${DIRECT_MS} ms. An unbound in front of it is asked every ${CACHED_MS} ms for ${NAMES_EACH} names of each site,
-whose cached answers have evenly spaced ages. The TTL is ${INIT_TTL_S} s, and up to ${TTL_S} s in the columns with defaults. Times are means.
+whose cached answers have evenly spaced ages. The TTL is ${INIT_TTL_S} s, and up to ${TTL_S} s for gdnsd with its defaults. Times are means.
 The lying place gets status 503 from all sites for ${LIE_MS / 1000} s.`,
     columns: ['figure', ...all.map(({ title }) => title)],
     rows: [

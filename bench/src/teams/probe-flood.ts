@@ -4,7 +4,7 @@ import { Estate } from '../large-site/estate.ts'
 import { startWindrose } from '../large-site/watchers.ts'
 import { controlCall } from '../measure/control-call.ts'
 import { median } from '../measure/statistics.ts'
-import { COMMAND, commandIn } from '../peers/windrose.ts'
+import { COMMAND, commandIn, withoutKeptConnections } from '../peers/windrose.ts'
 import type { Bench, Suite } from '../suites/bench.ts'
 import { ZONE } from '../world/world.ts'
 import { printSpread } from './teams.ts'
@@ -88,7 +88,7 @@ site. Each trial has a new server. The figures are medians of ${rounds} trials, 
 }
 
 async function runTrial(bench: Bench, estate: Estate, command: string, isFlooded: boolean): Promise<Trial> {
-  const edit = (check: string): string => check.replace(/, keep_connection: \w+/, '')
+  const edit = withoutKeptConnections
   const server = startWindrose(bench, estate, { services: 1, scheme: 'https' }, command, { edit, more: GRANT })
   try {
     await secondsUntil('the start', () =>

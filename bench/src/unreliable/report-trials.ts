@@ -1,5 +1,4 @@
 import { type Estimate, geometricMean, mean, ratioOfMeans, standardError } from '../measure/statistics.ts'
-import { WITH_DEFAULTS } from '../outage/rivals.ts'
 import type { Goal, Section } from '../report/section.ts'
 import { countMoves, exposedShare, secondsUntilLeft } from './figures.ts'
 import { type Outcome, type Seen, VISIT_MS } from './play-trials.ts'
@@ -92,7 +91,7 @@ export function reportTrials(run: Run): Section {
   return {
     title: 'How many requests fail',
     text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s,
-except \`${WITH_DEFAULTS}\`. The column \`${OWN}\` has the check that \`init\` writes.
+and windrose has no tuning key.
 Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
 The column \`${FIXED}\` shows what happens without steering. A small standby carries ${100 * STANDBY_CAPACITY} % of the load, and sheds the excess.
 Seconds lost are the share of the requests that fail, summed over ${WATCHED * seconds} s.

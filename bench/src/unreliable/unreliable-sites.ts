@@ -2,11 +2,11 @@ import { constants, cpus, getPriority, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
+import { CHECK_DEFAULTS } from '@windrose/health'
 import { machineTime } from '../measure/machine-time.ts'
-import { type Rival, Rivals, WITH_DEFAULTS, withoutAdvice } from '../outage/rivals.ts'
-import { checkOfInit, commandIn } from '../peers/windrose.ts'
+import { type Rival, Rivals } from '../outage/rivals.ts'
+import { commandIn } from '../peers/windrose.ts'
 import type { Suite } from '../suites/bench.ts'
-import { ZONE } from '../world/world.ts'
 import { FaultyOrigins } from './faulty-origins.ts'
 import { type Batch, playTrials } from './play-trials.ts'
 import { gdnsdTitle, OTHER, OWN, reportTrials, STEADY } from './report-trials.ts'
@@ -19,7 +19,7 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
   const counted = BATCHES.flat().flatMap(({ scene, addresses }) => (STEADY.includes(scene) ? addresses : []))
   const [origins, lookups] = [new FaultyOrigins(join(folder, 'faulty-origins'), counted), new Lookups()]
   const programs = BATCHES.map((trials) => new Rivals(folder, trials))
-  const intervalS = intervalOfInit(join(folder, 'unreliable-init'))
+  const intervalS = CHECK_DEFAULTS.intervalMs / 1000
   const ttlOf = async ({ title, port }: Rival, [trial]: readonly Trial[]): Promise<number> => {
     const answer = await lookups.ask(port, trial!.name)
     if (answer === undefined) throw new Error(`${title} gave no address after its start: use an idle machine`)
@@ -27,9 +27,7 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
   }
   const startBatch = async (starter: Rivals, trials: readonly Trial[]): Promise<Batch> => {
     const rivals = [await starter.windrose(OWN, '/healthz', { servers: 1 })]
-    // A fleet takes more processor time than all peers together, so the further ones skip the batch that only repeats scenes.
-    if (trials !== BATCHES[1])
-      rivals.push(await starter.windrose(WITH_DEFAULTS, '/defaults', { servers: 1, edit: withoutAdvice }))
+    // A fleet takes more processor time than all peers together, so a second one skips the batch that only repeats scenes.
     if (against !== undefined && trials !== BATCHES[1])
       rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
     const ttlS = await ttlOf(rivals[0]!, trials)
@@ -50,7 +48,7 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     const ttlsMs = new Map<Rival, number>()
     for (const { trials, rivals } of batches)
       for (const rival of rivals) ttlsMs.set(rival, 1000 * (await ttlOf(rival, trials)))
-    const ttls = [...ttlsMs].flatMap(([{ title }, ms]) => (title === WITH_DEFAULTS ? [] : ms / 1000))
+    const ttls = [...ttlsMs.values()].map((ms) => ms / 1000)
     if (new Set(ttls).size > 1)
       throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
     say(`${BATCHES.flat().length} trials begin within minutes, and last up to ${soakSeconds} s`)
@@ -76,11 +74,3 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
 }
 
 const SETTLE_MS = 10_000
-
-/** In seconds. */
-function intervalOfInit(folder: string): number {
-  const check = checkOfInit(folder, `http://${ZONE}/`)
-  const seconds = /\binterval: (\d+)s\b/.exec(check)?.[1]
-  if (seconds === undefined) throw new Error(`init wrote the check ${check}: expected an interval in whole seconds`)
-  return Number(seconds)
-}
