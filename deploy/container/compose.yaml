@@ -108,7 +108,7 @@ configs:
         iad: { country: US }
 
       checks:
-        web: { type: tcp, port: 8080, interval: 2s, timeout: 1s, down_after: 2s }
+        web: { type: tcp, port: 8080 }
 
       services:
         web:

@@ -3,7 +3,6 @@ sites:
   fra: { title: Frankfurt, country: DE }
   iad: { title: Ashburn, country: US }
 
-check_defaults: { inherit: per_key, interval: 5s, down_after: 2s }
 checks:
   # A failover is expensive here, so a failure must last for 10 s.
   app: { type: https, host: app.example.com, path: /healthz, down_after: 10s }

@@ -6,7 +6,6 @@ sites:
   # This site has less to spare for a surge, so it is full at 70 %.
   iad: { title: Ashburn, at: [38.95, -77.45], country: US, capacity: { value: 6000, max_utilization: 0.7 } }
 
-check_defaults: { inherit: per_key, interval: 5s, down_after: 2s }
 checks:
   api: { type: https, host: api.example.com, path: /healthz }
 

@@ -7,13 +7,13 @@ sites:
 health:
   vantages: { fra: {}, iad: {}, sin: {} }
 
-# Any team may use these checks.
+# Any team may use these checks. Two show how one key, the interval, sets the pace of a whole check.
 checks:
-  urgent: { type: http, port: 8080, path: /readyz, interval: 3s, timeout: 2500ms, fast_interval: 250ms, rise: 2 }
-  standard: { type: http, port: 8080, path: /healthz, interval: 6s, fast_interval: 500ms, rise: 2 }
-  relaxed: { type: http, port: 8080, path: /healthz, interval: 10s, fast_interval: 1s, rise: 3 }
-  https: { type: https, port: 8443, host: www.example.com, interval: 10s, fast_interval: 1s, down_after: 5s, rise: 2 }
-  ping: { type: icmp, interval: 10s }
+  urgent: { type: http, port: 8080, path: /readyz, interval: 3s }
+  standard: { type: http, port: 8080, path: /healthz }
+  relaxed: { type: http, port: 8080, path: /healthz, interval: 10s }
+  https: { type: https, port: 8443, host: www.example.com }
+  ping: { type: icmp }
 
 zones:
   gslb.example.com:

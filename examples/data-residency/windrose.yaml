@@ -40,7 +40,6 @@ geo:
       - country:SI
       - country:SK
 
-check_defaults: { inherit: per_key, interval: 5s, down_after: 2s }
 checks:
   portal: { type: https, host: portal.example.com, path: /healthz }
 

@@ -9,7 +9,6 @@ sites:
   fra: { title: Frankfurt, at: [50.11, 8.68], country: DE }
   iad: { title: Ashburn, at: [38.95, -77.45], country: US }
 
-check_defaults: { inherit: per_key, interval: 5s, down_after: 2s }
 checks:
   web: { type: https, host: www.example.com, path: /healthz }
 

@@ -7,7 +7,6 @@ sites:
   iad: { title: Ashburn, at: [38.95, -77.45], country: US }
   sin: { title: Singapore, at: [1.35, 103.99], country: SG }
 
-check_defaults: { inherit: per_key, interval: 5s, down_after: 2s }
 checks:
   web: { type: https, host: www.example.com, path: /healthz }
 

@@ -1,9 +1,9 @@
 # The infrastructure team.
 checks:
-  smtp: { type: tcp, port: 25, expect_text: "220 ", fast_interval: 1s, rise: 2 }
-  mqtt: { type: tls, port: 8883, tls: { server_name: mqtt.example.com }, fast_interval: 1s, rise: 2 }
-  dns: { type: dns, qname: example.com, qtype: SOA, interval: 8s, fast_interval: 1s, rise: 2 }
-  redis: { type: redis, interval: 6s, fast_interval: 1s, fall: 2, rise: 2 }
+  smtp: { type: tcp, port: 25, expect_text: "220 " }
+  mqtt: { type: tls, port: 8883, tls: { server_name: mqtt.example.com } }
+  dns: { type: dns, qname: example.com, qtype: SOA }
+  redis: { type: redis }
 
 services:
   login:

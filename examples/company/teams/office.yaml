@@ -1,7 +1,7 @@
 # The office team: tools for the staff.
 checks:
-  ssh: { type: tcp, port: 22, expect_text: SSH-2.0-, fast_interval: 1s, rise: 2 }
-  intranet: { type: http, port: 8080, expect: { body: ok }, interval: 20s, fast_interval: 2s, rise: 2 }
+  ssh: { type: tcp, port: 22, expect_text: SSH-2.0- }
+  intranet: { type: http, port: 8080, expect: { body: ok } }
 
 services:
   # The wiki runs only in Frankfurt.

@@ -1,6 +1,6 @@
 # The payments team.
 checks:
-  postgres: { type: postgres, user: probe, database: orders, interval: 8s, fast_interval: 1s, rise: 2 }
+  postgres: { type: postgres, user: probe, database: orders }
   heartbeat: { type: push, ttl: 30s }
 
 services:

@@ -1,6 +1,6 @@
 # The shop team: the pages that customers see.
 checks:
-  search: { type: grpc, port: 50051, service: shop.Search, interval: 4s, fast_interval: 500ms, rise: 2 }
+  search: { type: grpc, port: 50051, service: shop.Search }
 
 services:
   web:

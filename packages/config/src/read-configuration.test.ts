@@ -78,7 +78,7 @@ describe('the example', () => {
 describe('a configuration', () => {
   test.each(['kept, plain', 'plain, kept'])('a probe that the checks %s share connects each time', async (checks) => {
     const { configuration } = await readWritten(`sites: { fra: {} }
-checks: { plain: { type: http }, kept: { type: http, keep_connection: 1m } }
+checks: { plain: { type: http, keep_connection: off }, kept: { type: http, keep_connection: 1m } }
 services: { a: { policy: failover, checks: [${checks}], pools: { fra: [192.0.2.1] } } }
 `)
     expect(configuration?.probeTargets.map(({ check }) => check.name)).toEqual(['plain'])

@@ -62,8 +62,6 @@ export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: stri
     rise: times(rise),
     fall: times(fall),
     tolerant: times(tolerant) === 1 ? undefined : times(tolerant),
-    down_after: 'off',
-    fast_interval: 'off',
     keep_connection: isHttp ? 'off' : undefined,
     when_unreliable: 'note',
     source_address: source,

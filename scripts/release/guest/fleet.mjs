@@ -21,9 +21,8 @@ export function initFleet(program) {
   const sites = ['--site', `fra=${ADDRESS.fra}`, '--site', `iad=${ADDRESS.iad}`]
   const machines = ['--servers', `fra=${ADDRESS.guest},iad=${ADDRESS.host}`, '--agent', 'sin']
   execFileSync(process.execPath, [program, 'init', '--dir', dir, '--zone', 'gslb.example', ...sites, ...machines])
-  editYaml(join(dir, 'ns1/windrose/gslb.yaml'), { 'checks.web': { type: 'icmp', interval: '5s', timeout: '2s' } })
-  // An emulated machine pauses for seconds, so this check must not inherit `down_after`.
-  edit(join(dir, 'ns1/windrose/gslb.yaml'), (text) => text.replace('inherit: per_key', 'inherit: all_or_none'))
+  // An emulated machine pauses for seconds, so this check counts regular probes.
+  editYaml(join(dir, 'ns1/windrose/gslb.yaml'), { 'checks.web': { type: 'icmp', timeout: '2s', fall: 3 } })
   // By default, servers and agents query the root name servers.
   editYaml(join(dir, 'ns1/windrose/windrose.yaml'), { 'health.control': [], 'server.resolvers': [ADDRESS.host] })
   edit(join(dir, 'agent-sin/windrose-agent'), (text) =>

@@ -9,7 +9,9 @@ async function compile(checks: string): Promise<readonly Check[]> {
 
 describe('a check', () => {
   test('fills in every default of a check', async () => {
-    const timing = { intervalMs: 10_000, timeoutMs: 3_000, rise: 5, fall: 3, jitter: 0.1 }
+    const times = { intervalMs: 5000, timeoutMs: 2500, downAfterMs: 2000, fastIntervalMs: 1000 }
+    const timing = { ...times, rise: 5, fall: 3, jitter: 0.1, whenUnreliable: 'avoid', sparesManualFailback: true }
+    const kept = { keepConnectionMs: 600_000 }
     const request = { method: 'GET', path: '/', headers: {}, expectStatus: [[200, 299]], bodyLimit: 65_536 }
     const written = `
   a: { type: http }
@@ -26,8 +28,8 @@ describe('a check', () => {
   l: { type: push, ttl: 30s }
 `
     expect(await compile(written)).toEqual([
-      { type: 'http', name: 'a', port: 80, ...timing, ...request },
-      { type: 'https', name: 'b', port: 443, ...timing, ...request, verify: true },
+      { type: 'http', name: 'a', port: 80, ...timing, ...kept, ...request },
+      { type: 'https', name: 'b', port: 443, ...timing, ...kept, ...request, verify: true },
       { type: 'tcp', name: 'c', port: 25, ...timing },
       { type: 'tls', name: 'd', port: 443, ...timing, verify: true },
       {
@@ -41,7 +43,7 @@ describe('a check', () => {
         recursionDesired: false,
         expectRcodes: ['NOERROR'],
       },
-      { type: 'grpc', name: 'f', port: 50051, ...timing, service: '' },
+      { type: 'grpc', name: 'f', port: 50051, ...timing, ...kept, service: '' },
       { type: 'icmp', name: 'g', ...timing },
       { type: 'redis', name: 'h', port: 6379, ...timing },
       { type: 'postgres', name: 'i', port: 5432, ...timing, user: 'windrose' },
@@ -71,6 +73,8 @@ describe('a check', () => {
     rise: 5
     fall: 1
     jitter: 0
+    keep_connection: off
+    when_unreliable: note
 `)
     expect(check).toEqual({
       type: 'https',
@@ -370,7 +374,7 @@ describe('a check is refused', () => {
     ['{ type: icmp, source_address: localhost }', 'not an IPv4 or IPv6 address'],
     ['{ type: icmp, down_after: 2s, tolerant: 2 }', 'with "down_after" one success ends a failure'],
     ['{ type: icmp, interval: 1s, fast_interval: 1s }', '1s is not below the interval of 1s'],
-    ['{ type: http, keep_connection: 10s }', '10s is not above the interval of 10s'],
+    ['{ type: http, keep_connection: 5s }', '5s is not above the interval of 5s'],
     ['{ type: http, keep_connection: 1m, redirects: 1 }', 'follows redirects cannot keep its connection'],
     ['{ type: icmp, keep_connection: 1m }', '"keep_connection" is for http'],
     ['{ type: icmp, vantages: [fra] }', 'give it an entry in "health.vantages"'],

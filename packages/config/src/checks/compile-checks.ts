@@ -3,7 +3,6 @@ import {
   CHECK_DEFAULTS,
   type Check,
   type CheckCommon,
-  checkTimeMs,
   DEFAULT_DATABASE_USER,
   DEFAULT_PORTS,
   DNS_DEFAULTS,
@@ -19,14 +18,14 @@ import { type Compilation, report, reportAtKey, reportError } from '../compilati
 import { localDirOf, localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
-import { type CheckDefaults, TIMING_KEYS } from '../schema/check-defaults.ts'
+import type { CheckDefaults } from '../schema/check-defaults.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder, valueAt } from '../yaml/source-document.ts'
 import { warnOfConnectionHeader } from './connection-header.ts'
 import { compileHttp } from './http.ts'
-import { inheritDefaults, withoutOff } from './inherit-defaults.ts'
+import { deriveKeys, deriveTiming, inheritDefaults } from './inherit-defaults.ts'
 import { refuseWrongKeys } from './keys.ts'
 import { compileTcp } from './tcp.ts'
 
@@ -36,35 +35,14 @@ export function compileChecks(compilation: Compilation): Check[] {
   const defaults = usableDefaults(compilation)
   return entriesInOrder(document, ['checks'], settings.checks).map(([name, own]) => {
     refuseWrongKeys(compilation, name, own)
-    const check = inheritDefaults(own, defaults)
+    const check = deriveKeys(inheritDefaults(own, defaults))
     warnOfConnectionHeader(compilation, name, check)
+    refuseShortKeeping(compilation, ['checks', name], own)
     const common =
       check.type === 'push'
         ? { name, ...PUSH_TIMING }
         : { name, ...compileCommon(compilation, ['checks', name], check) }
-    const compiled = compileCheck(compilation, common, check)
-    warnOfSlowFailover(compilation, compiled, own, defaults)
-    return compiled
-  })
-}
-
-/** Warns of a check that would fail over sooner with `inherit: per_key`. A check with its own `interval` is slow on purpose. */
-function warnOfSlowFailover(compilation: Compilation, check: Check, own: CheckSettings, defaults: CheckDefaults): void {
-  const ownKey = TIMING_KEYS.find((key) => own[key] !== undefined)
-  if (ownKey === undefined || own.interval !== undefined) return
-  const perKey = inheritDefaults(own, { ...defaults, inherit: 'per_key' })
-  const path = ['checks', check.name]
-  // The errors of the check have been reported already.
-  const timing = compileCommon({ ...compilation, problems: [] }, path, perKey)
-  const secondsOf = (one: Check): number => Math.ceil(checkTimeMs(one)[1] / 1000)
-  const [slow, fast] = [secondsOf(check), secondsOf({ ...check, ...timing })]
-  if (slow <= fast) return
-  const lost = TIMING_KEYS.filter((key) => own[key] === undefined && perKey[key] !== undefined)
-  reportAtKey(compilation, {
-    severity: 'warning',
-    path: [...path, ownKey],
-    message: `with this key, the check inherits no timing from check_defaults, and needs up to ${slow} s instead of ${fast} s to find a dead endpoint`,
-    hint: `write "inherit: per_key" in check_defaults, or set these keys in the check: ${lost.join(', ')}`,
+    return compileCheck(compilation, common, check)
   })
 }
 
@@ -75,8 +53,20 @@ function usableDefaults(compilation: Compilation): CheckDefaults {
     problems,
   } = compilation
   const { length } = problems
-  compileCommon(compilation, ['check_defaults'], withoutOff(defaults))
+  refuseShortKeeping(compilation, ['check_defaults'], defaults)
+  compileCommon(compilation, ['check_defaults'], { ...defaults, ...deriveTiming(defaults) })
   return problems.length === length ? defaults : {}
+}
+
+/** A derived interval is no reason for an error. */
+function refuseShortKeeping(
+  compilation: Compilation,
+  path: DocumentPath,
+  { keep_connection: keepMs, interval = CHECK_DEFAULTS.intervalMs }: CheckDefaults,
+): void {
+  if (!keepMs || keepMs > interval) return
+  const message = `${printDuration(keepMs)} is not above the interval of ${printDuration(interval)}`
+  reportError(compilation, [...path, 'keep_connection'], message, 'no second probe could use the connection')
 }
 
 function compileCommon(
@@ -102,10 +92,6 @@ function compileCommon(
     const message = '"tolerant" counts failures across successes, but with "down_after" one success ends a failure'
     reportError(compilation, [...path, 'tolerant'], message, 'remove one of the two')
   }
-  if (check.keep_connection !== undefined && check.keep_connection <= interval) {
-    const message = `${printDuration(check.keep_connection)} is not above the interval of ${printDuration(interval)}`
-    reportError(compilation, [...path, 'keep_connection'], message, 'no second probe could use the connection')
-  }
   if (check.keep_connection !== undefined && (check.redirects ?? 0) > 0) {
     const message = 'a check that follows redirects cannot keep its connection'
     reportError(compilation, [...path, 'keep_connection'], message, 'check the final path, or remove "keep_connection"')
@@ -123,7 +109,8 @@ function compileCommon(
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
     vantages: compileVoters(compilation, path, check.vantages),
-    whenUnreliable: check.when_unreliable === 'avoid' ? check.when_unreliable : undefined,
+    whenUnreliable: check.when_unreliable === 'note' ? undefined : ('avoid' as const),
+    sparesManualFailback: check.when_unreliable === undefined || undefined,
     quickSamples: check.quick_samples === false ? ('off' as const) : undefined,
     withoutData: check.without_data === 'keep' ? check.without_data : undefined,
     fastIntervalMs: fast_interval,

@@ -1,4 +1,4 @@
-import { findPredecessors } from '@windrose/health'
+import { checkTimeMs, findPredecessors } from '@windrose/health'
 import { changedServices } from '../compare/changed-services.ts'
 import { compareSettings } from '../compare/compare-settings.ts'
 import { PLATFORM, readWithTeams, SHOP } from '../testing/teams.ts'
@@ -25,28 +25,28 @@ zones: { example.org: { records: org.zone, steer: { www: web } } }
 
 async function compiled(...args) {
   const { configuration, problems } = await readWritten(filesOf(...args))
-  expect(problems.filter(({ message }) => !message.includes('inherits no timing'))).toEqual([])
+  expect(problems).toEqual([])
   return configuration
 }
 
 test.each([
   ['type: https', `type: https, ${ADVICE}`],
   ['type: grpc, port: 1', `type: grpc, port: 1, ${ADVICE}`],
-  ['type: http, initial_delay: 3s, tolerant: 1', `type: http, initial_delay: 3s, tolerant: 1, ${ADVICE}`],
+  ['type: http, initial_delay: 3s', `type: http, initial_delay: 3s, ${ADVICE}`],
   ['type: tcp, port: 1', `type: tcp, port: 1, ${TIMING}, ${GRAY}`],
   ['type: http, redirects: 1', `type: http, redirects: 1, ${TIMING}, ${GRAY}`],
   ['type: http, headers: { connection: Close }', `type: http, headers: { connection: Close }, ${TIMING}, ${GRAY}`],
-  ['type: http, interval: 10m', `type: http, interval: 10m, ${GRAY}`],
-  ['type: http, tolerant: 2', `type: http, tolerant: 2, interval: 5s, fast_interval: 1s, ${KEEP}, ${GRAY}`],
+  ['type: http, interval: 10m', `type: http, interval: 10m, fast_interval: 1s, down_after: 2s, ${GRAY}`],
+  ['type: http, tolerant: 2', `type: http, tolerant: 2, interval: 5s, ${KEEP}, ${GRAY}`],
   ['type: push, ttl: 1m', 'type: push, ttl: 1m'],
-  ['type: http, keep_connection: off, when_unreliable: note, vantages: reached', `type: http, ${TIMING}`],
+  [
+    'type: http, keep_connection: off, when_unreliable: note, vantages: reached',
+    'type: http, keep_connection: off, when_unreliable: note',
+  ],
   [
     'type: http, keep_connection: 1m, vantages: [fra]',
     `type: http, ${TIMING}, keep_connection: 1m, when_unreliable: avoid, vantages: [fra]`,
   ],
-  ...['interval: 9s', 'timeout: 1s', 'jitter: 0', 'rise: 1', 'fall: 1', 'down_after: 9s', 'fast_interval: 2s'].map(
-    (key) => [`type: http, ${key}`, `type: http, ${key}, ${KEEP}, ${GRAY}`],
-  ),
 ])('with defaults, the check { %s } has the targets of { %s } without them', async (short, long) => {
   const [inheriting, written] = [await compiled(ADVICE, short), await compiled(undefined, long)]
   expect(inheriting.checks).toStrictEqual(written.checks)
@@ -64,8 +64,8 @@ test('private addresses inherit no vantages, but get those that their check name
 
 test.each([
   ['interval: 1s, timeout: 2s', 'check_defaults.timeout: 2s is not below the interval of 1s'],
-  ['fast_interval: 10s', 'check_defaults.fast_interval: 10s is not below the interval of 10s'],
-  ['keep_connection: 5s', 'check_defaults.keep_connection: 5s is not above the interval of 10s'],
+  ['interval: 10s, fast_interval: 10s', 'check_defaults.fast_interval: 10s is not below the interval of 10s'],
+  ['keep_connection: 5s', 'check_defaults.keep_connection: 5s is not above the interval of 5s'],
   ['keep_connection: 5', 'check_defaults.keep_connection: expected a duration'],
   ['keep_connection: 2h', 'check_defaults.keep_connection: must be at most 1h'],
   ['vantages: [fro]', 'there is no vantage "fro"'],
@@ -80,10 +80,38 @@ test.each([
   expect(problems[0].message).toContain(message)
 })
 
-test('a key of the check that does not fit the inherited interval is refused at the check', async () => {
-  expect(await listProblems(filesOf('interval: 1m', 'type: http, keep_connection: 30s'))).toMatch(
+test('a key of the check that does not fit its own interval is refused at the check', async () => {
+  expect(await listProblems(filesOf('rise: 2', 'type: http, interval: 1m, keep_connection: 30s'))).toMatch(
     /^windrose.yaml:2:\d+: checks.c.keep_connection: 30s is not above the interval of 1m/,
   )
+})
+
+test('a check without any key is the one with the whole block of tuning keys', async () => {
+  const [{ checks: plain }, { checks: tuned }] = [
+    await compiled(undefined, 'type: https'),
+    await compiled(`inherit: per_key, ${TIMING}, ${KEEP}, when_unreliable: avoid`, 'type: https'),
+  ]
+  expect(plain).toMatchObject(tuned)
+  expect(tuned).toMatchObject([
+    { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 },
+  ])
+})
+
+test.each([
+  ['rise: 2', [5000, 2500, 2000, 1000], [3, 9]],
+  ['fall: 10', [5000, 2500, undefined, undefined], [48, 53]],
+  ['tolerant: 5', [5000, 2500, undefined, undefined], [13, 18]],
+  ['fall: 5, down_after: 3s', [5000, 2500, 3000, 1000], [3, 10]],
+  ['interval: 60s', [60_000, 3000, 24_000, 12_000], [24, 97]],
+  ['interval: 100ms', [100, 50, 100, undefined], [1, 1]],
+  ['timeout: 6s', [12_000, 6000, 4800, 2400], [7, 20]],
+  ['timeout: 15s', [30_000, 15_000, 12_000, 6000], [16, 49]],
+  ['down_after: 30s', [5000, 2500, 30_000, 1000], [30, 41]],
+  ['fast_interval: 7s', [14_000, 3000, 5600, 7000], [6, 23]],
+])('a check with only { %s } derives the rest of its timing', async (keys, timing, seconds) => {
+  const [check] = (await compiled(undefined, `type: tcp, port: 1, ${keys}`)).checks
+  expect([check.intervalMs, check.timeoutMs, check.downAfterMs, check.fastIntervalMs]).toEqual(timing)
+  expect(checkTimeMs(check).map((ms) => Math.ceil(ms / 1000))).toEqual(seconds)
 })
 
 test('a change of the defaults is another revision, is listed, and can make a check more patient', async () => {
@@ -103,79 +131,52 @@ test('a change of the defaults is another revision, is listed, and can make a ch
 })
 
 test.each([
-  ...['timeout: 4s', 'jitter: 0', 'rise: 1', 'fall: 1'].map((key) => [TIMING, key, `${TIMING}, ${key}`]),
+  ...['timeout: 4s', 'jitter: 0', 'rise: 1'].map((key) => [TIMING, key, `${TIMING}, ${key}`]),
+  [TIMING, 'fall: 9', 'interval: 5s, fall: 9, down_after: off, fast_interval: off'],
+  [TIMING, 'fall: 9, down_after: 7s', 'interval: 5s, fall: 9, down_after: 7s, fast_interval: 1s'],
+  ['fall: 9', 'rise: 1', 'rise: 1, fall: 9, down_after: off, fast_interval: off'],
+  ['fall: 9, down_after: 7s', 'rise: 1', 'rise: 1, fall: 9, down_after: 7s, fast_interval: 1s'],
   [TIMING, 'interval: 30s', 'interval: 30s, fast_interval: 1s, down_after: 2s'],
-  [TIMING, 'interval: 1s', 'interval: 1s, down_after: 2s'],
-  [TIMING, 'timeout: 5s', 'timeout: 5s, fast_interval: 1s, down_after: 2s'],
-  [TIMING, 'fast_interval: 5s', 'fast_interval: 5s, down_after: 2s'],
-  [TIMING, 'tolerant: 2, fall: 5', 'tolerant: 2, fall: 5, interval: 5s, fast_interval: 1s'],
-  [TIMING, 'down_after: off, fast_interval: off, keep_connection: off', 'interval: 5s'],
-  ['down_after: off, fast_interval: off', 'rise: 1', 'rise: 1'],
+  [TIMING, 'interval: 1s', 'interval: 1s, fast_interval: 200ms, down_after: 2s'],
+  [TIMING, 'timeout: 5s', 'interval: 10s, timeout: 5s, fast_interval: 1s, down_after: 2s'],
+  [TIMING, 'timeout: 1m', 'interval: 2m, timeout: 1m, fast_interval: 1s, down_after: 2s'],
+  [TIMING, 'fast_interval: 5s', 'interval: 10s, fast_interval: 5s, down_after: 2s'],
+  [TIMING, 'tolerant: 2, fall: 5', 'tolerant: 2, fall: 5, interval: 5s, fast_interval: off'],
+  ['down_after: off, fast_interval: off', 'rise: 1', 'rise: 1, down_after: off, fast_interval: off'],
+  ['keep_connection: off', 'rise: 1', 'rise: 1, keep_connection: off'],
   ['timeout: 4s, rise: 2, fall: 4, jitter: 0', 'interval: 4s', 'interval: 4s, rise: 2, fall: 4, jitter: 0'],
   ['timeout: 4s', 'interval: 5s', 'interval: 5s, timeout: 4s'],
-  ['interval: 1m, timeout: 20s', 'keep_connection: 1m', 'keep_connection: 1m'],
-  ['interval: 5s, keep_connection: 8s', 'timeout: 6s', 'timeout: 6s'],
-])('key by key, the defaults { %s } and the check { %s } give { %s }', async (defaults, own, all) => {
-  const { configuration, problems } = await readWritten(filesOf(`inherit: per_key, ${defaults}`, `type: http, ${own}`))
+  ['interval: 1m, timeout: 20s', 'keep_connection: 1m', 'interval: 40s, timeout: 20s, keep_connection: 1m'],
+  ['interval: 5s, keep_connection: 8s', 'timeout: 6s', 'interval: 12s, timeout: 6s'],
+])('the defaults { %s } and the check { %s } give { %s }', async (defaults, own, all) => {
+  const { configuration, problems } = await readWritten(filesOf(defaults, `type: http, ${own}`))
   expect(problems).toEqual([])
   expect(configuration.probeTargets).toStrictEqual((await compiled(undefined, `type: http, ${all}`)).probeTargets)
 })
 
-test('a timeout that fits no interval is refused with the interval of the defaults', async () => {
-  expect(await listProblems(filesOf(PER_KEY, 'type: http, timeout: 10s'))).toContain(
-    'checks.c.timeout: 10s is not below the interval of 5s',
-  )
-})
-
-test('key by key, a longer timeout only makes a check more patient', async () => {
+test('a longer timeout only makes a check more patient', async () => {
   const [before, after] = [await compiled(PER_KEY, 'type: http'), await compiled(PER_KEY, 'type: http, timeout: 4s')]
   expect(findPredecessors(before.probeTargets, after.probeTargets).size).toBe(1)
-})
-
-test.each([ADVICE, `inherit: all_or_none, ${ADVICE}`])(
-  'a check that loses the fast failover of { %s } gets a warning',
-  async (defaults) => {
-    expect((await readWritten(filesOf(defaults, 'type: http, timeout: 4s'))).problems).toMatchObject([
-      {
-        severity: 'warning',
-        position: { line: 2 },
-        message: expect.stringMatching(/^checks.c.timeout: .* check_defaults, .* 45 s instead of 10 s/),
-        hint: expect.stringMatching(/"inherit: per_key".*: interval, down_after, fast_interval$/),
-      },
-    ])
-  },
-)
-
-test.each([
-  [ADVICE, 'type: http'],
-  [ADVICE, 'type: http, timeout: 4s, interval: 10s'],
-  [GRAY, 'type: http, timeout: 4s'],
-  ['interval: 1m', 'type: http, timeout: 4s'],
-  ['down_after: 5m', 'type: http, timeout: 4s'],
-  ['down_after: 2s', 'type: http, fall: 5, tolerant: 2'],
-])('with the defaults { %s }, the check { %s } gets no warning', async (defaults, check) => {
-  expect((await readWritten(filesOf(defaults, check))).problems).toEqual([])
 })
 
 test.each([
   [
     'the defaults that a timing key takes away',
     [ADVICE, 'type: http'],
-    [ADVICE, 'type: http, timeout: 4s'],
+    [ADVICE, 'type: http, fall: 4'],
     [
-      'checks.c.timeout is 4s, was not set',
-      'checks.c.interval is not set, was 5s (inherited)',
+      'checks.c.fall is 4, was not set',
       'checks.c.down_after is not set, was 2s (inherited)',
       'checks.c.fast_interval is not set, was 1s (inherited)',
     ],
   ],
   [
-    'what a check gains by "inherit: per_key", after all edits',
-    [ADVICE, 'type: http, interval: 1s'],
-    [PER_KEY, 'type: http, interval: 1s', '192.0.2.2'],
+    'what a check gains by a new default, after all edits',
+    ['rise: 2', 'type: http, interval: 1s'],
+    ['rise: 2, down_after: 2s', 'type: http, interval: 1s', '192.0.2.2'],
     [
       'services.web.pools.fra is [192.0.2.2], was [192.0.2.1]',
-      'check_defaults.inherit is per_key, was not set',
+      'check_defaults.down_after is 2s, was not set',
       'checks.c.down_after is 2s (inherited), was not set',
     ],
   ],
@@ -211,15 +212,10 @@ describe('teams', () => {
     })
   })
 
-  test('a team is warned in its own file until the platform inherits key by key, and the comparison names its check', async () => {
+  test('the comparison names the check of a team that gains a default', async () => {
     const text = `checks: { own: { type: http, timeout: 4s } }\n${SHOP.replace('open', 'own')}`
-    const before = await read(text)
-    const teams = { shop: { files: { 'team.yaml': text } } }
-    const after = await readWithTeams({ platform: platform.replace(ADVICE, PER_KEY), teams })
-    expect(before.problems).toMatchObject([
-      { severity: 'warning', position: { file: expect.stringContaining('team.yaml') } },
-    ])
-    expect(after.problems).toEqual([])
+    const before = await readWithTeams({ platform: PLATFORM, teams: { shop: { files: { 'team.yaml': text } } } })
+    const after = await read(text)
     expect(compareSettings(before.configuration.settings, after.configuration.settings)).toContain(
       'checks.own.down_after is 2s (inherited), was not set',
     )

@@ -1,59 +1,71 @@
-import { CHECK_DEFAULTS, type Check } from '@windrose/health'
+import { CHECK_DEFAULTS, type Check, FOLLOW_UP_MS } from '@windrose/health'
 import { isPrivateAddress, readAddress } from '@windrose/ip'
 import type { Configuration } from '../configuration.ts'
-import type { CheckSettings } from '../schema/check.ts'
-import { type CheckDefaults, TIMING_KEYS } from '../schema/check-defaults.ts'
+import { type CheckSettings, KEEP_CONNECTION_MS } from '../schema/check.ts'
+import type { CheckDefaults } from '../schema/check-defaults.ts'
 import type { Settings } from '../schema/settings.ts'
 import { closesConnection } from './connection-header.ts'
 import { KEY_TYPES, PROBED } from './keys.ts'
 
-type Timing = Pick<CheckSettings, (typeof TIMING_KEYS)[number]>
+type Keys = Omit<CheckSettings, 'type'>
 
-/** A check with the defaults that fit it. */
+/** A check with the values of `check_defaults` that fit it. */
 export function inheritDefaults(own: CheckSettings, defaults: CheckDefaults): CheckSettings {
   if (!PROBED.includes(own.type)) return own
-  const { keep_connection: keepMs = 0, when_unreliable, vantages } = defaults
-  const check: CheckSettings = { ...inheritedTiming(own, defaults), when_unreliable, vantages, ...own }
-  const canKeep =
-    KEY_TYPES['keep_connection']!.includes(own.type) &&
-    keepMs > (check.interval ?? CHECK_DEFAULTS.intervalMs) &&
-    (own.redirects ?? 0) === 0 &&
-    !closesConnection(own)
-  return withoutOff({ ...check, keep_connection: own.keep_connection ?? (canKeep ? keepMs : 0) })
-}
-
-/** Unsets the keys that are `off`, which the schema reads as 0. */
-export function withoutOff<Keys extends Partial<CheckSettings>>(keys: Keys): Keys {
-  return {
-    ...keys,
-    down_after: keys.down_after || undefined,
-    fast_interval: keys.fast_interval || undefined,
-    keep_connection: keys.keep_connection || undefined,
-  }
-}
-
-function inheritedTiming(own: CheckSettings, defaults: CheckDefaults): Timing {
-  const isPerKey = defaults.inherit === 'per_key'
-  if (!isPerKey && TIMING_KEYS.some((key) => own[key] !== undefined)) return {}
-  const interval = own.interval ?? (isPerKey ? fittingInterval(own, defaults) : defaults.interval)
-  const ifBelowInterval = (ms: number | undefined): number | undefined =>
-    ms !== undefined && ms < (interval ?? CHECK_DEFAULTS.intervalMs) ? ms : undefined
-  return {
-    interval,
-    timeout: ifBelowInterval(defaults.timeout),
-    fast_interval: ifBelowInterval(defaults.fast_interval),
-    down_after: (own.tolerant ?? 1) > 1 ? undefined : defaults.down_after,
-    jitter: defaults.jitter,
-    rise: defaults.rise,
-    fall: defaults.fall,
-  }
-}
-
-/** If the built-in interval does not fit either, the default stays, so that the error names a value from the user's file. */
-function fittingInterval(own: CheckSettings, { interval }: CheckDefaults): number | undefined {
+  const { interval, timeout, fast_interval, down_after, keep_connection, inherit: _, ...others } = defaults
   const fits = (ms: number): boolean =>
     ms > Math.max(own.timeout ?? 0, own.fast_interval ?? 0) && ms < (own.keep_connection || Infinity)
-  return interval !== undefined && !fits(interval) && fits(CHECK_DEFAULTS.intervalMs) ? undefined : interval
+  const fitting = own.interval ?? (interval !== undefined && fits(interval) ? interval : undefined)
+  const ifBelowInterval = (ms: number | undefined): number | undefined =>
+    ms !== undefined && ms < (fitting ?? Infinity) ? ms : undefined
+  const check = {
+    ...others,
+    interval: fitting,
+    timeout: ifBelowInterval(timeout),
+    ...(!countsRegularProbes(own) && {
+      fast_interval: ifBelowInterval(fast_interval),
+      down_after: (own.tolerant ?? 1) > 1 ? undefined : down_after,
+    }),
+    ...own,
+  }
+  return canKeep(check, keep_connection || Infinity) ? { keep_connection, ...check } : check
+}
+
+/** Derives the keys that a check has neither set nor inherited, and unsets those that are `off`, which the schema reads as 0. */
+export function deriveKeys(check: CheckSettings): CheckSettings {
+  const timing = deriveTiming(check)
+  const keepMs = check.keep_connection ?? (canKeep(check, KEEP_CONNECTION_MS) ? KEEP_CONNECTION_MS : 0)
+  return { ...check, ...timing, keep_connection: keepMs || undefined }
+}
+
+/** The same for the keys that all types of check have. */
+export function deriveTiming(keys: Keys): Pick<Keys, 'down_after' | 'fast_interval'> & { readonly interval: number } {
+  const interval = intervalOf(keys)
+  const share = (part: number): number =>
+    countsRegularProbes(keys) ? 0 : Math.max(FOLLOW_UP_MS, Math.round(part * interval))
+  return {
+    interval,
+    down_after: (keys.down_after ?? share(2 / 5)) || undefined,
+    fast_interval: (keys.fast_interval ?? (interval > FOLLOW_UP_MS ? share(1 / 5) : 0)) || undefined,
+  }
+}
+
+function intervalOf({ interval, timeout = 0, fast_interval = 0 }: Keys): number {
+  return interval ?? Math.max(CHECK_DEFAULTS.intervalMs, 2 * timeout, 2 * fast_interval)
+}
+
+/** Whoever writes a number of failures means probes that are an interval apart. Extra probes would use them up within seconds. */
+function countsRegularProbes({ fall, tolerant, down_after }: Keys): boolean {
+  return (fall ?? tolerant) !== undefined && !down_after
+}
+
+function canKeep(check: CheckSettings, keepMs: number): boolean {
+  return (
+    KEY_TYPES['keep_connection']!.includes(check.type) &&
+    keepMs > intervalOf(check) &&
+    (check.redirects ?? 0) === 0 &&
+    !closesConnection(check)
+  )
 }
 
 type Inheriting = Pick<Configuration, 'inheritingVantages'>

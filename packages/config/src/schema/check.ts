@@ -32,6 +32,9 @@ export const CHECK_TYPES = [
   'push',
 ] as const satisfies readonly Check['type'][]
 
+/** The default of `keep_connection`. */
+export const KEEP_CONNECTION_MS = 600_000
+
 const PORTS: string = Object.entries(DEFAULT_PORTS)
   .map(([type, port]) => `\`${port}\` for \`${type}\``)
   .join(', ')
@@ -221,7 +224,7 @@ const checkSchema = z.strictObject({
   interval: durationBetween(100, 86_400_000)
     .optional()
     .describe(
-      `The time from the start of one probe to the start of the next. Default: \`${printDuration(CHECK_DEFAULTS.intervalMs)}\`.`,
+      `The time from the start of one probe to the start of the next. Default: \`${printDuration(CHECK_DEFAULTS.intervalMs)}\`, or twice \`timeout\` or \`fast_interval\` if that is longer.`,
     ),
   timeout: durationBetween(10, 3_600_000)
     .optional()
@@ -243,21 +246,23 @@ const checkSchema = z.strictObject({
     ),
   fall: integerBetween(1, 100)
     .optional()
-    .describe(`How many probes in a row must fail to take an endpoint down. Default: \`${CHECK_DEFAULTS.fall}\`.`),
+    .describe(
+      `How many probes in a row must fail to take an endpoint down. If you set this key without \`down_after\`, only probes at the regular interval count. Default: \`${CHECK_DEFAULTS.fall}\`.`,
+    ),
   down_after: durationOrOff(100, 3_600_000, '2s')
     .optional()
     .describe(
-      'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. If you set this key, windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. `off` turns off the value of `check_defaults`. See docs/checks.md#down_after. Default: none.',
+      'How long an endpoint must keep failing before it counts as down. In addition, `fall` probes in a row must have failed. windrose repeats a failed or slow probe at once, and so finds a dead site within seconds. With `off`, it does not. See docs/checks.md#down_after. Default: 40 % of `interval`; `off` with `fall` or `tolerant`.',
     ),
   keep_connection: durationOrOff(1000, 3_600_000, '10m')
     .optional()
     .describe(
-      'How long probes may reuse one connection. Reuse saves TLS handshakes. `keep_connection` must be longer than `interval`. You cannot combine this key with `redirects`. `off` turns off the value of `check_defaults`. See docs/checks.md#keep_connection. Default: none, so each probe opens a new connection.',
+      `How long probes may reuse one connection. Reuse saves TLS handshakes. The time must be longer than \`interval\`. You cannot combine this key with \`redirects\`. With \`off\`, each probe opens a new connection. See docs/checks.md#keep_connection. Default: \`${printDuration(KEEP_CONNECTION_MS)}\` where that is possible.`,
     ),
   tolerant: integerBetween(1, 100)
     .optional()
     .describe(
-      'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. A value above 1 cannot be used with `down_after`. Default: `1`.',
+      'Raise this value to take down an endpoint that fails only some of its probes. windrose counts the failed probes, and the endpoint goes down when the count reaches `fall`. `tolerant` says how many probes in a row must succeed to reset the count to 0. For example, suppose that `fall` is 3, and that every other probe fails. With `tolerant: 1`, each success resets the count, so the endpoint stays up. With `tolerant: 10`, the failures add up, and the endpoint goes down. Only probes at the regular interval count, so a value above 1 cannot be used with `down_after`. Default: `1`.',
     ),
   vantages: z
     .union([z.enum(['all', 'reached']), z.array(nameSchema).min(1).max(100)], {
@@ -271,12 +276,12 @@ const checkSchema = z.strictObject({
     .enum(['note', 'avoid'])
     .optional()
     .describe(
-      'What happens when a pool stays up, but a steady share of its probes fails. With `note`, `windrose status` has a note. With `avoid`, somebody is paged, and the clients move to a pool whose probes pass. See docs/checks.md#when_unreliable. Default: `note`.',
+      'What happens when a pool stays up, but a steady share of its probes fails. With `note`, `windrose status` has a note. With `avoid`, somebody is paged, and the clients move to a pool whose probes pass. See docs/checks.md#when_unreliable. Default: `avoid`, but a service with manual failback keeps its clients.',
     ),
   quick_samples: switchSchema
     .optional()
     .describe(
-      'With `when_unreliable: avoid` and a `fast_interval`, a failed probe starts extra probes at that interval, so clients leave an unreliable endpoint within seconds. Write `off` if the health page allows only a few requests. See docs/checks.md#quick-samples. Default: `on`.',
+      'Whether a failed probe starts extra probes at the `fast_interval`, so that clients leave an unreliable endpoint within seconds. Write `off` if the health page allows only a few requests. See docs/checks.md#quick-samples. Default: `on`.',
     ),
   without_data: z
     .enum(['unknown', 'keep'])
@@ -290,7 +295,7 @@ const checkSchema = z.strictObject({
   fast_interval: durationOrOff(100, 86_400_000, '1s')
     .optional()
     .describe(
-      'The time between probes while an endpoint seems to be going down or coming back. This interval applies after a healthy endpoint has failed a probe. It also applies after an endpoint that is down has passed a probe. `fast_interval` must be shorter than `interval`. `off` turns off the value of `check_defaults`. Default: the value of `interval`.',
+      'The time between probes while an endpoint seems to be going down or coming back. This interval applies after a healthy endpoint has failed a probe. It also applies after an endpoint that is down has passed a probe. `fast_interval` must be shorter than `interval`. With `off`, the interval never changes. Default: a fifth of `interval`; `off` with `fall` or `tolerant`, unless there is a `down_after`.',
     ),
   max_concurrent: integerBetween(1, 100_000)
     .optional()

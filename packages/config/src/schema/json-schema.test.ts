@@ -93,7 +93,7 @@ describe('the reference of the keys', () => {
     ['checks.*.port', '`6379` for `redis`'],
     ['checks.*.qname', '* Required\n* Types of check: `dns`'],
     ['checks.*.tls.ca', 'Types of check: `https`, `tls`, `tcp`'],
-    ['checks.*.interval', 'Type: duration from 100ms to 1d\n* Default: `10s`'],
+    ['checks.*.interval', 'Type: duration from 100ms to 1d\n* Default: `5s`'],
     ['step.nearest.bias', 'integer from -99 to 99'],
     ['server.query_log', 'Machine setting. A change needs: reload'],
     ['server.query_log.one_in', 'Default: `100`\n\n'],

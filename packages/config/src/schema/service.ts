@@ -154,9 +154,11 @@ const serviceSchema = z.strictObject({
       'How long resolvers may cache an answer, in whole seconds. `ttl: 30s` is short for `ttl: { max: 30s }`. The actual TTL can be shorter than `max`, because windrose derives the TTL from the time that the checks need to find a failure. The TTL always stays between `min` and `max`. See docs/what-happens-when.md#how-long-a-failover-takes.',
     ),
   linger: durationBetween(0, 3_600_000)
-    .prefault('0s')
+    .optional()
+    // The hash of a revision covers this value, and has 0 for a service without the key.
+    .transform((ms) => (ms === 0 ? 'none' : (ms ?? 0)))
     .describe(
-      'How long programs keep an address beyond its TTL, as browsers and Java do. A deploy and `drain --wait` wait that much longer, unless the target is down. It changes no answer, and closes no connection. See docs/how-to/deploy-without-errors.md.',
+      'How long programs keep an address beyond its TTL, as browsers and Java do. A deploy and `drain --wait` wait that much longer, unless the target is down. It changes no answer, and closes no connection. See docs/how-to/deploy-without-errors.md. Default: `70s`.',
     ),
   ecs: switchSchema
     .prefault(true)

@@ -105,7 +105,7 @@ export function compileServices(
         onAllDown: isWord ? whenDown : 'serve_all',
         ...(isWord ? {} : { lastResort: whenDown }),
         ttl: compileTtl(compilation, name, service),
-        ...(service.linger > 0 && { lingerMs: service.linger }),
+        ...(service.linger !== 'none' && { lingerMs: service.linger || LINGER_MS }),
         ...compileCapacity(compilation, name, service, inventory),
         clientMap: -1,
         ...(service.ecs ? {} : { byResolver: true }),
@@ -131,6 +131,9 @@ export function compileServices(
     namedAreas: policies.flatMap(({ namedAreas }) => namedAreas),
   }
 }
+
+/** Browsers keep an address for a minute, and Java for half of one, whatever its TTL is. */
+const LINGER_MS = 70_000
 
 /** Services for names that are steered to a single site of a service: `web/fra`. */
 function steeredParts(compilation: Compilation, drafts: readonly DraftService[]): DraftService[] {

@@ -12,7 +12,8 @@ export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { reado
 export function printPublished(list: TargetList, targets: readonly ProbeTarget[]): object {
   const positions = new Map<string, number>()
   const short = targets.map((target) => {
-    const text = JSON.stringify(target.check)
+    // An agent would take a field that it does not know for a part of the probe.
+    const text = JSON.stringify({ ...target.check, sparesManualFailback: undefined })
     if (!positions.has(text)) positions.set(text, positions.size)
     return { ...target, check: positions.get(text)! }
   })

@@ -22,7 +22,7 @@ export type ProbedCheck =
  * Defaults for all checks.
  *
  * Three failures is the default of Route 53 and HAProxy. A target that comes back needs more successes than it needed failures to
- * go down. The interval is that of gdnsd. The jitter is large enough to spread agents that were started together, and small
+ * go down. The jitter is large enough to spread agents that were started together, and small
  * enough not to delay detection noticeably.
  */
 export const CHECK_DEFAULTS: {
@@ -30,7 +30,7 @@ export const CHECK_DEFAULTS: {
   readonly rise: number
   readonly fall: number
   readonly jitter: number
-} = { intervalMs: 10_000, rise: 5, fall: 3, jitter: 0.1 }
+} = { intervalMs: 5000, rise: 5, fall: 3, jitter: 0.1 }
 
 /** The standard ports of the services; tcp and grpc have none. */
 export const DEFAULT_PORTS: Readonly<Partial<Record<Check['type'], number>>> = {
@@ -99,8 +99,10 @@ export interface CheckCommon {
    * address. It does not affect the probe, but the id of a target covers it, because votes are counted by target.
    */
   readonly vantages?: 'all' | readonly string[]
-  /** A pool that this check finds unreliable is paged, and loses its clients. Default: a note. Does not affect the probe. */
+  /** A pool that this check finds unreliable is paged, and loses its clients. Otherwise there is a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
+  /** Nobody has asked for `avoid`, so it moves no clients that could not return by themselves. Only servers know this. */
+  readonly sparesManualFailback?: true
   /** Default: a check that avoids unreliable pools takes extra samples at its fast interval while a target is in doubt. */
   readonly quickSamples?: 'off'
   /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */

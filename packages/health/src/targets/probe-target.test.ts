@@ -7,6 +7,7 @@ const http: Check = {
   name: 'web',
   type: 'http',
   port: 80,
+  intervalMs: 10_000,
   timeoutMs: 3000,
   rise: 2,
   headers: { a: '1', b: '2' },

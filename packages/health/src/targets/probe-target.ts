@@ -61,6 +61,7 @@ export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>
     maxRate: _rate,
     withoutData: _rank,
     whenUnreliable: _reaction,
+    sparesManualFailback: _spares,
     quickSamples: _quick,
     keepConnectionMs: _kept,
     ...definition

@@ -56,8 +56,6 @@ checks:
     timeout: 2s
     rise: 5
     fall: 3
-    down_after: off
-    fast_interval: off
     keep_connection: off
     when_unreliable: note
 
@@ -276,7 +274,7 @@ test.each<[string, string, string]>([
   const config = `service_types => { t => { plugin => ${plugin}, ${keys} } } plugins => { multifo => { r => { service_types => t, a => 192.0.2.1 } } }`
   const { checks, files } = await gdnsd(config)
   expect(checks['t']).toEqual(
-    parse(`{ ${check.replace('COUNTED', 'down_after: off, fast_interval: off, when_unreliable: note')} }`),
+    parse(`{ ${check.replace('COUNTED', 'when_unreliable: note')} }`),
   )
   if (plugin === 'extmon') expect(files['local/t.sh']).toBe('#!/bin/sh\n/bin/check "$WINDROSE_ENDPOINT" || exit 2\n')
 })

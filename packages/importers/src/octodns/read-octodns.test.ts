@@ -43,8 +43,6 @@ checks:
     timeout: 3s
     rise: 5
     fall: 3
-    down_after: off
-    fast_interval: off
     keep_connection: off
     when_unreliable: note
 

@@ -31,8 +31,6 @@ checks:
     timeout: 2s
     rise: 1
     fall: 1
-    down_after: off
-    fast_interval: off
     keep_connection: off
     when_unreliable: note
 

@@ -232,8 +232,6 @@ describe('health checks', () => {
     timeout: 8s
     rise: 3
     fall: 3
-    down_after: off
-    fast_interval: off
     keep_connection: off
     when_unreliable: note
 `)

@@ -15,6 +15,9 @@ export function upgradeStoredText(text: string): string {
   if (!EARLIER_WORD.test(text)) return text
   return editYaml(text, (entries) => {
     upgradeFleetSettings(entries)
+    // With and without this key, a revision had one hash, so its copies on two servers may differ in it.
+    for (const entry of entries.find('services.*.linger'))
+      if (/^(0+[a-z]*)+$/.test(entries.textOf(entry.pair.value) ?? '')) entries.remove(entry)
     for (const key of MACHINE_KEYS) for (const entry of entries.find(`health.${key}`)) entries.remove(entry)
   })
 }
@@ -83,7 +86,7 @@ const SECTION = /\b(geo|sites|services|checks|health|zones|include)["']?\s*:/
 
 /** A text without any of these needs no parser. */
 const EARLIER_WORD =
-  /\b(overrides|target|low|hold_down|quorum|max_eject|damping|ramp|(password|token|ca|cert|key)_file|store|prefix|control_targets|require_signed|trusted_keys)["']?\s*:|\b(spill|balance|shed)/
+  /\b(overrides|linger|target|low|hold_down|quorum|max_eject|damping|ramp|(password|token|ca|cert|key)_file|store|prefix|control_targets|require_signed|trusted_keys)["']?\s*:|\b(spill|balance|shed)/
 
 const RENAMED_KEYS: Readonly<Record<string, string>> = {
   'geo.overrides': 'networks',

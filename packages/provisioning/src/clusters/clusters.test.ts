@@ -160,7 +160,11 @@ test.each([
   ['a typo', () => edit('gslb/gslb.yaml', 'policy: nearest', 'policy: nearst'), /configuration of fra is not valid/],
   ['a damaged record', () => edit('iad/sync.json', '{', '<'), /cannot read .*sync.json .*restore it, or delete it/],
   ['a record of another form', () => put('iad/sync.json', '[]'), /sync.json \(unknown format\)/],
-  ['an edit of the copies', () => edit('iad/values.yaml', 'interval: 5s', 'interval: 9s'), /"zones" in .* was edited/],
+  [
+    'an edit of the copies',
+    () => edit('iad/values.yaml', 'policy: nearest', 'policy: all'),
+    /"zones" in .* was edited/,
+  ],
   ['a lost Secret', () => rmSync(join(dir, 'iad/secret.yaml')), /only copy of the cluster's keys/],
   ["another cluster's Secret", () => put('iad/secret.yaml', read('fra/secret.yaml')), /have the same keys/],
   [

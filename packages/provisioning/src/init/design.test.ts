@@ -215,15 +215,6 @@ test.each([
 })
 
 test.each([
-  ['203.0.113.1', true],
-  ['10.0.0.1', false],
-  ['fd00::1', false],
-])('init lets all vantages vote unless an address is private: %s', (address, isWritten) => {
-  const designed = design({ ...BASE, site: [...BASE.site, `sin=${address}`], check: 'https://www.example.com/' })
-  expect(printSingleFile(designed).includes('vantages: all')).toBe(isWritten)
-})
-
-test.each([
   [['fra1=192.0.2.1', 'fra2=192.0.2.2', 'iad=192.0.2.3'], 'policy: { nearest: { tolerance: 50km } }'],
   [['one@50.04,8.56=192.0.2.1', 'two@50.11,8.74=192.0.2.2'], 'policy: { nearest: { tolerance: 50km } }'],
   [['fra=192.0.2.1', 'ams=192.0.2.2'], 'policy: nearest\n'],
@@ -234,18 +225,11 @@ test.each([
 test.each([
   ['https://www.example.com/healthz', { keepConnectionMs: 600_000 }],
   ['tcp:443', {}],
-])('the check of init for %s inherits the advice of the defaults', async (check, kept) => {
+])('the check of init for %s is fast without a tuning key', async (check, kept) => {
   const text = printSingleFile(design({ ...BASE, check }))
-  expect(text).not.toMatch(/web: \{.*interval/)
+  expect(text).not.toMatch(/check_defaults|interval|down_after|keep_connection|when_unreliable|vantages|linger/)
   const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
-  const advice = { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, whenUnreliable: 'avoid', vantages: 'all' }
+  const advice = { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, whenUnreliable: 'avoid' }
   expect(configuration.checks).toMatchObject([{ ...advice, ...kept }])
-})
-
-test('the check of init keeps its fast failover when it gets a timeout', async () => {
-  const text = printSingleFile(design({ ...BASE, check: 'tcp:443' })).replace('type: tcp', 'type: tcp, timeout: 4s')
-  const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
-  expect(configuration.checks).toMatchObject([
-    { timeoutMs: 4000, intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000 },
-  ])
+  expect(configuration.services).toMatchObject([{ lingerMs: 70_000 }])
 })

@@ -19,7 +19,7 @@ import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { printSteps, type Step, step } from '../steps/step.ts'
 import { type Design, design, type InitAnswers } from './design.ts'
 import { configurationFiles, operatorFiles } from './machine-files.ts'
-import { printCheckDefaults, printSites, printVantages } from './print-configuration.ts'
+import { printSites, printVantages } from './print-configuration.ts'
 
 /** Reads `fra=192.0.2.53,dc2@Ashburn=198.51.100.53`. Throws a usage error. */
 export function readClusters(texts: readonly string[]): GivenSite[] {
@@ -159,7 +159,6 @@ function printFleetFile(designed: Design): string {
 # After a change: windrose fleet sync, then helm upgrade in each cluster.`,
     printVantages(designed),
     printSites(sites),
-    printCheckDefaults(true),
     ...(check === undefined ? [] : [checks]),
     `# The controllers fill the pools. Failover follows their order.\nservices:\n${template('nearest')}\n${template('failover')}`,
     `zones:

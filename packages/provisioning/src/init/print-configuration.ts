@@ -1,6 +1,5 @@
 import { CITY_KM, NEAREST_CITY } from '@windrose/config'
 import { greatCircleKm } from '@windrose/geo'
-import { isPrivateAddress, readAddress } from '@windrose/ip'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { list, scalar } from '../folder/edits/edit-yaml.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
@@ -36,38 +35,18 @@ export function printSites(sites: readonly DesignedSite[]): string {
   return `sites:\n${sites.map(printSite).join('\n')}`
 }
 
-/** `isPublic`: all places can reach all endpoints. */
-export function printCheckDefaults(isPublic: boolean): string {
-  return `# For all checks, also those of teams.
-check_defaults:
-  # A check that sets one of these keys still inherits the others.
-  inherit: per_key
-  # An endpoint is down when it has failed for 2 s. A failed or slow probe is followed up at once, from all places.
-  interval: 5s
-  fast_interval: 1s
-  down_after: 2s
-  keep_connection: 10m
-  # Clients also leave a pool that stays up, but fails a steady share of its probes.
-  when_unreliable: avoid${isPublic ? '\n  vantages: all' : ''}`
-}
-
 function printSteering({ zone, sites, check, steered }: Design): string {
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
-  // A private address may be reachable only from its own site.
-  const isPrivate = sites.some(({ addresses }) => addresses.some((one) => isPrivateAddress(readAddress(one)!)))
   const sharesCity = sites.some(({ at }, i) =>
     sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
   )
   const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
     printSites(sites),
-    printCheckDefaults(!isPrivate),
     ...(check === undefined ? [] : [`checks:\n  web: { ${keys.join(', ')} }`]),
     `services:
   web:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
-    # Browsers and Java keep an address for longer than its TTL. Deploys wait for them.
-    linger: 70s
     pools:
 ${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
     `zones:

@@ -12,18 +12,19 @@ interface Scene {
   readonly check?: object
 }
 
-const PLAIN = { fast_interval: undefined, down_after: undefined, when_unreliable: undefined }
+const PLAIN = { fall: 3, when_unreliable: 'note' }
+const SLOW = { interval: '30s', fast_interval: '1s', down_after: '2s' }
 
 const SCENES: Readonly<Record<string, Scene>> = {
   '30 % errors': { share: 0.3 },
   '30 % errors, two vantages': { share: 0.3, sites: ['ams', 'ord'] },
   '30 % errors, an interval of 10 s without quick samples': { share: 0.3, check: { ...PLAIN, interval: '10s' } },
-  '30 % errors, 30 endpoints, an interval of 30 s': { share: 0.3, endpoints: 30, check: { interval: '30s' } },
+  '30 % errors, 30 endpoints, an interval of 30 s': { share: 0.3, endpoints: 30, check: SLOW },
   '15 % errors': { share: 0.15 },
   'no errors': { share: 0 },
   '1 % errors': { share: 0.01 },
   '1 % errors, 100 endpoints': { share: 0.01, endpoints: 100 },
-  '1 % errors, an interval of 30 s': { share: 0.01, check: { interval: '30s' } },
+  '1 % errors, an interval of 30 s': { share: 0.01, check: SLOW },
   '1 % errors, an interval of 30 s without quick samples': { share: 0.01, check: { ...PLAIN, interval: '30s' } },
 }
 

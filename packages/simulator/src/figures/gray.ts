@@ -1,6 +1,6 @@
 import { WARM_MS } from '../history.ts'
 import { addCompanyRoutine } from '../subjects/alarm/company.ts'
-import { addInitService, GRAY_KEYS, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
+import { addInitService, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
 import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
 import { deployFigures } from './deploys.ts'
 import { playForPages, printSpread, watchMoves } from './moves.ts'
@@ -108,15 +108,11 @@ const BURSTS = [
 const BURST_COUNT = 20
 const AFTER_BURST_MS = 90_000
 
-/** The services of examples/company keep their types of check, and get the timing and the keys of `init`. */
+/** The services of examples/company, with their checks. */
 async function* companyFigures(seed: number, forMs: number): AsyncGenerator<string> {
   const history = initFleet(seed, forMs, ['fra', 'iad', 'sin'])
   const { settings, layout, steps } = history
   const { addresses, deploys } = addCompanyRoutine(history)
-  for (const check of Object.values(settings.checks) as { type: string }[]) {
-    if (check.type !== 'push') Object.assign(check, INIT_TIMING, GRAY_KEYS)
-    if (check.type.startsWith('http')) Object.assign(check, { keep_connection: '10m' })
-  }
   steps.push(grayStep(addresses, { effect: 'errors', share: 0.01 }, WARM_MS))
   const clients = Object.keys(settings.zone.steer).flatMap((name) =>
     layout.sites.map((site) => ({ name, site, moves: watchMoves(history, name, site) })),
@@ -125,14 +121,4 @@ async function* companyFigures(seed: number, forMs: number): AsyncGenerator<stri
   yield `the company with ${deploys} deploys and 1 % errors at all ${addresses.length} addresses: ${clients.flatMap(({ moves }) => moves).length} moves, ${pages.length} pages`
   for (const { name, site, moves } of clients) if (moves.length > 0) yield `  ${name} at ${site}: ${moves.length} moves`
   for (const text of pages) yield `  ${text}`
-}
-
-/** `init` leaves the last three at their defaults. */
-const INIT_TIMING = {
-  interval: '5s',
-  fast_interval: '1s',
-  down_after: '2s',
-  timeout: undefined,
-  rise: undefined,
-  fall: undefined,
 }

@@ -73,7 +73,7 @@ function printDelays(pages: readonly (Notice | undefined)[]): string {
 async function* quietFigures(seed: number, maxMs: number): AsyncGenerator<string> {
   const draw = new Draw(seed)
   for (const plot of Object.keys(QUIET_PLOTS)) {
-    const scenes = (['init', 'default', 'slow'] as const).flatMap((check) =>
+    const scenes = (['init', 'plain', 'slow'] as const).flatMap((check) =>
       [undefined, 60, 300].flatMap((ttl) => Array.from({ length: 2 }, () => drawQuiet(draw, plot, check, ttl))),
     )
     const played = await playScenes(seed, scenes, Math.min(maxMs, QUARTER_MS))

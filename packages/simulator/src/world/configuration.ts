@@ -116,20 +116,29 @@ function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: S
   return {
     geo: { databases: [DATABASE], networks },
     sites,
-    checks: Object.fromEntries(
-      Object.entries(checks).map(([name, check]) => [
-        name,
-        {
-          ...(layout.hasDownAfter && 'interval' in check && { down_after: '2s' }),
-          ...(layout.keepsConnections && 'type' in check && check.type === 'http' && { keep_connection: '1m' }),
-          ...check,
-        },
-      ]),
-    ),
+    checks: Object.fromEntries(Object.entries(checks).map(([name, check]) => [name, withLayoutKeys(layout, check)])),
     // The capacity of a site would move the clients of all subjects.
     services: Object.fromEntries(Object.entries(services).map(([one, keys]) => [one, { capacity: 'off', ...keys }])),
     zones: { [ZONE]: { records: 'records.zone', ...zone } },
     ...more,
+  }
+}
+
+/** A check with these keys has the defaults of windrose, whatever the layout says. */
+export const DEFAULT_KEYS: object = Object.fromEntries(
+  ['down_after', 'fast_interval', 'when_unreliable', 'keep_connection'].map((key) => [key]),
+)
+
+/** The judges know the times of a check with an interval of its own, so it has only the extra probes that it or the layout asks for. */
+function withLayoutKeys({ hasDownAfter, keepsConnections }: Layout, check: object): object {
+  if (!('interval' in check)) return check
+  const isHttp = 'type' in check && check.type === 'http'
+  return {
+    down_after: hasDownAfter ? '2s' : 'off',
+    fast_interval: 'off',
+    when_unreliable: 'note',
+    ...(isHttp && { keep_connection: keepsConnections ? '1m' : 'off' }),
+    ...check,
   }
 }
 

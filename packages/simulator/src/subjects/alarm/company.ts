@@ -3,6 +3,7 @@ import { parse } from 'yaml'
 import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
+import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { addressAt, layoutOf } from '../../world/layout.ts'
 import { Owner } from '../clients/owner.ts'
 import { Pusher } from '../clients/pusher.ts'
@@ -83,7 +84,8 @@ function addCompany(history: History): readonly Pool[] {
   const { settings, layout, preparations } = history
   const platform = readExample('gslb.yaml')
   for (const file of [platform, ...Object.keys(platform.teams!).map((team) => readExample(`teams/${team}.yaml`))]) {
-    for (const key of ['sites', 'checks', 'services'] as const) Object.assign(settings[key], file[key])
+    for (const key of ['sites', 'services'] as const) Object.assign(settings[key], file[key])
+    for (const [name, check] of Object.entries(file.checks ?? {})) settings.checks[name] = { ...DEFAULT_KEYS, ...check }
     Object.assign(settings.zone.steer, file.zones['gslb.example.com']!.steer)
   }
   preparations.push(({ network }) => network.origins.set(NEVER_INSTALLED, 'off'))

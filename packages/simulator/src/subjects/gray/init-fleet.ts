@@ -1,10 +1,10 @@
 import { RENEWALS_PER_SECOND } from '@windrose/health'
 import { beginHistory, type History, type Step } from '../../history.ts'
+import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { type GrayFailure, printGrayFailure } from '../../world/gray-failure.ts'
 import { addressAt, layoutOf } from '../../world/layout.ts'
-import { INIT_CHECK } from '../health/services.ts'
 
-/** The keys that `init` writes against sites that half work. */
+/** The keys against sites that half work, for a check with an interval of its own. */
 export const GRAY_KEYS: object = { when_unreliable: 'avoid', vantages: 'all' }
 
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
@@ -30,7 +30,7 @@ export interface InitKeys {
   readonly check?: object
 }
 
-/** Adds a service with its own copy of the check that `init` writes, since a prober draws conclusions within a check. */
+/** Adds a service with its own copy of a check without tuning keys, since a prober draws conclusions within a check. */
 export function addInitService(
   { layout, settings }: History,
   { policy = 'nearest', sizes = layout.sites.map(() => 1), check }: InitKeys = {},
@@ -40,7 +40,7 @@ export function addInitService(
   const pools = sizes.map((length, i) =>
     Array.from({ length }, (_, host) => addressAt(layout, layout.sites[i]!, subnet, 1 + host)),
   )
-  settings.checks[name] = { ...INIT_CHECK, type: 'http', port: 80, keep_connection: '10m', ...GRAY_KEYS, ...check }
+  settings.checks[name] = { type: 'http', port: 80, ...DEFAULT_KEYS, ...check }
   settings.services[name] = {
     policy,
     checks: [name],

@@ -12,7 +12,7 @@ export interface Steered {
   readonly settleMs: number
 }
 
-/** The timing that `init` writes, but for `down_after`. */
+/** The default timing, but with `down_after` only if the layout has it. */
 export const INIT_CHECK: object = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s' }
 
 /** The address of `web` at each site. */

@@ -56,10 +56,10 @@ export function shareHistory(seed: number): History {
   const scenes = draw.some(Object.keys(QUIET_PLOTS), 3).flatMap((plot): Scene[] => [
     {
       ...drawTrouble(draw, ['errors', 'errors', 'timeouts', 'silence']),
-      check: draw.pick(['init', 'init', 'noting', 'default'] as const),
+      check: draw.pick(['init', 'init', 'noting', 'plain'] as const),
       ttlSeconds: drawTtl(),
     },
-    drawQuiet(draw, plot, draw.pick(['init', 'default', 'slow'] as const), drawTtl()),
+    drawQuiet(draw, plot, draw.pick(['init', 'plain', 'slow'] as const), drawTtl()),
   ])
   for (const { name } of draw.some(history.layout.servers, draw.pick([0, 0, 1, 2]))) {
     const atMs = draw.between(FAILS_AT, repairedAt(history))

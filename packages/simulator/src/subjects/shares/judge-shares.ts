@@ -143,7 +143,7 @@ function endedMs(intervalMs: number): number {
 
 /** The alert is resolved so long after the repair, even by the last server. No scene with a slower check pages. */
 export function resolvedMs(): number {
-  return endedMs(CHECKS.default.intervalMs) + 2 * RANK_MS
+  return endedMs(CHECKS.plain.intervalMs) + 2 * RANK_MS
 }
 
 /** `12.5 %`. */

@@ -51,19 +51,16 @@ interface Timing {
   readonly checkMs: number
 }
 
-/** `noting` is the check of `init` without `when_unreliable`. */
-export type CheckName = 'init' | 'noting' | 'default' | 'slow'
+/** `init` has no tuning key. The last two count regular probes. */
+export type CheckName = 'init' | 'noting' | 'plain' | 'slow'
 
-const DEFAULT_KEYS = Object.fromEntries(
-  ['interval', 'fast_interval', 'down_after', 'keep_connection', 'when_unreliable', 'vantages'].map((key) => [key]),
-)
+const PLAIN = { fall: 3, keep_connection: 'off', when_unreliable: 'note' }
 
-/** The keys replace those of `init`. */
 export const CHECKS: Readonly<Record<CheckName, Timing & { readonly keys: object }>> = {
   init: { intervalMs: 5000, checkMs: 8000, keys: {} },
-  noting: { intervalMs: 5000, checkMs: 8000, keys: { when_unreliable: undefined } },
-  default: { intervalMs: 10_000, checkMs: 37_000, keys: DEFAULT_KEYS },
-  slow: { intervalMs: 30_000, checkMs: 105_000, keys: { ...DEFAULT_KEYS, interval: '30s' } },
+  noting: { intervalMs: 5000, checkMs: 8000, keys: { when_unreliable: 'note' } },
+  plain: { intervalMs: 10_000, checkMs: 37_000, keys: { ...PLAIN, interval: '10s' } },
+  slow: { intervalMs: 30_000, checkMs: 105_000, keys: { ...PLAIN, interval: '30s' } },
 }
 
 /** The slowest check has seen every endpoint up by then. */

@@ -52,7 +52,7 @@ test.each([
 test('failovers, rolling restarts, a bad vantage and all_while_any_up give no page of A9, with a long TTL', async () => {
   const draw = new Draw(1)
   const scenes = Object.keys(QUIET_PLOTS).flatMap((plot) =>
-    ['init', 'default', 'slow'].map((check) => drawQuiet(draw, plot, check, 300)),
+    ['init', 'plain', 'slow'].map((check) => drawQuiet(draw, plot, check, 300)),
   )
   expect((await play(withScenes(shareFleet(1, 600_000), scenes))).breach).toBeUndefined()
 })
