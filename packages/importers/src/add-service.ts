@@ -50,6 +50,7 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
     distinct_by: by === 'each' ? 'site' : undefined,
     missing_family: crossesSites(draft, choice, request) ? 'next_site' : undefined,
     panic: (isNested || hasNext) && draws.some(needsPanic) ? style.panic : undefined,
+    below_panic: hasNext && by !== 'order' && mayPanic(choice) ? 'move_all' : undefined,
     ttl,
     pools: new Map(printed),
   })
@@ -175,6 +176,16 @@ function needsPanic({ panic, endpoints }: Draw): boolean {
   return [...groupBy(active, rivalKey(active)).values()].some((family) => {
     const isEven = family.every(({ weight }) => weight === undefined)
     return family.some((_, up) => up > 0 && (!isEven || up / family.length < panic !== up / family.length < 0.5))
+  })
+}
+
+/** Whether a site can have too few endpoints up while it has some. The other programs then move all its clients. */
+function mayPanic(plan: Plan): boolean {
+  if (!('draw' in plan)) return [...plan.sites.values()].some((part) => mayPanic(part.plan))
+  const active = plan.endpoints.filter(({ standby }) => standby !== true)
+  return [...groupBy(active, rivalKey(active)).values()].some((family) => {
+    const weights = family.map(({ weight = 1 }) => weight).filter((weight) => weight > 0)
+    return Math.min(...weights) < plan.panic * weights.reduce((sum, weight) => sum + weight, 0)
   })
 }
 

@@ -168,7 +168,7 @@ describe('ordered sites', () => {
   test('pools of one group serve together, without the failed ones', () => {
     const steps: Step[] = [{ kind: 'failover', tiers: [[0, 1], [2]], trickle: 0 }]
     expect(served(ask(fixture({ p: ['U'], q: ['U'], r: ['U'] }, { steps })))).toEqual(['p1', 'q1'])
-    expect(served(ask(fixture({ p: ['U'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['p1'])
+    expect(served(ask(fixture({ p: ['U'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['p1', 'q3'])
     expect(served(ask(fixture({ p: ['D'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['r1'])
     expect(served(ask(fixture({ p: ['U', 'D', 'D'], q: ['D', 'D', 'U'], r: ['D'] }, { steps })))).toEqual(['p1', 'q3'])
   })

@@ -6,9 +6,11 @@ import { type Findings, type SteeringQuestion, writeTrace } from './explain/trac
 import type { HealthTable } from './health-table.ts'
 import { evaluateFamily } from './pools/evaluate-family.ts'
 import { evaluateTogether } from './pools/evaluate-together.ts'
+import { keepShares } from './pools/keep-shares.ts'
 import { bucketsOfPercent, nextPartialDrain, sumCohorts } from './pools/partial-drain.ts'
 import { rampUp } from './pools/ramp-up.ts'
 import type { SiteShares } from './pools/site-shares.ts'
+import { carriedByTier } from './pools/thin-pools.ts'
 import type { Family, Service } from './service.ts'
 
 /**
@@ -27,6 +29,7 @@ import type { Family, Service } from './service.ts'
  *   answers ....................... fillUp            too few: the next tiers add theirs
  *   ttl ........................... limitLifetime
  *
+ * If pools below `panic` were passed over, all stages run again for the clients that they keep: see `keepShares`.
  * If endpoints that came back serve, all stages run again as if these were still down, for the clients that have to wait: see
  * `rampUp`. If partly drained endpoints serve, they run again for the clients that have to leave: see `Decision.cohorts`.
  *
@@ -57,13 +60,17 @@ function splitCohorts(question: SteeringQuestion, findings: Findings, end: numbe
 }
 
 function evaluate(question: SteeringQuestion): Findings {
+  return keepShares(question, evaluateOnce)
+}
+
+function evaluateOnce(question: SteeringQuestion): Findings {
   const isTogether = question.service.missingFamily === 'same_site'
   return isTogether ? evaluateTogether(question, decideIn) : evaluateFamily(question, decideIn)
 }
 
 /** Decides for a nested service, for the same client. */
 function decideIn(question: SteeringQuestion, nested: Service): Decision {
-  const inner = { ...question, service: nested }
+  const inner = { ...question, service: nested, carrying: undefined }
   return explained(inner, evaluate(inner))
 }
 
@@ -108,6 +115,11 @@ class ExplainedDecision implements Decision {
     this.validUntil = outcome.validUntil
     this.#question = question
     this.#findings = findings
+  }
+
+  get carries(): number {
+    const { plan, choice } = this.#findings
+    return this.basis === 'panic' ? carriedByTier(plan.tiers[choice.tier] ?? [], this.#question.service) : 0
   }
 
   get trace(): Decision['trace'] {

@@ -86,6 +86,8 @@ export interface Decision {
   readonly basis: Basis
   /** The level of its `Choice`, which is finer than the basis. A service that nests this one compares drains by it. */
   readonly level: number
+  /** On the basis `panic`: the share of these clients that the serving endpoints can carry. A service that nests this one reads it. */
+  readonly carries?: number
   /** Seconds, within the service's bounds. */
   readonly ttl: number
   /** Whether another client class could get another decision. If not, the ECS scope is 0. */

@@ -44,7 +44,7 @@ export interface Pool {
   readonly endpoints: readonly Endpoint[]
   /** While one of its endpoints in service is up, the others of the same family count as up, too. */
   readonly allWhileAnyUp?: true
-  /** With fewer endpoints of a family up and in service, it is passed over like a pool below `Service.panic`. */
+  /** With fewer endpoints of a family up and in service, it loses all its clients to a pool that has enough. */
   readonly minHealthy?: number
   /** The service that this pool stands for, and its weight against endpoints and other services of the same tier. */
   readonly nested?: { readonly service: Service; readonly weight: number }
@@ -120,8 +120,10 @@ export interface Service {
   readonly missingFamily: 'next_site' | 'same_site'
   /** The fields that the file leaves open, and that follow from the endpoints. Steering reads only their present values. */
   readonly implied?: { readonly answers: boolean; readonly missingFamily: boolean }
-  /** A pool whose share of up weight is below this is passed over while another has enough: 0 to 1, 0.5 by default. */
+  /** A pool whose share of up weight is below this loses clients to another that has enough: 0 to 1, 0.5 by default. */
   readonly panic: number
+  /** Such a pool loses all its clients, and not only those that it cannot carry. */
+  readonly movesAllBelowPanic?: true
   readonly onAllDown: OnAllDown
   /** Bounds of the answer's TTL, in seconds. */
   readonly ttl: { readonly max: number; readonly min: number }

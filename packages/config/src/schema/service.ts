@@ -176,7 +176,13 @@ const serviceSchema = z.strictObject({
     .max(1)
     .prefault(0.5)
     .describe(
-      'The share of a pool that must be up for the pool to keep its clients. Each endpoint counts with its weight. For example, with `0.5` and four endpoints of equal weight, two endpoints must be up. If a pool falls below this share, its clients go to another pool that has enough endpoints up. If there is no such pool, the clients stay. 0 turns this rule off.',
+      'The share of a pool that must be up for the pool to keep all its clients. Each endpoint counts with its weight. For example, with `0.5` and four endpoints of equal weight, two endpoints must be up. If a pool falls below this share, it loses clients to another pool that has enough endpoints up. If there is no such pool, the clients stay. 0 turns this rule off.',
+    ),
+  below_panic: z
+    .enum(['share', 'move_all'])
+    .optional()
+    .describe(
+      'How many clients a pool loses when it is below `panic`. With `share`, it keeps the share that its healthy endpoints can carry: with `panic: 0.5`, five of twelve endpoints keep five sixths of the clients. With `move_all`, it loses all clients. Between the tiers of `failover`, and below `min_healthy`, all clients always move. Default: `share`.',
     ),
   on_all_down: z
     .union([z.enum(['serve_all', 'nodata', 'servfail']), serviceReferenceSchema], {

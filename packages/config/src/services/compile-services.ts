@@ -102,6 +102,7 @@ export function compileServices(
           missingFamily: service.missing_family === 'same_site',
         },
         panic: service.panic,
+        ...(service.below_panic === 'move_all' && { movesAllBelowPanic: true }),
         onAllDown: isWord ? whenDown : 'serve_all',
         ...(isWord ? {} : { lastResort: whenDown }),
         ttl: compileTtl(compilation, name, service),

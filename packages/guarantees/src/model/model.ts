@@ -29,7 +29,7 @@ export const MODEL: readonly Row[] = [
     keys: {
       '': 'include sites services zones guarantees geo health',
       guarantees: 'clients service served_by within lost survives load',
-      'services.*': 'policy distinct_by panic pools',
+      'services.*': 'policy distinct_by panic below_panic pools',
       'services.*.policy': 'geo geo.areas geo.fence failover failover.tiers failover.trickle',
       'services.*.policy.geo.areas.*': 'sites fence policy',
       [ENDPOINT]: 'address weight standby service endpoints all_while_any_up',

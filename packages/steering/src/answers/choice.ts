@@ -111,8 +111,8 @@ export function chooseLevel(choice: Choice, level: number): Choice {
 function serveLevel(level: Level, tier: Tier): Members | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
-  const nested = tier.flatMap((state) =>
-    state.nested !== undefined && servesNested(level, state.nested.decision) ? state.nested : [],
+  const nested = tier.flatMap(({ nested: one, condition }) =>
+    one !== undefined && (level === UP ? condition === 'ok' : servesNested(level, one.decision)) ? one : [],
   )
   const serves = endpoints.length > 0 || nested.length > 0
   return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined

@@ -91,7 +91,7 @@ describe('what is left out', () => {
   })
 
   test('lists pools of later tiers, and pools with too little up', () => {
-    const pools = fixture({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST })
+    const pools = fixture({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST, movesAllBelowPanic: true })
     expect(linesOf(pools, placedAt(0, 1, 2))).toEqual([
       'a1 panic: its pool is below the panic threshold (up)',
       'a2 eligible: down',

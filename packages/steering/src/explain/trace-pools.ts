@@ -1,3 +1,4 @@
+import { printPrecisePercent } from '@windrose/text'
 import type { Decision, TraceLine } from '../decision.ts'
 import {
   cellAt,
@@ -17,6 +18,7 @@ import {
 } from '../health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
 import { allOf } from '../pools/sort-by-health.ts'
+import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
 
@@ -156,12 +158,29 @@ export function listSites(pools: readonly PoolState[]): string {
 }
 
 /** Which pools count as failed for the policy, and why. */
-export function tracePanic(pools: readonly PoolState[], panic: number): readonly TraceLine[] {
-  const failed = pools.filter((state) => state.condition !== 'ok')
+export function tracePanic({ pools, thin }: PanicFindings, panic: number): readonly TraceLine[] {
+  const fates = new Map(thin.flatMap(({ states, share }) => states.map(({ position }) => [position, keeping(share)])))
+  const failed = pools.filter((state) => state.condition !== 'ok' || fates.has(state.position))
   const minimum = pools.some(({ pool }) => pool.minHealthy !== undefined) ? ', or is below its min_healthy' : ''
   if (failed.length === 0)
     return [{ stage: 'panic', text: `no pool has less than ${panic} of its weight up${minimum}` }]
-  return failed.map((state) => ({ stage: 'panic', text: `${state.pool.siteName} ${explainCondition(state, panic)}` }))
+  return failed.map((state) => ({
+    stage: 'panic',
+    text: `${state.pool.siteName} ${explainCondition(state, panic, fates.get(state.position) ?? SKIPPED)}`,
+  }))
+}
+
+interface PanicFindings {
+  readonly pools: readonly PoolState[]
+  readonly thin: readonly ThinPools[]
+}
+
+const SKIPPED = 'it is skipped while another pool has enough'
+
+function keeping(share: number): string {
+  return share === 1
+    ? 'its healthy endpoints serve beside the others of its tier'
+    : `it keeps ${printPrecisePercent(share)} of its clients`
 }
 
 /** The limit that a pool in panic is below. */
@@ -170,21 +189,24 @@ export function nameThreshold({ pool, healthy, nested }: PoolState): string {
   return isTooFew(pool, healthy) ? 'min_healthy' : 'the panic threshold'
 }
 
-function explainCondition({ pool, healthy, condition, inService, nested }: PoolState, panic: number): string {
+function explainCondition(
+  { pool, healthy, condition, inService, nested }: PoolState,
+  panic: number,
+  fate: string,
+): string {
   const up = [...inService.up, ...inService.passive]
   const well = inService.passive.length === 0 ? 'up' : 'up or passive'
   const known = allOf({ ...inService, unknown: [], neverUp: [] })
   switch (condition) {
     case 'ok':
-      return 'has enough endpoints up'
+      return `has too few endpoints of the other address family up: ${fate}`
     case 'panic': {
-      if (nested !== undefined)
-        return `is service ${nested.service.name}, in which no pool has enough up: it is skipped while another pool has enough`
+      if (nested !== undefined) return `is service ${nested.service.name}, in which no pool has enough up: ${fate}`
       const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
       const has = isTooFew(pool, healthy)
         ? `${healthy} ${well} (min_healthy is ${pool.minHealthy})`
         : `${up.length} of ${known.length} ${well} (${weights})`
-      return `has ${has}: it is skipped while another pool has enough`
+      return `has ${has}: ${fate}`
     }
     case 'passive':
       return 'is passive: it ranks below every pool with an active endpoint, even a drained one'

@@ -12,7 +12,7 @@ function linesOf({ service, health }: Fixture, stage: Stage, client = UNPLACED):
 test('the trace explains a failed site at every stage, from the client to the TTL', () => {
   const { service, health } = fixture(
     { fra: ['D/12', 'U', 'D', 'U v6'], iad: ['U w3', 'U'], sin: ['U v6'] },
-    { steps: [{ kind: 'nearest' }], answers: 1, ttl: { max: 30, min: 15 } },
+    { steps: [{ kind: 'nearest' }], answers: 1, ttl: { max: 30, min: 15 }, movesAllBelowPanic: true },
   )
   const { trace } = decide(service, 'ipv4', { rule: 2, view: 0, sites: [0, 1], areas: [] }, health)
   expect(trace.map((line) => `${line.stage}: ${line.text}`)).toEqual([

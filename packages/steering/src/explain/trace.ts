@@ -12,10 +12,11 @@ import { getsNothing } from '../policies/geo.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import type { Tiers } from '../policies/tiers.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import type { PoolQuestion, PoolState } from '../pools/pool-state.ts'
 import type { Ramping } from '../pools/ramp.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import type { Spill } from '../pools/spill.ts'
+import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Service } from '../service.ts'
 import {
   listSites,
@@ -29,7 +30,7 @@ import {
 import { listLabels, listTexts } from './trace-text.ts'
 
 /** What `decide` was asked. */
-export interface SteeringQuestion {
+export interface SteeringQuestion extends Pick<PoolQuestion, 'carrying'> {
   readonly service: Service
   readonly family: Family
   readonly client: ClientClass
@@ -49,6 +50,8 @@ export interface Findings {
   readonly standIn: Service | undefined
   /** Positions of the pools that IPv4 avoids if it can, because their IPv6 fails. */
   readonly failing: ReadonlySet<number>
+  /** The pools below `panic` that keep some of their clients. The other findings are about the clients that leave them. */
+  readonly thin: readonly ThinPools[]
   /** If IPv6 follows IPv4 to its sites: the findings for IPv4. */
   readonly lead?: Findings
   /** Endpoints of the other family that clients also need at the serving sites. */
@@ -81,7 +84,7 @@ export function writeTrace(
     ...traceNested(service.pools, findings.pools, decideNested),
     ...traceEligible(findings.pools, client.view, health),
     ...traceWeightless(service.pools, family),
-    ...tracePanic(findings.pools, service.panic),
+    ...tracePanic(findings, service.panic),
     ...traceTiers(service, findings),
     ...traceSpill(findings),
     ...traceOrder(service, findings),
@@ -133,7 +136,11 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   if (serving === undefined) lines.push('no tier may serve: every candidate is forced down')
   else {
     const passed = choice.basis === 'up' ? tiers.slice(0, choice.tier) : []
-    lines.push(...passed.map((tier, i) => `tier ${i + 1} is skipped: ${listConditions(tier)}`))
+    const kept = new Set(findings.thin.flatMap(({ states }) => states.map(({ position }) => position)))
+    for (const [i, tier] of passed.entries()) {
+      const does = tier.some(({ position }) => kept.has(position)) ? 'serves in part' : 'is skipped'
+      lines.push(`tier ${i + 1} ${does}: ${listConditions(tier)}`)
+    }
     lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${explainChoice(choice)}`)
     if (isAmongTeamDrains(choice)) lines.push("a team's drain gives way before the platform's")
     if (hasOnlyDead(choice) && service.onAllDown !== 'serve_all') {

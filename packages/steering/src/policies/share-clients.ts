@@ -34,12 +34,14 @@ export function isSharingPool({ inService }: PoolState, { client, health }: Circ
   return inService.up.some(({ index }) => isSharingCell(cellAt(health, client.view, index)))
 }
 
-function mayServeTogether(step: Step, positions: readonly number[], { client }: Circumstances): boolean {
+/** Whether a step lets these pools have clients at the same time. */
+export function mayServeTogether(step: Step, positions: readonly number[], { client }: Circumstances): boolean {
   const hasAll = (group: readonly number[]): boolean => positions.every((one) => group.includes(one))
   if (step.kind === 'failover') return step.tiers.some(hasAll)
   if (step.kind !== 'geo') return true
   const { tiers } = areaOf(step, client)
   const areUnlisted = !tiers.some((group) => positions.some((one) => group.includes(one)))
-  const isFirstSomewhere = (position: number): boolean => step.areas.some((area) => area.tiers[0]?.includes(position))
+  const isFirstSomewhere = (position: number): boolean =>
+    step.areas.some((area) => area.tiers[0]?.includes(position) ?? !area.fence)
   return areUnlisted || tiers.some(hasAll) || positions.every(isFirstSomewhere)
 }

@@ -13,6 +13,7 @@ import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Service } from '../service.ts'
 import { type PoolState, readPools } from './pool-state.ts'
 import { type Spill, spillOver } from './spill.ts'
+import { findThinPools, NO_THIN_POOLS } from './thin-pools.ts'
 
 /** Decides for a nested service, for the same client. */
 export type DecideNested = (question: SteeringQuestion, nested: Service) => Decision
@@ -70,7 +71,17 @@ export function evaluateFamily(
     dependsOnClient: plan.dependsOnClient || hasViews(service, health) || isNestedForClient,
     validUntil: Math.min(lifetime.validUntil, last?.validUntil ?? Number.POSITIVE_INFINITY),
   }
-  return { pools, plan, choice, failing, standIn, backup, spill, filled, lifetime, ramping: [], outcome }
+  const thin =
+    failing.size === 0 && !pools.some(({ condition }) => condition === 'panic')
+      ? NO_THIN_POOLS
+      : findThinPools({
+          ...question,
+          plan,
+          choice,
+          serving: tiers[choice.tier] ?? [],
+          failing: ipv6.filter(({ position }) => failing.has(position)),
+        })
+  return { pools, plan, choice, failing, thin, standIn, backup, spill, filled, lifetime, ramping: [], outcome }
 }
 
 /**

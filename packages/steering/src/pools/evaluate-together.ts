@@ -49,6 +49,7 @@ export function evaluateTogether(question: SteeringQuestion, decideNested: Decid
   const basisOfIpv4 = lead.outcome.basis
   return {
     ...alone,
+    thin: lead.thin.length > 0 ? lead.thin : alone.thin,
     witnesses,
     basisOfIpv4,
     lifetime,
@@ -123,7 +124,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
       return state === undefined ? [] : [[state, share]]
     }),
   )
-  const { standIn, failing, backup, spill, ramping, outcome } = lead
+  const { standIn, failing, thin, backup, spill, ramping, outcome } = lead
   const lifetime =
     filled.lastTier > lead.filled.lastTier ? filledLifetime(question, lead, plan, filled.lastTier) : lead.lifetime
   // Written out, because copying `lead` with `...` takes longer than the rest of this function.
@@ -133,6 +134,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
     choice,
     standIn,
     failing,
+    thin,
     lead,
     witnesses,
     backup,

@@ -26,7 +26,7 @@ export interface NestedDecision {
 /**
  * - `ok`: enough of it is up; it serves its up endpoints.
  * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that
- *   has enough. If there is none, what is up serves.
+ *   has enough, but for the clients that `keepShares` leaves here. If there is none, what is up serves.
  * - `passive`: enough of it is passive, and nothing is up. It has not failed, but it takes no clients.
  * - `unsure`: nothing is up, and not all of it is down.
  * - `down`: all of it is down, but for endpoints that have never been up.
@@ -45,6 +45,8 @@ export interface PoolQuestion {
   readonly health: HealthTable
   /** Endpoints whose ramp is at most this percentage count as they did before: recovered ones as down, new ones as unknown. */
   readonly ramped: number
+  /** Decides for the clients that some pools below `panic` keep. These count as ok: their positions, by family. */
+  readonly carrying?: Readonly<Record<Family, readonly number[]>> | undefined
 }
 
 /** The pools that have a candidate for a family, in the order of the file. The others are left out before tiers are made. */
@@ -73,7 +75,9 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
     // Clients wait for a new endpoint only within its pool: growth must not send them to another site.
     states.push(state.condition === 'ok' || question.ramped === 0 ? state : readWithReserve(whole, question, 0))
   })
-  return states
+  const carrying = question.carrying?.[family]
+  if (carrying === undefined) return states
+  return states.map((state) => (carrying.includes(state.position) ? { ...state, condition: 'ok' } : state))
 }
 
 /**
@@ -237,25 +241,24 @@ function allOrNone({ inService, considered }: Sorted): ByHealth {
  * is enough: two of four equal endpoints, two of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating
  * point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as they should be.
  */
-export function poolCondition(
-  { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready }: ByHealth,
-  panic: number,
-): Condition {
+export function poolCondition(inService: ByHealth, panic: number): Condition {
+  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready } = inService
   const dead = disputed.length + down.length + unreachable.length + unready.length
   if (up.length + passive.length > 0) {
     const enough = up.length > 0 ? 'ok' : 'passive'
     if (flapping.length + dead === 0) return enough
-    const upWeight = sumWeights(up) + sumWeights(passive)
-    const whole =
-      upWeight +
-      sumWeights(flapping) +
-      sumWeights(disputed) +
-      sumWeights(down) +
-      sumWeights(unreachable) +
-      sumWeights(unready)
-    return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : enough
+    const { alive, whole } = weighPool(inService)
+    return alive < panic * whole * (1 - 1e-12) ? 'panic' : enough
   }
   if (flapping.length + unknown.length > 0) return 'unsure'
   if (dead > 0) return 'down'
   return neverUp.length > 0 ? 'unsure' : 'aside'
+}
+
+/** The weights that `panic` compares: of the endpoints that are up or passive, and of all that count. */
+export function weighPool(inService: ByHealth): { readonly alive: number; readonly whole: number } {
+  const { up, passive, flapping, disputed, down, unreachable, unready } = inService
+  const alive = sumWeights(up) + sumWeights(passive)
+  const dead = sumWeights(disputed) + sumWeights(down) + sumWeights(unreachable) + sumWeights(unready)
+  return { alive, whole: alive + sumWeights(flapping) + dead }
 }

@@ -60,9 +60,9 @@ test('an endpoint that comes back shares its pool by weight, for the clients of 
   expect(found['a1']! + found['a2']!).toBeCloseTo(1, 9)
 })
 
-test('clients that still have to wait avoid a pool that had too little up', () => {
+test('of the clients that still have to wait, a pool that had too little up gets only those that it could carry', () => {
   const decision = ask({ a: ['U', 'U r1', 'U r1'], b: ['U'] }, POLICIES['nearest']!)
-  expect(probabilities(decision, 'first')['b1']! * 100).toBeCloseTo(90, 0)
+  expect(probabilities(decision, 'first')['b1']! * 100).toBeCloseTo(90 / 3, -0.7)
 })
 
 test('several ramps at the same time divide the clients between them', () => {

@@ -63,7 +63,7 @@ export function spillOver(rule: SpreadRule, main: Spread, { tiers, preferred, se
   const numbers = rule.byClient ? numberBuckets(main) : undefined
   const partOf = (bucket: number): number => {
     const home = homes[numbers![bucket]!]!
-    return positions.get(home)![pick(ways.get(home)!.to, (mixHash(bucket ^ SPILL_SEED) >>> 0) / 2 ** 32)]!
+    return positions.get(home)![pickPart(ways.get(home)!.to, (mixHash(bucket ^ SPILL_SEED) >>> 0) / 2 ** 32)]!
   }
   const isRefused = [...ways.values()].some((way) => way.isRefused)
   return {
@@ -135,7 +135,8 @@ function shareOut(stops: readonly Stop[], home: number, isLost: boolean): Way {
   return { to, isRefused: true }
 }
 
-function pick(shares: readonly number[], point: number): number {
+/** The position of the share in which a point from 0 to 1 lies. */
+export function pickPart(shares: readonly number[], point: number): number {
   let end = 0
   let last = 0
   for (let i = 0; i < shares.length; i++) {

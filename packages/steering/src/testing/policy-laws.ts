@@ -83,8 +83,8 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     )
 
     holds(
-      'passes over pools of which too little is up, while another has enough',
-      ({ decision, rows, service, isRamping }) => {
+      'passes over pools of which too little is up while another has enough, but for the clients that they can carry',
+      ({ decision, rows, service, isRamping, family, client, health, shares }) => {
         const hasEnough = (pool: number) => {
           const own = rows.filter((row) => row.pool === pool && row.isEligible && row.verdict !== Verdict.unknown)
           const weigh = (some: readonly Row[]) => some.reduce((sum, { endpoint }) => sum + endpoint.weight, 0)
@@ -98,7 +98,24 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         if (decision.basis === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
         // Clients that wait for endpoints to come back are answered as if these were down: pools may have less for them.
         if (decision.basis !== 'up' || isRamping) return
-        expect(servedRows(decision, rows).filter(({ pool }) => !hasEnough(pool))).toEqual([])
+        const movingAll = decide({ ...service, movesAllBelowPanic: true }, family, client, health, shares)
+        expect(servedRows(movingAll, rows).filter(({ pool }) => !hasEnough(pool))).toEqual([])
+        const takers = servedRows(movingAll, rows).map(({ pool }) => pool)
+        const { steps } = splitTiers(service.steps, [], { client, health })
+        for (const { pool } of servedRows(decision, rows).filter((row) => !hasEnough(row.pool))) {
+          const alive = rows.filter(
+            (row) => row.pool === pool && row.isEligible && [0, RANKS.passive].includes(row.rank),
+          )
+          expect(alive.length).toBeGreaterThanOrEqual(service.pools[pool]!.minHealthy ?? 1)
+          // IPv6 follows IPv4, whose clients may have gone to a site without IPv6.
+          if (family === 'ipv6' && service.missingFamily === 'same_site') continue
+          for (const step of steps) {
+            if (step.kind !== 'failover') continue
+            expect(step.tiers.some((tier) => tier.includes(pool) && takers.some((one) => tier.includes(one)))).toBe(
+              true,
+            )
+          }
+        }
       },
     )
 
