@@ -247,7 +247,7 @@ export class Fleet {
     const uptime = Math.round(this.#options.clock.monotonicMs())
     const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact) }
     this.#moves.step(endpointIndex)
-    const moment = { now, timeMs, compared: this.verdicts.unreliable.compared }
+    const moment = { now, timeMs, requests: this.verdicts.requests }
     const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, moment)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(new Map([...found, ['own_key_not_trusted', this.#announcer.trust.findProblems(peers)]]))

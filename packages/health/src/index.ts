@@ -55,6 +55,7 @@ export {
   unmarked,
 } from './checks/check-rule.ts'
 export {
+  awaitedRiseMs,
   checkTimeMs,
   detectionMs,
   hasRoles,
@@ -67,6 +68,7 @@ export {
   turnMs,
   upForMs,
   voteLagMs,
+  whileAwaited,
 } from './checks/check-time.ts'
 export {
   type EndpointMemory,
@@ -137,7 +139,15 @@ export { EARLY_MAX, type EarlyScores, earlyScoreOf, SUSPICION } from './targets/
 export { findPredecessors } from './targets/patience.ts'
 export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'
-export { COMPARISON, SAMPLED_MAX, type SampleCount, type SampleCounts, sumFailures } from './targets/sample-counts.ts'
+export {
+  AWAITED,
+  AWAITED_MAX,
+  COMPARISON,
+  SAMPLED_MAX,
+  type SampleCount,
+  type SampleCounts,
+  sumFailures,
+} from './targets/sample-counts.ts'
 export { StateRow } from './targets/state-row.ts'
 export {
   type DetailLookup,

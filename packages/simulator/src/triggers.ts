@@ -2,7 +2,7 @@ import { beginHistory, faultStep, type History, type Step, WARM_MS } from './his
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
-import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
+import { blinkHistory, DATABASE_BLINK, SELDOM } from './subjects/blinks/histories.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
 import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
@@ -192,6 +192,10 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'gaps-on-both-servers': () => availabilityHistory(1, 'both have gaps while they are split'),
   'database-blinks': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1 }),
   'only-standby-recovers': () => blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, aloneMs: 35_000 }),
+  'seldom-probed-primary-dies': () =>
+    blinkHistory(1, { vantages: 1, condition: 'erring', blinksMs: [], aloneMs: 100_000, check: SELDOM }),
+  'seldom-probed-tiers-blink': () =>
+    blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, blinksMs: [40_000], check: SELDOM }),
   'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),
   'all-tiers-die': () => shopHistory({ policy: 'manual' }, 50_000, () => [spell([AMS, ORD], 'erring', 1, 45)]),
   'shared-hiccup': () =>

@@ -11,6 +11,8 @@ export interface Entry {
   started: boolean
   /** Whether the target is probed at its fast interval: each result sets the timer for the next probe. */
   hurried: boolean
+  /** Until when a manual failover waits for its results. */
+  awaitedUntil: number
   /** Number of times in a row that its probe was skipped for lack of room. */
   refusals: number
   /** Ends the timer of its next probe. */

@@ -1,4 +1,4 @@
-import { COMPARISON, type ProbeResult, type ProbeTarget, SUSPICION } from '@windrose/health'
+import { AWAITED, COMPARISON, type ProbeResult, type ProbeTarget, SUSPICION, whileAwaited } from '@windrose/health'
 import type { Clock, Timing } from '@windrose/system'
 import { ProbeAbort } from '../probes/probe-signal.ts'
 import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
@@ -18,7 +18,8 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  *   then      once per interval, at an offset that depends on the target's id and the agent's name. So the load stays even,
  *             agents that were started together do not probe together, and delays do not add up. Each start is delayed by a
  *             random part of the jitter. With `down_after`, `Turns` sets the offset, and `Doubts` adds probes
- *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict
+ *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict, and every
+ *             few seconds while a manual failover waits for them
  *   quick     `QuickSamples` adds probes that only count for the score, while that is in doubt
  *   skipped   if the target's last probe is still running, too many probes are running, or the check has reached its limit.
  *             The next probe gives the same information
@@ -100,8 +101,14 @@ export class Scheduler {
       const marked = this.#entries.get(id.slice(1))
       if (marked !== undefined && id.startsWith(SUSPICION)) this.#quick.hear(marked)
       else if (marked !== undefined && id.startsWith(COMPARISON)) this.#quick.compare(marked)
+      else if (marked !== undefined && id.startsWith(AWAITED)) this.#await(marked)
       else this.#doubts.hear(id)
     }
+  }
+
+  #await(entry: Entry): void {
+    entry.awaitedUntil = this.#now() + AWAITED_MS
+    if (entry.started && !entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
   }
 
   /** Whether a target gets the quick samples of a comparison. */
@@ -148,6 +155,7 @@ export class Scheduler {
       target,
       started: false,
       hurried: false,
+      awaitedUntil: Number.NEGATIVE_INFINITY,
       refusals: 0,
       cancel: undefined,
       isRunning: false,
@@ -272,13 +280,23 @@ export class Scheduler {
   /** Switches a target to its fast interval and back. It misses no turn, or the next change would take longer than its check says. */
   #pace(entry: Entry): void {
     const { startedAt } = entry
-    const { fastIntervalMs } = entry.target.check
-    const hurried = fastIntervalMs !== undefined && this.#options.isInTransition(entry.target)
+    const hurriedMs = this.#hurriedMs(entry)
+    const hurried = hurriedMs !== undefined
     if (!hurried && !entry.hurried) return
     entry.hurried = hurried
     entry.cancel?.()
-    if (hurried) this.#fireAt(entry, startedAt + fastIntervalMs)
+    if (hurried) this.#fireAt(entry, startedAt + hurriedMs)
     else this.#fireInSlot(entry, slotFrom(entry, startedAt + 1))
+  }
+
+  /** The time between its probes; undefined for the regular schedule. */
+  #hurriedMs({ target, awaitedUntil, sampler }: Entry): number | undefined {
+    const { isInTransition, mayFall } = this.#options
+    // One failure tells a failover enough. More would take the target down sooner than its check says.
+    const isAwaited = this.#now() < awaitedUntil && (sampler.isPassing || !mayFall(target.id))
+    const { intervalMs, fastIntervalMs } = isAwaited ? whileAwaited(target.check) : target.check
+    if (fastIntervalMs !== undefined && isInTransition(target)) return fastIntervalMs
+    return isAwaited ? intervalMs : undefined
   }
 }
 
@@ -309,6 +327,9 @@ const FIRST_SPREAD_MAX_MS = 1000
 /** Delay before a skipped target is retried. Grows with each attempt. */
 const RETRY_MS = 50
 const RETRY_MAX_MS = 1000
+
+/** A server repeats its request in each beat, and one beat may be lost. */
+const AWAITED_MS = 5000
 
 /** As a share of the interval. */
 const DRIFT = 0.05

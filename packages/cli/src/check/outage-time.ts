@@ -1,5 +1,17 @@
 import type { Configuration } from '@windrose/config'
-import { type Check, type CheckRule, checkTimeMs, leavesOf, upForMs } from '@windrose/health'
+import {
+  awaitedRiseMs,
+  BEAT_MS,
+  type Check,
+  type CheckRule,
+  checkTimeMs,
+  hasRoles,
+  leavesOf,
+  probeRoundMs,
+  upForMs,
+  whileAwaited,
+} from '@windrose/health'
+import { groupBy, maxOf, minOf } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
 import { findRenewalTime, printRenewalTime, type RenewalTime } from './renewal-time.ts'
@@ -11,6 +23,8 @@ export interface OutageTime {
   /** Seconds until it is out of the answers: if it dies just before a probe, and just after one. */
   readonly minSeconds: number
   readonly maxSeconds: number
+  /** Present if these times include the wait of a manual failover. */
+  readonly isManual?: true
   /** The TTL of the last answer with it. */
   readonly cachedSeconds: number
   /** Present if the times may not hold at the size of the configuration: why. */
@@ -25,16 +39,20 @@ export function findOutageTime(configuration: Configuration): OutageTime | undef
   const byName = new Map(checks.map((check) => [check.name, check]))
   const totalOf = ({ maxSeconds, cachedSeconds }: OutageTime): number => maxSeconds + cachedSeconds
   let slowest: OutageTime | undefined
-  for (const { service: index, rule } of [...endpoints, ...joinRules]) {
+  const all = [...endpoints, ...joinRules]
+  const rounds = findFailoverRounds(all, byName)
+  for (const { service: index, rule, manualFailback } of all) {
     const check = findDeciding(rule, byName)
     if (check === undefined) continue
     const { name: service, ttl } = services[index]!
     const [minMs, maxMs] = checkTimeMs(check)
+    const waitMs = manualFailback && failoverWaitMs(probedIn(rule, byName), rounds.get(index)!)
     const time = {
       service,
       check: check.name,
-      minSeconds: Math.round(minMs / 1000),
-      maxSeconds: Math.ceil(maxMs / 1000),
+      minSeconds: Math.round((minMs + (waitMs?.[0] ?? 0)) / 1000),
+      maxSeconds: Math.ceil((maxMs + (waitMs?.[1] ?? 0)) / 1000),
+      ...(waitMs && { isManual: true as const }),
       cachedSeconds: Math.floor(Math.max(ttl.min, Math.min(ttl.max, upForMs(check) / 1000))),
     }
     if (slowest === undefined || totalOf(time) > totalOf(slowest)) slowest = time
@@ -42,6 +60,46 @@ export function findOutageTime(configuration: Configuration): OutageTime | undef
   const doubt = findSizeDoubt(configuration)
   const renewal = findRenewalTime(configuration)
   return slowest && { ...slowest, ...(doubt !== undefined && { doubt }), ...(renewal && { renewal }) }
+}
+
+/** For each service with manual failback: the longest round of probes that its failover may wait for, in milliseconds. */
+function findFailoverRounds(
+  all: readonly Pick<Configuration['joinRules'][number], 'service' | 'rule' | 'manualFailback'>[],
+  checks: ReadonlyMap<string, Check>,
+): ReadonlyMap<number, number> {
+  const manual = groupBy(
+    all.filter(({ manualFailback }) => manualFailback),
+    ({ service }) => service,
+  )
+  return new Map(
+    [...manual].map(([service, own]) => [
+      service,
+      maxOf([0, ...own.flatMap(({ rule }) => probedIn(rule, checks)).map(roundMs)]),
+    ]),
+  )
+}
+
+/**
+ * For how long an endpoint with these checks keeps its clients after its verdict (EC14); undefined if it does not. The longer time is
+ * that of a server that has the verdict only from other vantages.
+ */
+function failoverWaitMs(
+  probed: readonly Check[],
+  longestRoundMs: number,
+): readonly [min: number, max: number] | undefined {
+  if (probed.length === 0 || probed.some(hasRoles)) return undefined
+  const [quickest] = probed.toSorted((a, b) => probeRoundMs(a) - probeRoundMs(b))
+  return [minOf(probed.map(roundMs)), longestRoundMs + awaitedRiseMs(quickest!) + BEAT_MS]
+}
+
+function roundMs(check: Check): number {
+  return probeRoundMs(whileAwaited(check))
+}
+
+function probedIn(rule: CheckRule, checks: ReadonlyMap<string, Check>): readonly Check[] {
+  return leavesOf(rule)
+    .flatMap(({ check, observe }) => (observe ? [] : (checks.get(check) ?? [])))
+    .filter(({ type }) => type !== 'push')
 }
 
 /** The check that takes an endpoint down when all of them begin to fail at once; undefined if none counts. */
@@ -65,5 +123,5 @@ export function printOutageTime(time: OutageTime | undefined, { endpoints, servi
   const renewal = time.renewal === undefined ? '' : `\n${printRenewalTime(time.renewal)}`
   const size = time.doubt === undefined ? '' : `\nthese times may not hold: ${time.doubt}`
   const longer = (maxConcurrent ?? maxRate) === undefined ? '' : ' (longer if max_concurrent or max_rate is reached)'
-  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check})${never ?? ''}${renewal}${size}`
+  return `a dead site stays in the answers for ${min === max ? max : `${min} to ${max}`}${longer}, and in caches for up to ${cached} more (service ${service}, check ${check}${time.isManual ? ', with the wait of manual failback' : ''})${never ?? ''}${renewal}${size}`
 }

@@ -10,7 +10,7 @@ import { ServerTrust } from '../state/server-trust.ts'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
-import { DoubtExchange, type DoubtingProber } from './doubt-exchange.ts'
+import { DoubtExchange, type DoubtingProber, type Requests } from './doubt-exchange.ts'
 import { NO_MARKS, packMarks } from './passive-marks.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
@@ -51,7 +51,7 @@ export class Announcer {
     endpointIndex: EndpointIndex,
     vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
-    { now, timeMs, compared }: { readonly now: number; readonly timeMs: number; readonly compared: readonly string[] },
+    { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: Requests },
   ): ServerBody {
     const { list, common, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
@@ -71,7 +71,7 @@ export class Announcer {
     const lived = Math.round(now)
     const report = this.#report.make(withoutState(targets, own), now, timeMs)
     this.#doubts.hear(this.#replicator.received.values())
-    const doubts = this.#doubts.tell(now, compared)
+    const doubts = this.#doubts.tell(now, requests)
     const places = this.#doubts.takeTurn(vantages)
     const body = {
       cut: isCut,

@@ -71,15 +71,25 @@ test('a server names each place once, in order, and at most a hundred', () => {
 test('a server asks its own prober and the agents for the samples of at most 200 targets, once in each beat', () => {
   const [server, agent] = [open(), open()]
   const wanted = Array.from({ length: 201 }, (_, i) => `t${i}`)
-  const told = [0, 1999, 2000].map((now) => server.exchange.tell(now, wanted))
-  for (const body of [told[0].fields, told[0].fields, { compared: wanted }]) agent.exchange.hearCompared([{ body }])
+  const told = [0, 1999, 2000].map((now) => server.exchange.tell(now, { compared: wanted }))
+  for (const body of [told[0].fields, told[0].fields, { compared: wanted }]) agent.exchange.hearRequests([{ body }])
   expect(told.map(({ isUrgent }) => isUrgent)).toEqual([true, false, false])
   for (const { prober } of [server, agent])
     expect(prober.hearDoubts.mock.calls).toEqual(Array(2).fill([wanted.slice(0, 200).map((id) => `!${id}`)]))
 })
 
-test('a doubt cannot ask for the samples of a comparison, which have no budget for each target', () => {
+test('a server names at most 500 targets that a manual failover waits for, to its own prober and to the agents', () => {
+  const [server, agent] = [open(), open()]
+  const awaited = Array.from({ length: 501 }, (_, i) => `t${i}`)
+  const { fields, isUrgent } = server.exchange.tell(0, { awaited })
+  agent.exchange.hearRequests([{ body: fields }])
+  expect(isUrgent).toBe(true)
+  for (const { prober } of [server, agent])
+    expect(prober.hearDoubts.mock.calls).toEqual([[awaited.slice(0, 500).map((id) => `>${id}`)]])
+})
+
+test('a doubt cannot ask for the probes of a comparison or a failover, which have no budget for each target', () => {
   const { prober, exchange } = open()
-  exchange.hear([{ key: 'x', body: { doubts: ['!a'], compared: ['a'] } }])
+  exchange.hear([{ key: 'x', body: { doubts: ['!a', '>a'], compared: ['a'], awaited: ['a'] } }])
   expect(prober.hearDoubts).not.toHaveBeenCalled()
 })

@@ -1,17 +1,18 @@
 import type { Prober } from '@windrose/agent'
-import { BEAT_MS, COMPARISON, SUSPICION } from '@windrose/health'
+import { AWAITED, AWAITED_MAX, BEAT_MS, COMPARISON, SUSPICION } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { fieldsOf } from './fields-of.ts'
 
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**
- * What probers tell each other for `down_after` and quick samples, in three fields of their beats. None changes a vote, so a process
- * that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's doubt when a
- * server shares it.
+ * What probers tell each other for `down_after`, quick samples and manual failovers, in four fields of their beats. None changes a vote,
+ * so a process that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's
+ * doubt when a server shares it.
  *
  *   doubts     the ids of the targets that it has begun to doubt in the last beat. With `?` before it, an id asks for quick samples
  *   compared   only of servers: the ids of the targets that need quick samples, because their clients have just moved
+ *   awaited    only of servers: the ids of the seldom probed targets for whose results a manual failover waits
  *   places     only of servers: the vantages that vote, in the order of their turns
  */
 export class DoubtExchange {
@@ -20,7 +21,7 @@ export class DoubtExchange {
   #own: readonly { readonly id: string; readonly at: number }[] = []
   #heard: ReadonlyMap<string, readonly string[]> = new Map()
   readonly #beats = new WeakSet<object>()
-  #compared = { text: '', at: 0 }
+  #asked = { text: '{}', at: 0 }
 
   constructor(vantage: string, prober: DoubtingProber) {
     this.#vantage = vantage
@@ -28,32 +29,35 @@ export class DoubtExchange {
   }
 
   /** The fields for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
-  tell(now: number, wanted: readonly string[] = []): { readonly fields: Fields; readonly isUrgent: boolean } {
+  tell(now: number, wanted: Requests = {}): { readonly fields: Fields; readonly isUrgent: boolean } {
     const added = this.#prober.takeDoubts().map((id) => ({ id, at: now }))
     const all = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added]
     // A suspicion must not displace a doubt, which may be about a dead site.
     const rank = ({ id }: { readonly id: string }): number => Number(!id.startsWith(SUSPICION))
     this.#own = all.sort((a, b) => rank(a) - rank(b)).slice(-DOUBTS_MAX)
     const doubts = this.#own.map(({ id }) => id)
-    const compared = wanted.slice(0, COMPARED_MAX)
-    const isNew = compared.join() !== this.#compared.text
-    if (isNew || now - this.#compared.at >= BEAT_MS) {
-      this.#compared = { text: compared.join(), at: now }
-      this.#compare(compared)
+    const requests = readRequests(wanted)
+    const text = JSON.stringify(requests)
+    const isNew = text !== this.#asked.text
+    if (isNew || now - this.#asked.at >= BEAT_MS) {
+      this.#asked = { text, at: now }
+      this.#ask(requests)
     }
-    const fields = { ...(doubts.length > 0 && { doubts }), ...(compared.length > 0 && { compared }) }
-    return { fields, isUrgent: added.length > 0 || isNew }
+    return { fields: { ...(doubts.length > 0 && { doubts }), ...requests }, isUrgent: added.length > 0 || isNew }
   }
 
-  #compare(ids: readonly string[]): void {
-    if (ids.length > 0) this.#prober.hearDoubts(ids.map((id) => `${COMPARISON}${id}`))
+  #ask({ compared = [], awaited = [] }: Requests): void {
+    const marked = [...compared.map((id) => `${COMPARISON}${id}`), ...awaited.map((id) => `${AWAITED}${id}`)]
+    if (marked.length > 0) this.#prober.hearDoubts(marked)
   }
 
   /** Passes the new doubts of others to the prober. */
   hear(received: Iterable<PeerEntry>): void {
     const heard = new Map<string, readonly string[]>()
     for (const { key, body } of received) {
-      const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX).filter((id) => !id.startsWith(COMPARISON))
+      const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX).filter(
+        (id) => ![COMPARISON, AWAITED].includes(id[0]!),
+      )
       if (doubts.length === 0) continue
       heard.set(key, doubts)
       const added = doubts.filter((id) => !this.#heard.get(key)?.includes(id))
@@ -62,11 +66,11 @@ export class DoubtExchange {
     this.#heard = heard
   }
 
-  /** For an agent: takes the samples that servers ask for, once for each beat. A server makes its own comparisons. */
-  hearCompared(servers: readonly PeerEntry[]): void {
+  /** For an agent: takes the probes that servers ask for, once for each beat. A server makes its own requests. */
+  hearRequests(servers: readonly PeerEntry[]): void {
     for (const fields of servers.map(({ body }) => fieldsOf(body)).filter((one) => !this.#beats.has(one))) {
       this.#beats.add(fields)
-      this.#compare(textsIn(fields['compared'], COMPARED_MAX))
+      this.#ask(readRequests(fields))
     }
   }
 
@@ -87,7 +91,14 @@ export class DoubtExchange {
   }
 }
 
-type Fields = Readonly<Partial<Record<'doubts' | 'compared', readonly string[]>>>
+/** The ids of the targets for which a server wants more probes. */
+export type Requests = Readonly<Partial<Record<'compared' | 'awaited', readonly string[]>>>
+type Fields = Requests & { readonly doubts?: readonly string[] }
+
+function readRequests(fields: Readonly<Record<string, unknown>>): Requests {
+  const [compared, awaited] = [textsIn(fields['compared'], COMPARED_MAX), textsIn(fields['awaited'], AWAITED_MAX)]
+  return { ...(compared.length > 0 && { compared }), ...(awaited.length > 0 && { awaited }) }
+}
 
 function textsIn(value: unknown, max: number): readonly string[] {
   return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []

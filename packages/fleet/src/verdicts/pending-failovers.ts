@@ -1,14 +1,16 @@
 import { FAMILIES } from '@windrose/guarantees'
 import {
+  AWAITED_MAX,
   addMs,
-  BEAT_MS,
+  awaitedRiseMs,
   type Check,
   earlierOf,
   hasRoles,
+  type ProbeTarget,
   probeRoundMs,
-  riseTimeMs,
   TargetState,
   turnMs,
+  whileAwaited,
 } from '@windrose/health'
 import {
   DISPUTED,
@@ -34,15 +36,21 @@ import type { Records } from './records/records.ts'
  * Tiers that share a fault are probed at different moments, so their verdicts fall and rise seconds apart. One answer with the standby
  * in these seconds would be a failover that only an operator can undo. So the failover is pending until a later tier has been better
  * for a whole round of probes. A probe that passes at the pool, or fails at that tier, begins another round. Then the later tier
- * serves, and `ManualFailback` holds the pool.
+ * serves, and `ManualFailback` holds the pool. Checks with a long interval probe more often meanwhile, so a round takes seconds.
  */
 export class PendingFailovers {
   readonly #records: Records
   /** The services that have changed, or have a pending failover. */
   readonly #watched = new Set<number>()
+  readonly #awaited = new Set<string>()
 
   constructor(records: Records) {
     this.#records = records
+  }
+
+  /** The ids of the targets that must be probed more often than their checks say. */
+  get awaited(): readonly string[] {
+    return [...this.#awaited]
   }
 
   /** Prepares for another configuration. */
@@ -60,6 +68,7 @@ export class PendingFailovers {
   look(endpointIndex: EndpointIndex, situation: Situation): readonly Endpoint[] {
     const services = [...this.#watched].map((index) => endpointIndex.configuration.services[index]!)
     this.#watched.clear()
+    this.#awaited.clear()
     return services.flatMap((service) =>
       service.pools.flatMap((_, position) =>
         FAMILIES.flatMap((family) => this.#update({ service, position, family, endpointIndex, situation })),
@@ -97,22 +106,39 @@ export class PendingFailovers {
     if (better.every(({ index }) => isDeadCell(health.cells[index]!) && (health.cells[index]! & DISPUTED) === 0))
       return dead.some((one) => this.#records.of(one).absence === 'provisional') ? UNSCHEDULED : undefined
 
-    const failed = findPacingChecks(dead, look)
-    // A standby that is seldom probed must not keep the clients at a dead pool for minutes.
-    const checkMs = maxOf(failed.map(turnMs))
-    const theirsMs = Math.min(checkMs, maxOf(findPacingChecks(better, look).map(probeRoundMs)))
-    const ownMs = maxOf(failed.map(probeRoundMs))
-    const roundEndsAt = addMs(now, Math.max(theirsMs, ownMs))
+    const failed = findPacingTargets(dead, look).map(({ check }) => check)
+    const theirs = findPacingTargets(better, look).map(({ check }) => check)
+    const [checkMs, ownMs] = [maxOf(failed.map(turnMs)), maxOf(failed.map(probeRoundMs))]
+    const roundOf = this.#await(dead, better, look) ? (one: Check) => probeRoundMs(whileAwaited(one)) : probeRoundMs
+    // A standby with slow probes must not keep the clients at a dead pool for minutes.
+    const theirsMs = Math.min(checkMs, maxOf(theirs.map(roundOf)))
+    const roundEndsAt = addMs(now, Math.max(theirsMs, maxOf(failed.map(roundOf))))
     const { at, latestAt, roundMs } = own.failover ?? UNSCHEDULED
     // When a quick check rises, a slow one may keep the pool down only because it has not probed since the failure ended.
     if (ownMs > roundMs) return { at: roundEndsAt, latestAt: addMs(roundEndsAt, checkMs), roundMs: ownMs }
     const hasJustRisen = better.some((one) => this.#records.of(one).memory.turnedAt === now)
     const endsAt = earlierOf(roundEndsAt, hasJustRisen || mayTurn(dead, better, look) ? latestAt : at)
     // Other vantages report a verdict at once, but a first success only later. So their verdicts get the time to rise.
-    const riseMs = isSeenHere(dead, look)
-      ? 0
-      : BEAT_MS + maxOf(failed.map((one) => riseTimeMs(one) - probeRoundMs(one)))
+    const riseMs = isSeenHere(dead, look) ? 0 : maxOf(failed.map(awaitedRiseMs))
     return now < addMs(endsAt, riseMs) ? { at: endsAt, latestAt, roundMs } : undefined
+  }
+
+  /**
+   * Each check that keeps the pool down must get the chance to pass. At the later tier, one check shows a shared fault. Returns false if
+   * the list has no room for their targets.
+   */
+  #await(dead: readonly Endpoint[], better: readonly Endpoint[], look: Look): boolean {
+    const { endpointIndex, situation } = look
+    const down = dead
+      .flatMap((one) => probedTargets(one, endpointIndex))
+      .flatMap((i) => (situation.states[0]![i] === TargetState.down ? endpointIndex.targets[i]! : []))
+    const slow = [...down, ...findPacingTargets(better, look)].filter(
+      ({ check }) => whileAwaited(check).intervalMs < check.intervalMs,
+    )
+    const added = new Set(slow.map(({ id }) => id).filter((id) => !this.#awaited.has(id)))
+    if (this.#awaited.size + added.size > AWAITED_MAX) return false
+    for (const id of added) this.#awaited.add(id)
+    return true
   }
 }
 
@@ -161,14 +187,14 @@ function isInLine({ service, position, family, endpointIndex }: Look, hadClients
   )
 }
 
-/** The quickest check of each endpoint, among those that are down if any is. A slow one beside it, as of a certificate, delays nothing. */
-function findPacingChecks(some: readonly Endpoint[], { endpointIndex, situation }: Look): readonly Check[] {
+/** The target of each endpoint's quickest check, among those that are down if any is. A slow one beside it delays nothing. */
+function findPacingTargets(some: readonly Endpoint[], { endpointIndex, situation }: Look): readonly ProbeTarget[] {
   const { targets } = endpointIndex
   return some.flatMap((one) => {
     const probed = probedTargets(one, endpointIndex)
     const down = probed.filter((i) => situation.states[0]![i] === TargetState.down)
-    const checks = (down.length > 0 ? down : probed).map((i) => targets[i]!.check)
-    return checks.sort((a, b) => probeRoundMs(a) - probeRoundMs(b)).slice(0, 1)
+    const pacing = (down.length > 0 ? down : probed).map((i) => targets[i]!)
+    return pacing.sort((a, b) => probeRoundMs(a.check) - probeRoundMs(b.check)).slice(0, 1)
   })
 }
 

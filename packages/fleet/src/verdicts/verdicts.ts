@@ -20,6 +20,7 @@ import {
   withoutFall,
 } from '@windrose/health'
 import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering'
+import type { Requests } from '../entries/doubt-exchange.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import type { SavedOverloads } from '../unreliable/overloads.ts'
 import { UnreliablePools } from '../unreliable/unreliable-pools.ts'
@@ -206,6 +207,10 @@ export class Verdicts {
   /** Until `release`, endpoints keep their verdicts if a new configuration changes their checks. */
   holdChanged(): void {
     this.#hasTrial = true
+  }
+
+  get requests(): Requests {
+    return { compared: this.unreliable.compared, awaited: this.#failovers.awaited }
   }
 
   get hasTrial(): boolean {

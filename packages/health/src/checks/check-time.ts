@@ -88,6 +88,19 @@ export function switchoverMs({ intervalMs, jitter, timeoutMs }: Check): number {
   return 10_000 + intervalMs * (1 + jitter) + timeoutMs
 }
 
+/** A check as it runs while a manual failover waits for its results. Its probes are a few seconds apart, whatever its interval. */
+export function whileAwaited(check: Check): Check {
+  const intervalMs = Math.min(check.intervalMs, Math.max(AWAITED_INTERVAL_MS, check.timeoutMs))
+  return { ...check, intervalMs, fastIntervalMs: Math.min(check.fastIntervalMs ?? intervalMs, intervalMs) }
+}
+
+const AWAITED_INTERVAL_MS = 5000
+
+/** The longest time from the first success of an awaited target until other processes have heard that it is up. */
+export function awaitedRiseMs(check: Check): number {
+  return BEAT_MS + (check.rise - 1) * whileAwaited(check).fastIntervalMs!
+}
+
 /** What a kept connection competes with for its renewal. */
 export interface RenewalRivals {
   readonly sites: number

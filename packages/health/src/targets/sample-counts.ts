@@ -13,6 +13,12 @@ export const SAMPLED_MAX = 500
 /** Stands before the id in a doubt by which a server asks for the samples of a comparison. */
 export const COMPARISON = '!'
 
+/** Stands before the id in a doubt by which a server says that a manual failover waits for the results of a target. */
+export const AWAITED = '>'
+
+/** The list must fit into a beat. Further failovers wait for the regular probes. */
+export const AWAITED_MAX = 500
+
 /** A process sends its beat at once if this changes. Samples that pass wait for the next one. */
 export function sumFailures(counts: SampleCounts = {}): number {
   return Object.values(counts).reduce((sum, [, failures]) => sum + failures, 0)

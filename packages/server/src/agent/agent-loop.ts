@@ -104,7 +104,7 @@ export class AgentLoop {
     if (servers.length === 0) return
     this.#doubts.followTurns(servers, clock.monotonicMs())
     this.#doubts.hear(servers)
-    this.#doubts.hearCompared(servers)
+    this.#doubts.hearRequests(servers)
     const { added, gone, isRedefined } = this.#ofSources.read(servers)
     if (versions !== this.#versions) {
       this.#versions = versions

@@ -5,7 +5,7 @@ const withSlowCheck = (text) => text.replace('checks:\n', 'checks:\n  slow: { ty
 
 test.each([
   ['both tiers also have a slow check', '[tcp, slow]', 25],
-  ['the standby has only a slow check', '[slow]', 45],
+  ['the standby has only a slow check', '[slow]', 25],
 ])('clients soon leave a dead primary with manual failback if %s', async (_, standby, seconds) => {
   const pools = `fra: [{ address: ${FRA}, checks: [tcp, slow] }], iad: [{ address: ${IAD}, checks: ${standby} }]`
   const world = await openSickFleet(`policy: [{ failover: { failback: manual } }], pools: { ${pools} }`, withSlowCheck)
@@ -18,10 +18,10 @@ test.each([
 })
 
 /** The primary has a second check, which is down after one failed probe. */
-function openWithSlowCheck() {
+function openWithSlowCheck(rise = 1) {
   const pools = `fra: [{ address: ${FRA}, checks: [tcp, slow] }], iad: [{ address: ${IAD}, checks: [tcp] }]`
   return openSickFleet(`policy: [{ failover: { failback: manual } }], pools: { ${pools} }`, (text) =>
-    text.replace('checks:\n', 'checks:\n  slow: { type: tcp, port: 81, interval: 3m, fall: 1, rise: 1 }\n'),
+    text.replace('checks:\n', `checks:\n  slow: { type: tcp, port: 81, interval: 3m, fall: 1, rise: ${rise} }\n`),
   )
 }
 
@@ -55,6 +55,85 @@ test('clients soon leave a primary that dies while its failover waits for a slow
     await world.pass(4)
     world.share = (address) => Number(address === FRA)
     expect(await world.watch(40)).toEqual([FRA, IAD])
+  } finally {
+    await world.close()
+  }
+})
+
+test('clients leave a primary within seconds of the verdict of its slow second check', async () => {
+  const world = await openWithSlowCheck()
+  try {
+    world.share = (_, { port }) => Number(port === 81)
+    while ((await verdictOf(world, FRA)) !== 'down') await world.pass(1)
+    expect(await world.watch(12)).toEqual([FRA, IAD])
+  } finally {
+    await world.close()
+  }
+})
+
+test('clients soon leave a primary that dies while its slow check recovers', async () => {
+  const world = await openWithSlowCheck(5)
+  try {
+    world.share = (_, { port }) => Number(port === 81)
+    while ((await verdictOf(world, FRA)) !== 'down') await world.pass(1)
+    world.share = () => 0
+    await world.pass(8)
+    world.share = (address, { port }) => Number(address === FRA && port !== 81)
+    expect(await world.watch(45)).toEqual([FRA, IAD])
+  } finally {
+    await world.close()
+  }
+})
+
+test('a standby that is seldom probed gets no clients while it shares the fault, and keeps the patience of its check', async () => {
+  const pools = `fra: [${FRA}], iad: [{ address: ${IAD}, checks: [slow] }]`
+  const world = await openSickFleet(`policy: [{ failover: { failback: manual } }], pools: { ${pools} }`, (text) =>
+    text.replace('checks:\n', 'checks:\n  slow: { type: tcp, port: 81, interval: 10m, fall: 2 }\n'),
+  )
+  try {
+    const probedFrom = []
+    world.share = (address, _, vantage) => {
+      if (address === IAD) probedFrom.push(vantage)
+      return 1
+    }
+    while ((await verdictOf(world, FRA)) !== 'down') await world.pass(1)
+    expect(await world.watch(14)).toEqual([FRA])
+    expect([probedFrom.sort(), await verdictOf(world, IAD)]).toEqual([['iad', 'ns1', 'sin'], 'up'])
+  } finally {
+    await world.close()
+  }
+})
+
+test('slow checks return to their interval after the failover', async () => {
+  const world = await openWithSlowCheck()
+  try {
+    let probes = 0
+    world.share = (_, { port }) => {
+      probes += Number(port === 81)
+      return Number(port === 81)
+    }
+    while (world.answer()[0] === FRA) await world.pass(1)
+    await world.pass(20)
+    probes = 0
+    await world.pass(180)
+    expect(probes).toBe(3)
+  } finally {
+    await world.close()
+  }
+})
+
+test.each([
+  [500, 'a short round', false],
+  [501, 'for the regular probes', true],
+])('with %d seldom probed endpoints at the standby, a manual failover waits %s', async (length, _, stays) => {
+  const standby = Array.from({ length }, (_, i) => `{ address: 10.0.${i >> 7}.${1 + (i & 127)}, checks: [slow] }`)
+  const pools = `fra: [${FRA}], iad: [${standby}]`
+  const world = await openSickFleet(`policy: [{ failover: { failback: manual } }], pools: { ${pools} }`, withSlowCheck)
+  try {
+    world.share = (address) => Number(address === FRA)
+    while (world.server.fleet.verdicts.records.pools.get('web/fra').failure === undefined) await world.pass(1)
+    await world.pass(14)
+    expect(world.answer().includes(FRA)).toBe(stays)
   } finally {
     await world.close()
   }

@@ -17,10 +17,22 @@ export interface Scene {
   readonly aloneMs?: number
   /** The number of endpoints in each tier. */
   readonly sizes?: readonly number[]
+  /** What differs in their check. */
+  readonly check?: object
 }
 
 /** The database that both sites share is away for 6 s. */
 export const DATABASE_BLINK: Scene = { vantages: 3, condition: 'erring', blinksMs: [6000] }
+
+/** One failed probe of this check is a verdict, and the next regular one comes a minute later. */
+export const SELDOM: object = {
+  interval: '60s',
+  fast_interval: 'off',
+  down_after: 'off',
+  keep_connection: 'off',
+  fall: 1,
+  rise: 1,
+}
 
 export function drawScene(seed: number): Scene {
   const draw = new Draw(seed).fork('scene')
@@ -42,13 +54,15 @@ export function drawScene(seed: number): Scene {
 
 /** H14. The services differ in the moments at which their tiers are probed. */
 export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): History {
-  const { vantages, condition, blinksMs, gapMs = 0, aloneMs = 0, sizes = [1, 1] } = scene
-  const beginsAt = 2 * WARM_MS + new Draw(seed).between(0, 10_000)
+  const { vantages, condition, blinksMs, gapMs = 0, aloneMs = 0, sizes = [1, 1], check = {} } = scene
+  const laterMs = check === SELDOM ? 65_000 : 0
+  // The second probe of a target may come two intervals after the first.
+  const beginsAt = 2 * WARM_MS + laterMs + new Draw(seed).between(0, 10_000)
   const startOf = (blink: number): number => blinksMs.slice(0, blink).reduce((at, ms) => at + ms + gapMs, beginsAt)
   const sharedUntil = Math.max(beginsAt, startOf(blinksMs.length) - gapMs)
   const history = beginHistory(seed, fleetOf(vantages), sharedUntil + aloneMs - WARM_MS)
   const policy = [{ failover: { failback: 'manual' } }]
-  const services = Array.from({ length: SERVICES }, () => addInitService(history, { policy, sizes }))
+  const services = Array.from({ length: SERVICES }, () => addInitService(history, { policy, sizes, check }))
   const fail = (what: string, tiers: number, atMs: number, forMs: number): unknown =>
     history.steps.push({
       atMs,
@@ -60,7 +74,7 @@ export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): Hist
     })
   for (const [i, forMs] of blinksMs.entries()) fail('all tiers', sizes.length, startOf(i), forMs)
   if (aloneMs > 0) fail('the primaries', 1, beginsAt, sharedUntil + aloneMs - beginsAt)
-  history.judges.push(...services.map(failoverJudge))
+  history.judges.push(...services.map((one) => failoverJudge(one, laterMs)))
   return history
 }
 

@@ -10,12 +10,15 @@ import type { InitService } from '../gray/init-fleet.ts'
  *   blink    clients get no later tier unless the primary has failed alone
  *   leaves   they leave a primary that keeps failing alone
  *   held     the primary awaits failback if, and only if, they got a later tier that worked
+ *
+ * `laterMs` is how much longer than usual their check takes to see a change. The wait after a verdict is the same for all checks.
  */
-export function failoverJudge({ name, pools }: InitService): (world: World) => Promise<void> {
+export function failoverJudge({ name, pools }: InitService, laterMs: number): (world: World) => Promise<void> {
   const [primary, later] = [pools[0]!, pools.slice(1).flat()]
   let [hasFailedAlone, hasBlinked] = [false, false]
   let aloneSince: number | undefined
   let servedAt: number | undefined
+  let downAt: number | undefined
   return async (world) => {
     const [{ now }, { origins }] = [world.timeline, world.network]
     if (now < WARM_MS) return
@@ -23,6 +26,7 @@ export function failoverJudge({ name, pools }: InitService): (world: World) => P
     aloneSince = isLaterWell && primary.every((one) => origins.isFailing(one)) ? (aloneSince ?? now) : undefined
     hasFailedAlone ||= aloneSince !== undefined
     hasBlinked ||= !isLaterWell
+    if (primary.every((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))) downAt ??= now
     for (const server of world.servers) {
       const addresses = ask(world, server, name)?.addresses
       if (addresses === undefined) continue
@@ -31,7 +35,8 @@ export function failoverJudge({ name, pools }: InitService): (world: World) => P
       if (isAway && isLaterWell) servedAt ??= now
       if (!hasFailedAlone) world.rule('H14 blink', brokenBy(isAway && `${gives}, whose primary never failed alone`))
       if (aloneSince === undefined) continue
-      const isLate = now - aloneSince > (hasBlinked ? AFTER_BLINK_MS : ALONE_MS)
+      const isOverdue = !hasBlinked && now - (downAt ?? now) > WAIT_MS
+      const isLate = isOverdue || now - aloneSince > laterMs + (hasBlinked ? AFTER_BLINK_MS : ALONE_MS)
       world.rule('H14 leaves', isAway ? KEPT : isLate ? broken(`${gives}, whose primary fails alone`) : 'EC14')
     }
     if (now % EVERY_MS === 0 && (servedAt === undefined || now - servedAt > SPREAD_MS))
@@ -54,6 +59,8 @@ async function judgeHold(world: World, pool: string, hasLostClients: boolean): P
 /** The time until the checks see a change, the wait of EC14, and a beat. */
 const ALONE_MS = 20_000
 const AFTER_BLINK_MS = 27_000
+/** EC14: a round of probes, the rise at another vantage, and a beat. */
+const WAIT_MS = 17_000
 /** A hold reaches all servers in this time. */
 const SPREAD_MS = 4000
 const EVERY_MS = 10_000
