@@ -152,6 +152,10 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     ...addGray(initFleet(1, 80_000, ['ams', 'ord']), { plot: 'bad pool', avoids: false }),
     endMs: 90_000,
   }),
+  'unreliable-with-manual-failback': () => ({
+    ...addGray(initFleet(1, 130_000, ['ams', 'ord']), { plot: 'bad pool', isSpared: true }),
+    endMs: 150_000,
+  }),
   'no-reason-to-leave': () => {
     const history = initFleet(1, 65_000)
     for (const plot of ['bad link', 'no refuge'] as const) addGray(history, { plot, sizes: [1, 1] })

@@ -7,6 +7,7 @@ import { Suspicion } from './comparison.ts'
 import type { GradeOf, Look } from './look.ts'
 import { NewTargets } from './new-targets.ts'
 import type { Members } from './pool-grades.ts'
+import { isSpared } from './spared-pools.ts'
 
 /** What people are told of a pool that the scores find unreliable. */
 export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'percent'>> {
@@ -17,6 +18,8 @@ export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'per
   /** A pool that would get its clients, and is not clean. */
   readonly waitsFor: Members | undefined
   readonly isForcedUp: boolean
+  /** Its clients could not return by themselves, so only a person moves them. */
+  readonly isSpared: boolean
   /** No client gets it, although it is not avoided. */
   readonly isIdle: boolean
   /** Regular probes have not confirmed it yet. */
@@ -84,6 +87,7 @@ export function reportEpisode(
     isNeeded: grades.alternatives(members).some((pools) => (move.to > 0 ? pools.length === 0 : pools.every(isSuspect))),
     waitsFor: move.to > 0 ? undefined : takers.find((one) => !grades.isClean(grades.serving(one))),
     isForcedUp: grades.isPinned(serving),
+    isSpared: move.to === Shed.none && isSpared(members, takers, look),
     isIdle: move.to === Shed.none && moves.isIdle(members),
     isEarly: episode.isEarly === true,
     isSharing,

@@ -1,4 +1,4 @@
-import { type LivedTime, leavesOf } from '@windrose/health'
+import { type Check, type LivedTime, leavesOf } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import type { Reading, RecentSamples } from '../samples/recent-samples.ts'
 import { type Grade, type ScoreReport, ScoreVotes } from '../samples/score-votes.ts'
@@ -9,10 +9,10 @@ import type { DrainExcuses } from './drain-excuses.ts'
 import { PoolGrades } from './pool-grades.ts'
 
 /**
- * The grade of an endpoint by the votes, without what a drain excuses and what checks on trial find. With `avoiding`, only checks with
- * `when_unreliable: avoid` count.
+ * The grade of an endpoint by the votes, without what a drain excuses and what checks on trial find. With `avoiding`, the checks with
+ * `when_unreliable: note` do not count. With `failing over`, only those count for which the user has written `avoid`.
  */
-export type GradeOf = (endpoint: Endpoint, checks?: 'avoiding') => Grade
+export type GradeOf = (endpoint: Endpoint, checks?: 'avoiding' | 'failing over') => Grade
 
 /** What is known at one count of the scores. */
 export interface Look {
@@ -25,8 +25,9 @@ export interface Look {
   /** With the early verdicts of quick samples, and without. */
   readonly early: GradeOf
   readonly confirmed: GradeOf
-  /** Whether any check of an endpoint has `when_unreliable: avoid`. */
+  /** Whether any check of an endpoint has `when_unreliable: avoid`, and whether any has that only by default. */
   readonly avoids: (endpoint: Endpoint) => boolean
+  readonly spares: (endpoint: Endpoint) => boolean
   readonly now: LivedTime
 }
 
@@ -44,16 +45,19 @@ export function openLook({ index, records, reports, global, excuses, samples, no
   excuses.step(index, records, votes, now)
   samples.update(index, reports, now)
   const { checks = [] } = index.configuration
-  let avoiding: ReadonlySet<string> | undefined
-  const isAvoiding = (check: string): boolean => {
-    avoiding ??= new Set(checks.flatMap(({ name, whenUnreliable }) => (whenUnreliable ? name : [])))
-    return avoiding.has(check)
+  let byName: ReadonlyMap<string, Check> | undefined
+  const find = (name: string): Check | undefined => {
+    byName ??= new Map(checks.map((check) => [check.name, check]))
+    return byName.get(name)
   }
+  const isAvoiding = (check: string): boolean => find(check)?.whenUnreliable === 'avoid'
+  const isSparing = (check: string): boolean => find(check)?.sparesManualFailback === true
+  const counts = { avoiding: isAvoiding, 'failing over': (check: string) => isAvoiding(check) && !isSparing(check) }
   const gradeBy =
     (counted: ScoreVotes): GradeOf =>
     (endpoint, only) => {
       const { isOnTrial, scoreExcusedUntil } = records.of(endpoint)
-      const grade = isOnTrial ? 'open' : counted.gradeOf(endpoint.index, only && isAvoiding)
+      const grade = isOnTrial ? 'open' : counted.gradeOf(endpoint.index, only && counts[only])
       return grade === 'unreliable' && scoreExcusedUntil !== undefined ? 'open' : grade
     }
   return {
@@ -66,6 +70,7 @@ export function openLook({ index, records, reports, global, excuses, samples, no
     early: gradeBy(votes),
     confirmed: gradeBy(new ScoreVotes(index, reports, global, 'confirmed')),
     avoids: ({ index: row }) => leavesOf(index.endpoints[row]!.rule).some(({ check }) => isAvoiding(check)),
+    spares: ({ index: row }) => leavesOf(index.endpoints[row]!.rule).some(({ check }) => isSparing(check)),
     now,
   }
 }

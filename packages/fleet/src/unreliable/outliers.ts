@@ -9,6 +9,7 @@ import { suspicionOf } from './episodes.ts'
 import type { Look } from './look.ts'
 import { mayShare } from './overloads.ts'
 import { isMost, keyOf, type Members } from './pool-grades.ts'
+import { isSpared } from './spared-pools.ts'
 
 /** Compares the suspect machines and pools of one look with their substitutes, and writes the moves into their records. */
 export class Outliers {
@@ -98,7 +99,8 @@ export class Outliers {
       isSubstituteSuspect: substitutes.some(([first]) => isOpen(episodeOf(records.of(first!)))),
       lost: lost.map(([first]) => records.of(first!).pool.site).join(),
       isTakerBusy,
-      mayLeave: () => substitutes.length > 0 && (isCertain || !manualFailback),
+      mayLeave: () =>
+        substitutes.length > 0 && (isCertain || !manualFailback) && !isSpared(members, takers, this.#look),
       steps: isTakerBusy && !isSharing && mayShare(members, this.#look) ? Object.values(Shed) : WHOLE,
     })
     return takers

@@ -33,9 +33,10 @@ export async function openSickFleet(web, edit = (config) => config) {
       }
     },
     /** The addresses that a client gets which prefers the sites in this order. */
-    answer(sites = [0, 1, 2]) {
+    answer(sites = [0, 1, 2], name = 'web') {
       const { configuration, table } = server.fleet.endpointIndex
-      const { variants } = decide(configuration.services[0], 'ipv4', { ...UNPLACED, sites }, table.health)
+      const service = configuration.services.find((one) => one.name === name)
+      const { variants } = decide(service, 'ipv4', { ...UNPLACED, sites }, table.health)
       return [...new Set(variants.flatMap(({ endpoints }) => endpoints.map(({ label }) => label)))].sort()
     },
     /** Returns each different answer of that time, in order. */

@@ -5,8 +5,8 @@ import { ProbingFleet } from '../../testing/probing-fleet.ts'
 import { CONFIG } from '../../testing/server.ts'
 
 const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
-const NOTED = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
-const AVOIDED = NOTED.replace('timeout: 2s', 'timeout: 2s, when_unreliable: avoid')
+const AVOIDED = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
+const NOTED = AVOIDED.replace('timeout: 2s', 'timeout: 2s, when_unreliable: note')
 let fleet: ProbingFleet
 let server = undefined as never
 let api = undefined as never
@@ -52,7 +52,7 @@ const told = () => notices.map(({ kind, status }) => `${kind} ${status}`)
 const get = async (path) => (await api.get(`/api/v1/${path}`)).json()
 const SHARE = 'unreliable: about 25 % of its probes failed recently'
 
-test('without the key, an unreliable pool has a note, a metric and a mark, and keeps its clients', async () => {
+test('with "note", an unreliable pool has a note, a metric and a mark, and keeps its clients', async () => {
   await open(NOTED)
   sicken(FRA)
   await pass(140)
@@ -61,7 +61,7 @@ test('without the key, an unreliable pool has a note, a metric and a mark, and k
     kind: 'unreliable',
     about: { services: ['web'] },
     service: 'web',
-    message: `pool web/fra is ${SHARE}; to move its clients, add "when_unreliable: avoid" to the check`,
+    message: `pool web/fra is ${SHARE}; its clients stay, because its check has "when_unreliable: note"`,
   })
   expect(status.endpoints[0]).toMatchObject({ verdict: 'up', flags: ['degraded'], reason: SHARE })
   expect(statusHeadline({ ...status, ready: true }).isHealthy).toBeUndefined()
@@ -71,7 +71,7 @@ test('without the key, an unreliable pool has a note, a metric and a mark, and k
   expect([answer(), told(), status.problems]).toEqual([FRA, [], []])
 })
 
-test('with the key, clients move with one page, and return within five minutes of the repair', async () => {
+test('by default, clients move with one page, and return within five minutes of the repair', async () => {
   await open(AVOIDED)
   sicken(FRA)
   await pass(150)

@@ -90,6 +90,7 @@ function whyClientsStay(pool: UnreliablePool): string | undefined {
   if (waitsFor !== undefined) return `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
   if (reaction === 'avoided') return undefined
   if (!pool.isFailing) return 'its clients stay, because its latest probes have passed'
+  if (pool.isSpared) return 'its clients stay, because failback is manual; drain the pool to move them'
   return `its clients stay until ${pool.isEarly ? 'regular probes confirm this' : 'another pool is clearly better'}`
 }
 
@@ -100,7 +101,7 @@ function isLeft(pool: UnreliablePool): boolean {
 function describePool(pool: NamedPool): string {
   const { name, percent, isIpv6Only, reaction } = pool
   const effect =
-    reaction === 'noted' ? 'to move its clients, add "when_unreliable: avoid" to the check' : 'clients get other pools'
+    reaction === 'noted' ? 'its clients stay, because its check has "when_unreliable: note"' : 'clients get other pools'
   return `pool ${name} is unreliable: ${describeFailures(percent)}${isIpv6Only ? ' over IPv6' : ''}; ${whyClientsStay(pool) ?? effect}`
 }
 

@@ -38,20 +38,23 @@ const PLOTS: Readonly<
 type PlotName = 'bad pool' | 'bad machine' | 'bad link' | 'no refuge' | 'deploys'
 
 /** By default, 30 % of the requests get an error, and a check that avoids such pools probes each second. */
-export interface GrayKeys extends Omit<InitKeys, 'check'>, Partial<Pick<GrayService, 'intervalMs' | 'avoids'>> {
+export interface GrayKeys
+  extends Omit<InitKeys, 'check'>,
+    Partial<Pick<GrayService, 'intervalMs' | 'avoids' | 'isSpared'>> {
   readonly plot: PlotName
   readonly failure?: GrayFailure
 }
 
 /** Adds a service that goes through a plot during the busy time, under the judge of C8. */
 export function addGray(history: History, keys: GrayKeys): History {
-  const { plot, failure = { effect: 'errors', share: 0.3 }, intervalMs = 1000, avoids = true } = keys
+  const { plot, failure = { effect: 'errors', share: 0.3 }, intervalMs = 1000, avoids = true, isSpared = false } = keys
   const check = {
     interval: `${intervalMs}ms`,
     fast_interval: `${intervalMs / 5}ms`,
-    when_unreliable: avoids ? 'avoid' : 'note',
+    when_unreliable: avoids ? undefined : 'note',
   }
-  const service = { ...addInitService(history, { ...keys, check }), intervalMs, avoids }
+  const policy = isSpared ? { policy: [{ failover: { failback: 'manual' } }] } : {}
+  const service = { ...addInitService(history, { ...keys, ...policy, check }), intervalMs, avoids, isSpared }
   if (plot === 'no refuge') onlyNoteLaterPools(history, service)
   history.preparations.push(({ trace }) => trace?.(`SERVICE ${service.name} ${JSON.stringify(keys)}`))
   for (const step of PLOTS[plot](service, failure, history.busyMs)) history.steps.push(step)
@@ -70,6 +73,7 @@ function onlyNoteLaterPools({ settings, layout }: History, { name, pools }: Gray
 /** C8 with the check of `init`: three services half work for five minutes, and a server may crash meanwhile. */
 export function grayHistory(seed: number): History {
   const draw = new Draw(seed)
+  const manual = draw.fork('manual')
   const history = initFleet(seed, 300_000)
   for (const plot of ['bad pool' as const, ...draw.some(Object.keys(PLOTS) as PlotName[], 2)]) {
     const size = draw.pick(plot === 'deploys' || plot === 'bad machine' ? [2, 3] : [1, 1, 2, 3])
@@ -80,6 +84,7 @@ export function grayHistory(seed: number): History {
       sizes: draw.chance(0.5) ? [size, 1] : [size, 1, 1],
       intervalMs: 5000,
       avoids: draw.chance(0.8),
+      isSpared: manual.chance(0.3),
     })
   }
   if (draw.chance(0.4))
@@ -95,12 +100,12 @@ const FAILURES: readonly GrayFailure[] = [
   { effect: 'loss', share: 0.4 },
 ]
 
-/** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`. */
+/** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`, and ask for `avoid`. */
 export function burstHistory(seed: number, areManual: readonly boolean[] = [false, false, true, true, true]): History {
   const history = initFleet(seed, 60_000)
   for (const isManual of areManual) {
     const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
-    const service = addInitService(history, { policy, sizes: [1, 1] })
+    const service = addInitService(history, { policy, sizes: [1, 1], check: { when_unreliable: 'avoid' } })
     history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share: 0.6 }, WARM_MS, 10_000))
     history.judges.push((world) => judgeBurst(world, service, isManual))
   }

@@ -11,8 +11,10 @@ import type { InitService } from './init-fleet.ts'
 /** A service whose pools have only gray failures and rolling deploys, and at most one stretch of the former each. */
 export interface GrayService extends InitService {
   readonly intervalMs: number
-  /** Its check has `when_unreliable: avoid`. */
+  /** Its check does not have `when_unreliable: note`. */
   readonly avoids: boolean
+  /** It has manual failback, and its check lacks that key. */
+  readonly isSpared: boolean
 }
 
 /** A time in which most vantages see most endpoints of a pool fail by chance. All three are on the timeline. */
@@ -31,6 +33,9 @@ export class UnreliableJudge {
   /** By address: the same for each machine. */
   readonly #machines = new Map<string, Stretch>()
 
+  /** The servers that have sent the clients of the first pool elsewhere. */
+  readonly #movers = new Set<string>()
+
   constructor(service: GrayService) {
     this.#service = service
     this.#stretches = service.pools.map(() => undefined)
@@ -46,6 +51,8 @@ export class UnreliableJudge {
       for (const addresses of askNetworks(world, server, this.#service.name))
         this.#judgeAnswer(world, server, addresses)
     if (now % STATUS_MS !== 0) return
+    // A pool that awaits failback is drained, and its incident has told of it.
+    if (this.#movers.size > 0) return
     const isUnreliable = this.#isUnreliable(world)
     for (const server of servers) {
       if (isUnreliable === undefined) world.rule('C8 status', 'EC1')
@@ -79,7 +86,7 @@ export class UnreliableJudge {
   }
 
   #judgeAnswer(world: World, server: ServerMachine, addresses: readonly string[]): void {
-    const { name, pools, avoids } = this.#service
+    const { name, pools, avoids, isSpared } = this.#service
     const { now } = world.timeline
     const [own, ...others] = this.#stretches
     const isAway = !addresses.some((one) => pools[0]!.includes(one))
@@ -95,7 +102,8 @@ export class UnreliableJudge {
     const bad = addresses.find((one) => this.#machines.get(one)?.to === now && now >= this.#machines.get(one)!.knownAt)
     if (own === undefined && avoids && this.#machines.size > 0)
       world.rule('C8 machine', brokenBy(bad && `${gives} ${bad} is unreliable, and its neighbours are clean`))
-    if (own === undefined) mustStay('C8 stays', 'its first pool is reliable')
+    if (isSpared) this.#judgeSpared(world, server, isAway, gives)
+    else if (own === undefined) mustStay('C8 stays', 'its first pool is reliable')
     else if (!avoids) mustStay('C8 stays', 'its check asks only for a note')
     else if (isUnreliable === false) mustStay('C8 returns', 'its first pool has long been repaired')
     else if (others.every((one) => one?.to === now && one.from < own.from))
@@ -105,6 +113,17 @@ export class UnreliableJudge {
         'C8 leaves',
         isUnreliable ? brokenBy(!isAway && `${gives} it is unreliable, and the others are clean`) : 'EC1',
       )
+  }
+
+  /** Only a fall begins a manual failover, and nothing ends it. */
+  #judgeSpared(world: World, { name: server }: ServerMachine, isAway: boolean, gives: string): void {
+    const { name, pools } = this.#service
+    const hasFallen = pools[0]!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
+    const hasReturned =
+      !isAway && this.#movers.has(server) && this.#stretches.slice(1).every((one) => one === undefined)
+    world.rule('C8 manual', brokenBy(isAway && !hasFallen && `${gives} its first pool was never down`))
+    world.rule('C8 manual', brokenBy(hasReturned && `${gives} nobody has asked for a failback`))
+    if (isAway) this.#movers.add(server)
   }
 
   #judgeStatus(world: World, server: ServerMachine, status: StatusBody, isUnreliable: boolean): void {
