@@ -6,7 +6,9 @@ import { CONFIG } from '../../testing/server.ts'
 
 const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
 const AVOIDED = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
-const NOTED = AVOIDED.replace('timeout: 2s', 'timeout: 2s, when_unreliable: note')
+/** Without extra probes, the samples follow the pattern of failures that a test makes up. */
+const REGULAR = AVOIDED.replace('timeout: 2s', 'timeout: 2s, fall: 3')
+const NOTED = REGULAR.replace('timeout: 2s', 'timeout: 2s, when_unreliable: note')
 let fleet: ProbingFleet
 let server = undefined as never
 let api = undefined as never
@@ -95,7 +97,7 @@ test('by default, clients move with one page, and return within five minutes of 
 })
 
 test('the incident follows the share as it becomes known', async () => {
-  await open(AVOIDED)
+  await open(REGULAR)
   let count = 0
   fleet.resultOf = (_, { address }) => (address === FRA && count++ % 6 < 3 ? { outcome: 'failure' } : {})
   await pass(70)
