@@ -44,7 +44,7 @@ export async function writeFleetFiles(lab: Lab, hasTeams: boolean): Promise<void
     operator.merge(`${server}/windrose/windrose.yaml`, {
       health: { control: [`${PARENT}:53`] },
       server: { udp_threads: 1, resolvers: [RESOLVER] },
-      notify: [{ url: `http://${PAGER}/${server}` }],
+      notify: [{ url: `http://${PAGER}/${server}`, problems: 'off' }],
     })
   }
 }

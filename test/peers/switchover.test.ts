@@ -61,7 +61,7 @@ async function steer(check) {
   const fleet = stopLater(await TestFleet.start({ servers: ['fra'], agents: ['sin'] }))
   stopLater(fleet.startAgent('sin'))
   const own = `${fleet.health('fra')}
-notify: [{ url: "http://127.0.0.1:${receiver.port}/", problems: ticket }]
+notify: [{ url: "http://127.0.0.1:${receiver.port}/" }]
 zones: { gslb.example: { records: zone, steer: { db: db } } }`
   const server = stopLater(await startServer({ 'windrose.yaml': own + settings(check), zone: ZONE }))
   const untilStatus = (isRight) => eventually(() => statusOf(server), isRight)

@@ -9,7 +9,7 @@ export interface Page {
   readonly incident: { readonly id: string }
 }
 
-/** A receiver that keeps all messages. It asks for no tickets. */
+/** A receiver that keeps all messages. It has turned the tickets off. */
 export class Pager {
   readonly pages: Page[] = []
   readonly #origin: Origin
@@ -29,7 +29,7 @@ export class Pager {
 
   /** The key `notify` of a server's configuration. */
   get notify(): string {
-    return `notify: [{ url: "http://127.0.0.1:${this.#origin.port}/" }]`
+    return `notify: [{ url: "http://127.0.0.1:${this.#origin.port}/", problems: off }]`
   }
 
   /** Resolves to the first such message. */

@@ -6,7 +6,7 @@ export interface KindRules {
   readonly message: Severity | 'none'
   /** The severity in the Prometheus rules. Both severities are released, so they stay even where they differ. */
   readonly rule: Severity | 'none'
-  /** Only receivers with `problems: ticket` get it. */
+  /** A receiver with `problems: off` does not get it. */
   readonly isOptIn: boolean
   /** For how long `status` must have had it before a message is sent. */
   readonly delayMs: number

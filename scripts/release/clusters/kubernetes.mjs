@@ -48,7 +48,7 @@ async function install(page) {
   await lab('down', MACHINES.docker)
   await Promise.all(BOTH.map(startCluster))
   await page.through('windrose init')
-  await run(`echo '  - { url: "${RECEIVER}", problems: ticket, page_after: 15s }' >> shared/receivers.yaml`)
+  await run(`echo '  - { url: "${RECEIVER}", page_after: 15s }' >> shared/receivers.yaml`)
   for (const site of BOTH) await keepInside(site)
   await run('windrose fleet sync 2>&1')
   await page.through('--context iad annotate')

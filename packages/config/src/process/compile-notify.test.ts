@@ -10,7 +10,7 @@ test('messages go to a URL, to the URL in a file, or to a command', async () => 
   - { url_file: /nowhere/slack, format: slack }
   - { command: /usr/local/bin/page }
 `)
-  expect(configuration?.notify).toEqual([
+  expect(configuration?.notify).toMatchObject([
     { kind: 'url', format: 'alertmanager', url: 'http://alertmanager.example.com:9093' },
     { kind: 'url', format: 'slack', urlFile: '/nowhere/slack' },
     { kind: 'command', command: '/usr/local/bin/page' },
@@ -21,7 +21,7 @@ test('messages go to a URL, to the URL in a file, or to a command', async () => 
 test('a command is found beside the configuration, and one that cannot be run is a warning', async () => {
   const { configuration, problems } = await readWritten('notify: [{ command: ./page --urgent }, { command: /bin/sh }]')
   const command = join(dirname(configuration!.file), 'page --urgent')
-  expect(configuration!.notify).toEqual([
+  expect(configuration!.notify).toMatchObject([
     { kind: 'command', command },
     { kind: 'command', command: '/bin/sh' },
   ])
@@ -42,7 +42,7 @@ const mail = (keys: object) =>
 
 test.each(['smtp://mail.example', 'smtps://[2001:db8::25]:2465/'])('email goes through %s', async (url) => {
   const { configuration } = await readWritten(`notify: [${mail({ url })}]`)
-  expect(configuration?.notify).toEqual([
+  expect(configuration?.notify).toMatchObject([
     { kind: 'url', format: 'email', url, envelope: { from: 'a@example.com', to: 'root@localhost' } },
   ])
 })
@@ -84,7 +84,6 @@ test.each([
   ['{ command: page, problems: page }', 'ticket'],
   ['{ command: page, failovers: off }', 'ticket'],
   ['{ command: page, page_after: 15 }', 'expected a duration'],
-  ['{ command: page, page_after: 0s }', 'at least 1s'],
   ['{ command: page, page_after: 6m }', 'at most 5m'],
   ['{ format: heartbeat }', 'expected either'],
   ['{ command: page, format: heartbeat }', '"format" is for URLs'],
@@ -164,7 +163,7 @@ test('white space in a URL or in its file does not keep a server from starting',
   expect(problems.filter(({ message }) => message.includes('white space'))).toMatchObject([{ severity: 'warning' }])
 })
 
-test('a receiver asks for tickets, and one without these keys has none of them', async () => {
+test('a receiver chooses whether it gets tickets, and whether a failover is one', async () => {
   const { configuration } = await readWritten(`notify:
   - { command: page, problems: ticket, failovers: ticket }
   - { url: "http://a.example", problems: off, failovers: page }
@@ -173,13 +172,40 @@ test('a receiver asks for tickets, and one without these keys has none of them',
   expect(configuration?.notify.map(({ problems, failovers }) => [problems, failovers])).toEqual([
     ['ticket', 'ticket'],
     ['off', 'page'],
-    [undefined, undefined],
+    ['off', undefined],
   ])
 })
 
-test('a receiver waits only if it has page_after', async () => {
-  const { configuration } = await readWritten('notify: [{ command: page, page_after: 1m }, { command: page }]')
-  expect(configuration?.notify.map(({ pageAfterMs }) => pageAfterMs)).toEqual([60_000, undefined])
+const hook = (format: string, more = '') => `{ url: "http://a.example", format: ${format}${more} }`
+const pagerDuty = (more = '') => `{ format: pagerduty, routing_key_file: key${more} }`
+const COMMAND = '{ command: page }'
+
+test.each([
+  ...[mail({}), hook('slack'), hook('teams'), pagerDuty()].map((receiver) => [receiver, 15_000]),
+  ...[COMMAND, hook('json'), '{ url: "http://a.example" }', hook('alertmanager')].map((receiver) => [receiver, 0]),
+  ['{ command: page, page_after: 1m }', 60_000],
+  [hook('slack', ', page_after: 0s'), 0],
+])('the only receiver %s gets tickets, and its pages wait for %i ms', async (receiver, pageAfterMs) => {
+  const { configuration } = await readWritten(`notify: [${receiver}]`)
+  expect(configuration?.notify).toMatchObject([{ problems: 'ticket', pageAfterMs }])
+})
+
+test.each([
+  ['off off ticket', [pagerDuty(), COMMAND, hook('slack')]],
+  ['ticket ticket', [pagerDuty(), COMMAND]],
+  ['ticket off', [pagerDuty(), hook('slack', ', problems: off')]],
+  ['ticket', [pagerDuty(), hook('heartbeat')]],
+  ['ticket ticket', [pagerDuty(', problems: ticket'), hook('slack')]],
+  ['ticket ticket', [pagerDuty(), hook('slack', ', team: shop')]],
+  ['ticket ticket', [pagerDuty(), hook('slack', ', services: [web]')]],
+  ['ticket ticket', [pagerDuty(', team: mail'), hook('slack', ', team: shop')]],
+  ['ticket ticket', [pagerDuty(', services: [web, db]'), hook('slack', ', services: [web]')]],
+  ['off ticket', [pagerDuty(', services: [web]'), hook('slack', ', services: [web, db]')]],
+  ['off ticket', [pagerDuty(', team: shop'), hook('slack', ', team: shop')]],
+  ['off ticket', [pagerDuty(', team: shop'), hook('slack')]],
+])('PagerDuty and commands get the tickets that no other receiver gets: %s for %j', async (expected, receivers) => {
+  const { configuration } = await readWritten(`notify: [${receivers.join(', ')}]`)
+  expect(configuration?.notify.map(({ problems }) => problems).join(' ')).toBe(expected)
 })
 
 test('a heartbeat is not among the receivers of notifications, and is a warning without one of them', async () => {

@@ -11,6 +11,7 @@ import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 import { teamOfService } from '../teams/team-of-service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
+import { withReceiverDefaults } from './receiver-defaults.ts'
 import { compileAuth, compileHeaders, loadReceiverFile } from './receiver-headers.ts'
 import {
   type ReceiverValue,
@@ -27,7 +28,7 @@ type Known = Pick<Configuration, 'services' | 'templates' | 'hosts' | 'teams'>
 /** Where messages about incidents and heartbeats are sent. */
 export function compileNotify(compilation: Compilation, known: Known): Pick<Configuration, 'notify' | 'heartbeats'> {
   const heartbeats: ReceiverUrl[] = []
-  const notify = compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
+  const written = compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
     const { url, url_file: urlFile, command, format, labels, from, to, services, team, problems, failovers } = entry
     const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
@@ -56,6 +57,7 @@ export function compileNotify(compilation: Compilation, known: Known): Pick<Conf
     const scope = { ...(services && { services }), ...(team !== undefined && { team }) }
     return [{ ...target, ...scope, ...(problems && { problems }), ...(failovers && { failovers }), ...wait }]
   })
+  const notify = withReceiverDefaults(written)
   if (heartbeats.length === 0) return { notify }
   if (notify.length === 0) {
     const message = 'no heartbeat is sent, because this server can page nobody'

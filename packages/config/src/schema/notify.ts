@@ -4,10 +4,12 @@ import { durationBetween } from './duration.ts'
 import { nameSchema, pathSchema, textSchema } from './name.ts'
 
 /** They are applied when a receiver is compiled, because they depend on its other keys. */
-export const NOTIFY_DEFAULTS: { readonly format: 'json'; readonly pagerDutyUrl: string } = {
-  format: 'json',
-  pagerDutyUrl: 'https://events.pagerduty.com/v2/enqueue',
-}
+export const NOTIFY_DEFAULTS: { readonly format: 'json'; readonly pagerDutyUrl: string; readonly pageAfterMs: number } =
+  {
+    format: 'json',
+    pagerDutyUrl: 'https://events.pagerduty.com/v2/enqueue',
+    pageAfterMs: 15_000,
+  }
 
 const ONE_MAILBOX =
   'expected one address in ASCII, such as oncall@example.com\nfor several recipients, add a receiver for each'
@@ -103,7 +105,7 @@ export const notifySchema = z
         .enum(['off', 'ticket'])
         .optional()
         .describe(
-          'With `ticket`, the receiver also gets each problem of `windrose status` that is not paged, such as a lost store, once it has lasted for a minute. Default: `off`.',
+          'With `ticket`, the receiver also gets each problem of `windrose status` that is not paged, such as a lost store, once it has lasted for a minute. Default: `ticket`; for PagerDuty and commands, `off` if another receiver gets their tickets.',
         ),
       failovers: z
         .enum(['page', 'ticket'])
@@ -111,10 +113,10 @@ export const notifySchema = z
         .describe(
           'The severity of a `site_down` notification if the clients still have a healthy address. A client without one is always a page. Default: `page`.',
         ),
-      page_after: durationBetween(1000, 300_000)
+      page_after: durationBetween(0, 300_000)
         .optional()
         .describe(
-          'The time for which a failure must have lasted before the receiver is paged for `site_down` or `pool_unreliable`. Clients still move at once. Failures that begin within this time share a page, and the failure of a pool without clients is a ticket. `windrose init` writes `15s`. Default: no wait.',
+          `The time for which a failure must have lasted before the receiver is paged for \`site_down\` or \`pool_unreliable\`. Clients still move at once. Failures that begin within this time share a page, and the failure of a pool without clients is a ticket. With \`0s\`, each site gets a page of its own, at once. Default: \`${NOTIFY_DEFAULTS.pageAfterMs / 1000}s\` for email, Slack, Teams and PagerDuty; \`0s\` for commands, JSON and Alertmanager.`,
         ),
       labels: z
         .record(z.string(), textSchema)

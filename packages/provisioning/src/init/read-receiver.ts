@@ -10,7 +10,6 @@ export interface GivenReceiver {
   readonly secret?: { readonly file: string; readonly text: string } | { readonly file: string; readonly user: string }
 }
 
-const WITH_TICKETS = { problems: 'ticket', page_after: '15s' } as const
 const LENGTH_MAX = 1000
 
 /** Reads `slack=URL`, or `email=ADDRESS` with the mail server `smtp`. An error does not repeat a URL, which may be a secret. */
@@ -23,7 +22,7 @@ export function readReceiver(text: string, smtp?: string): GivenReceiver {
       `invalid receiver of pages: expected email=ADDRESS, or alertmanager=URL, slack=URL or json=URL, with an HTTP or HTTPS URL of at most ${LENGTH_MAX} characters`,
     )
   const file = 'notify.url'
-  return { entry: { url_file: file, format, ...WITH_TICKETS }, secret: { file, text: url } }
+  return { entry: { url_file: file, format }, secret: { file, text: url } }
 }
 
 export function isEmail(text: string): boolean {
@@ -49,7 +48,7 @@ function readEmail(to: string, smtp: string | undefined): GivenReceiver {
   if (user?.includes(':')) throw usage('the mail server has a password: leave it out, and this command asks for it')
   // Providers refuse another sender than the account.
   const from = user !== undefined && isMailbox(user) ? user : to
-  const entry = { format: 'email', url: `${scheme!.toLowerCase()}://${host}`, from, to, ...WITH_TICKETS }
+  const entry = { format: 'email', url: `${scheme!.toLowerCase()}://${host}`, from, to }
   if (user === undefined) return { entry }
   const file = 'mail.password'
   return { entry: { ...entry, auth: { user, password_file: file } }, secret: { file, user } }

@@ -16,7 +16,7 @@ export async function openSickFleet(web, edit = (config) => config) {
     .replace(', plain: plain', '')
     .replaceAll(/, capacity: \d+/g, '')
   const service = `  web: { checks: [tcp], ${web} }\n`
-  const config = `${base.replace(/(?<=services:\n).*(?=geo:)/s, service)}notify: [{ url: "http://127.0.0.1:1", problems: ticket }]\n`
+  const config = `${base.replace(/(?<=services:\n).*(?=geo:)/s, service)}notify: [{ url: "http://127.0.0.1:1" }]\n`
   const server = await fleet.start('ns1', edit(config), { sendNotice: async (_, notice) => void notices.push(notice) })
   for (const name of ['iad', 'sin']) fleet.startAgent(name)
   const api = await openApi(server)

@@ -9,7 +9,7 @@ import { FAILS_AT } from '../subjects/shares/scene.ts'
 
 type Figures = (seed: number) => AsyncGenerator<string>
 
-/** How often people are paged, and how soon (A13). With `at-once`, the receiver has no `page_after`. */
+/** How often people are paged, and how soon (A13). With `at-once`, the receiver does not wait. */
 export const NIGHT_FIGURES: Readonly<Record<string, Figures>> = Object.fromEntries(
   Object.entries({ night: nightFigures, wobbles: wobbleFigures, outages: outageFigures }).flatMap(([name, figures]) => [
     [name, (seed: number) => figures(seed, WAITING)],

@@ -92,7 +92,11 @@ async function playScenes(seed: number, scenes: readonly Scene[], forMs: number)
   if (scenes.length === 0) return []
   const history = shareFleet(seed, forMs)
   const services = scenes.slice(0, FLEET_SERVICES).map((scene) => observe(history, scene))
-  const notify = services.map(({ name }) => ({ url: `http://pager.invalid/${name}`, services: [name] }))
+  const notify = services.map(({ name }) => ({
+    url: `http://pager.invalid/${name}`,
+    services: [name],
+    problems: 'off',
+  }))
   Object.assign(history.settings.more, { notify })
   let pages: readonly Notice[] = []
   history.judges.push((world) => {

@@ -17,7 +17,7 @@ async function open(count = 1) {
   const config = `listen: 127.0.0.1:5300
 state_dir: state
 health: { control: [] }
-notify: [{ url: "http://127.0.0.1:1/", problems: ticket }]
+notify: [{ url: "http://127.0.0.1:1/" }]
 sites: { fra: { country: DE }, iad: { country: US } }
 checks: { quick: { type: tcp, port: 80, interval: 5s }, slow: { type: tcp, port: 81, interval: 30s } }
 services:

@@ -6,10 +6,10 @@ import { openFixture } from '../../testing/server.ts'
 import { openTeams, PLATFORM, SHOP } from '../../testing/teams.ts'
 
 const RECEIVERS = `notify:
-  - { url: "http://127.0.0.1:1/pager" }
-  - { url: "http://127.0.0.1:1/platform", problems: ticket }
-  - { url: "http://127.0.0.1:1/shop", problems: ticket, team: shop }
-  - { url: "http://127.0.0.1:1/mail", problems: ticket, team: mail }
+  - { url: "http://127.0.0.1:1/pager", problems: off }
+  - { url: "http://127.0.0.1:1/platform" }
+  - { url: "http://127.0.0.1:1/shop", team: shop }
+  - { url: "http://127.0.0.1:1/mail", team: mail }
 `
 
 let [teams, server, clock, sent] = []

@@ -19,7 +19,7 @@ export function lostMember(fault: Fault, endMs: number, isSigned = true): Histor
   const name = `${lost.site}/${lost.name}`
   const isAbout = ({ kind, subject }: { kind: string; subject: string }): boolean =>
     kind === 'witness_lost' && subject === name
-  history.settings.more['notify'] = [{ url: 'http://pager.invalid/', problems: 'ticket' }]
+  history.settings.more['notify'] = [{ url: 'http://pager.invalid/' }]
   history.steps.push(faultStep(fault, WARM_MS))
   passDays(history, DAYS_MS, 40)
   history.judges.push(async (world) => {

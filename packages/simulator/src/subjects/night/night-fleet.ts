@@ -4,12 +4,12 @@ import { layoutOf } from '../../world/layout.ts'
 import type { World } from '../../world/world.ts'
 import { type Notice, noticesOf } from '../notices/notice.ts'
 
-/** The `page_after` that `init` writes. */
+/** The default `page_after` of email, chat and PagerDuty. */
 export const PAGE_AFTER_MS = 15_000
 
-/** The keys of a receiver. */
-export const WAITING: object = { problems: 'ticket', page_after: `${PAGE_AFTER_MS / 1000}s` }
-export const AT_ONCE: object = { problems: 'ticket' }
+/** The keys of a receiver. It gets JSON, which the judges can read, and which waits only on request. */
+export const WAITING: object = { page_after: `${PAGE_AFTER_MS / 1000}s` }
+export const AT_ONCE: object = {}
 
 /** Three sites as `init` sets them up: two have a server and a store, and the third has an agent. */
 export function nightFleet(seed: number, busyMs: number, receiver: object): History {

@@ -29,8 +29,14 @@ export function judgeAlerts({ settings, judges }: History, site: string, pools: 
   settings.files['routing.key'] = '0'.repeat(32)
   settings.more['notify'] = [
     // The path is part of a receiver's name, so all servers read one file.
-    { url: 'http://pager.invalid/', format: 'pagerduty', routing_key_file: '../ns1/routing.key' },
-    { url: 'http://alerts.invalid/', format: 'alertmanager' },
+    {
+      url: 'http://pager.invalid/',
+      format: 'pagerduty',
+      routing_key_file: '../ns1/routing.key',
+      page_after: '0s',
+      problems: 'off',
+    },
+    { url: 'http://alerts.invalid/', format: 'alertmanager', problems: 'off' },
   ]
   judges.push(new AlertJudge(site, pools).judge)
 }

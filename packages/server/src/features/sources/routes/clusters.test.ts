@@ -18,7 +18,7 @@ async function open(checks = '[app]', receiver = '') {
 state_dir: state
 health: { control: [] }
 sources: { grace: ${GRACE_S}s }
-notify: [{ url: "http://127.0.0.1:1/", problems: ticket${receiver} }]
+notify: [{ url: "http://127.0.0.1:1/"${receiver} }]
 sites: { fra: { country: DE }, iad: { country: US } }
 checks: { app: { type: http, path: /healthz, interval: 3s, timeout: 1s } }
 services: { app: { policy: failover, checks: ${checks}, pools: { fra: [], iad: [] } } }
