@@ -31,6 +31,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
   const agentStores = written('agent-sin/windrose-agent').match(/(?<=--store )[^ "]+/g)!
   const geo = new URL(/const DBIP_URL = '(.+)'/.exec(read('packages/cli/src/geo/download.ts'))![1]!)
   expect(configuration!.health.control).toEqual(ROOT_SERVERS)
+  expect(configuration!.server.impliedChecks).toEqual({ delegation: true, nameServers: true })
   expect([geo.protocol, geo.port]).toEqual(['https:', ''])
   expect(FLOWS).toEqual([
     `everybody -> servers: ${portsOf(listen)} UDP, TCP`,
@@ -38,7 +39,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
     `Prometheus -> servers: ${portsOf([control.metrics])} TCP`,
     `servers, agents -> stores: ${portsOf([...health.stores.map(({ url }) => url), ...agentStores])} TCP`,
     `servers, agents -> endpoints: ${parse(written('gslb/gslb.yaml')).checks.web.port} TCP`,
-    `servers, agents -> your name servers: ${portsOf(listen)} UDP`,
+    `servers, agents -> your name servers: ${portsOf(listen)} UDP, TCP`,
     `servers, agents -> the root name servers: ${portsOf(ROOT_SERVERS)} UDP`,
     "servers, agents -> the machine's resolvers: 53 UDP, TCP",
     'servers -> the name servers of the parent zone: 53 UDP, TCP',
@@ -47,9 +48,8 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
 })
 
 test('init turns on no feature whose flows the first table of docs/ports.md lacks', () => {
-  const { server, ...others } = parse(written('ns1/windrose/windrose.yaml'))
-  expect(Object.keys(server)).toEqual(['check_ds', 'check_delegation', 'check_name_servers'])
-  expect(Object.keys(others).sort()).toEqual(['control', 'health', 'include', 'listen', 'revisions', 'state_dir'])
+  const own = parse(written('ns1/windrose/windrose.yaml'))
+  expect(Object.keys(own).sort()).toEqual(['control', 'health', 'include', 'listen', 'revisions', 'state_dir'])
   expect(written('agent-sin/windrose-agent')).not.toMatch(/--(metrics|control|no-control|resolver)\b/)
   expect(written('ns1/redis/redis-windrose.conf').match(/^(?:tls-)?port .*/gm)).toEqual(['port 0', 'tls-port 6380'])
 })

@@ -203,7 +203,8 @@ health:
   name: ns
   control: ["${this.#outside()}"]
   local_dir: ${this.#localDir()}
-notify: [{ url: "http://${network.outside}:${PORTS.notices}/" }]
+notify: [{ url: "http://${network.outside}:${PORTS.notices}/", problems: off }]
+server: { check_delegation: off, check_name_servers: off }
 `,
     )
     writeFileSync(

@@ -39,7 +39,6 @@ testHowTo(
     const synced = await page.through('fleet sync')
 
     // A zone that is not delegated yet stops no sync.
-    await lab.untilShown('ns1', 'windrose status', /example.org. is not delegated/)
     await operator.run('echo "# edited" | tee -a ns?/windrose/windrose.yaml && windrose fleet sync --yes')
     expect(internet.read('mails')).toBe('')
 

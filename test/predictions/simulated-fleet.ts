@@ -59,8 +59,10 @@ class SimulatedFleet {
       stores,
       control: [CONTROL_SERVER],
     }
+    // The simulated world has no parent zone, and nothing at the addresses of the NS records.
+    const server = { ...this.settings.server, check_delegation: 'off', check_name_servers: 'off' }
     const machine = { listen: ['192.0.2.53:53'], state_dir: '/state', control: { tokens: 'tokens.yaml' }, health }
-    writeFileSync(join(own, 'windrose.yaml'), JSON.stringify({ ...this.settings, ...machine }))
+    writeFileSync(join(own, 'windrose.yaml'), JSON.stringify({ ...this.settings, ...machine, server }))
     for (const file of readdirSync(own, { recursive: true }).filter((name) => name.includes('.'))) {
       files.write(join(own, file), readFileSync(join(own, file)))
     }

@@ -13,7 +13,7 @@ import { hostilePacket, seededRandom } from '../support/mutations.ts'
 import { namespaceOf } from '../support/namespace.ts'
 import { startPrimary } from '../support/primary.ts'
 import { eventually, windrose } from '../support/processes.ts'
-import { startServer, type TestServer } from '../support/server.ts'
+import { NO_OWN_CHECKS, startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 import { TcpClient } from '../support/tcp-client.ts'
 import { composeQuery, type Question, readResponse, UdpClient } from '../support/udp-client.ts'
@@ -52,7 +52,7 @@ function transportSuite(transport: 'mmsg' | 'dgram' | 'xdp'): void {
     `${THREE_SITES}    dnssec: { keys: ${keys} }
   sent.example: { records: gslb.example.zone, secondaries: { allow: [${clientHost}] } }
   copy.example: { records: { primaries: ["${clientHost}:${primary.port}"] } }
-${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
+${COUNTRIES}server: { ${NO_OWN_CHECKS}, udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}],
   proxy_protocol: { listen: ["${hosts[4]}:${proxyPort}"], from: [${clientHost}] }, ${more} }
 `
 

@@ -10,14 +10,14 @@ import { frameMessage } from '@windrose/dns-client'
 import { composeUpdate, keyFile } from '../../packages/server/src/testing/update-messages.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually, windrose } from '../support/processes.ts'
-import { startServer, type TestServer } from '../support/server.ts'
+import { NO_OWN_CHECKS, startServer, type TestServer } from '../support/server.ts'
 
 const KEYS = { 'fra.key': keyFile('fra'), 'acme.key': keyFile('acme'), 'wrong.key': keyFile('fra', 'wrong') }
 const CHALLENGE = '_acme-challenge.www.gslb.example.com'
 const configuration = (zone) => `
 sites: { fra: {} }
 health: { control: [] }
-server: { resolvers: ["127.0.0.1:1"] }
+server: { resolvers: ["127.0.0.1:1"], ${NO_OWN_CHECKS} }
 services: { web: { policy: failover, answers: 8, pools: { fra: [192.0.2.1] } } }
 zones:
   gslb.example.com:

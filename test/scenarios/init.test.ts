@@ -203,10 +203,8 @@ test('the next steps of a trial start two servers and an agent that share both s
   }
 })
 
-test.each(['fra=127.1.0.53,iad=127.2.0.53', 'fra=192.0.2.53:5300,iad=198.51.100.53'])(
-  'the servers %s, which are a trial or on another port, do not check the name servers',
-  async (servers) => {
-    await init(...SITES, '--servers', servers)
-    expect(read('ns2/windrose/windrose.yaml')).not.toContain('check_name_servers')
-  },
-)
+test('the servers of a trial query neither the parent nor the name servers', async () => {
+  await init(...SITES, '--servers', 'fra=127.1.0.53,iad=127.2.0.53')
+  const { configuration } = await readConfiguration(join(dir, 'ns2/windrose/windrose.yaml'))
+  expect(configuration.server).toMatchObject({ checkDelegationMs: undefined, checksNameServers: false })
+})

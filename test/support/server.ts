@@ -50,6 +50,16 @@ export interface ServerOptions {
   readonly withinMs?: number
 }
 
+/** The keys of `server` that keep a server from asking the machine's resolver, the parent zones and the name servers. */
+export const NO_OWN_CHECKS = 'check_delegation: off, check_name_servers: off'
+
+/** A server that listens beyond loopback runs these checks by default, and their queries would leave the machine. */
+function turnOffChecks(addresses: readonly string[], configuration: string): string {
+  if (addresses.every((one) => /^(127\.|\[::1\])/.test(one)) || configuration.includes(NO_OWN_CHECKS)) return ''
+  if (/^server:/m.test(configuration)) throw new Error(`this server listens beyond loopback: add ${NO_OWN_CHECKS}`)
+  return `server: { ${NO_OWN_CHECKS} }\n`
+}
+
 /**
  * Starts `windrose serve` with the given files. Adds listen, control, state_dir and, if `windrose.yaml` has none, a geo database
  * with few networks. Resolves when the server is ready.
@@ -79,7 +89,8 @@ export async function startServer(
   // A server that listens beyond loopback would ask the root servers whether it is cut off.
   const health =
     listen === undefined || /^health:/m.test(files['windrose.yaml'] ?? '') ? '' : 'health: { control: [] }\n'
-  const own = `listen: ${addresses}\ncontrol: { ${controlOf(`127.0.0.1:${control}`)} }\nstate_dir: state\n${geo}${health}`
+  const checks = turnOffChecks(JSON.parse(addresses), files['windrose.yaml'] ?? '')
+  const own = `listen: ${addresses}\ncontrol: { ${controlOf(`127.0.0.1:${control}`)} }\nstate_dir: state\n${geo}${health}${checks}`
   const write = (name: string, text: string): void => {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
     writeFileSync(join(folder, name), name === 'windrose.yaml' ? own + text : text)

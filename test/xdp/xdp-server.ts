@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { FrameClient } from '../support/frame-client.ts'
 import type { Datagram } from '../support/frames.ts'
-import { type ServerOptions, startServer, type TestServer } from '../support/server.ts'
+import { NO_OWN_CHECKS, type ServerOptions, startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 import { composeQuery } from '../support/udp-client.ts'
 import { CLIENT, SERVER, type VethPair } from '../support/veth.ts'
@@ -17,7 +17,7 @@ export interface WiredServer extends TestServer {
 }
 
 export function configurationWith(settings: string): string {
-  return `${THREE_SITES}server: { udp_threads: 1, rate_limit: { mode: off }, ${settings} }\n`
+  return `${THREE_SITES}server: { udp_threads: 1, rate_limit: { mode: off }, ${NO_OWN_CHECKS}, ${settings} }\n`
 }
 
 /** Starts a server that listens on all addresses of its namespace. `settings` stand under `server`. */

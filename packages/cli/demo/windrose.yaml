@@ -66,6 +66,9 @@ zones:
 server:
   chaos: { version: windrose, id: demo }
   nsid: demo
+  # Also if WINDROSE_LISTEN opens the demo to other machines.
+  check_delegation: off
+  check_name_servers: off
 
 control: { listen: 127.0.0.1:8053 }
 

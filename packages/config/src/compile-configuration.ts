@@ -51,7 +51,8 @@ export function compileConfiguration(
   const { file, settings, reader } = compilation
   const listen = compileListen(compilation, options)
   const proxyProtocol = compileProxyProtocol(compilation, listen)
-  const control = compileControl(compilation, [...listen, ...(proxyProtocol?.listen ?? [])])
+  const dnsSockets = [...listen, ...(proxyProtocol?.listen ?? [])]
+  const control = compileControl(compilation, dnsSockets)
   const sites = compileSites(compilation)
   refuseBadAreas(compilation)
   const vantages = compileVantages(compilation)
@@ -128,6 +129,7 @@ export function compileConfiguration(
     }),
     server: compileServer(
       compilation,
+      dnsSockets,
       transfers,
       zones.flatMap(({ secondaries }) => secondaries ?? []),
       updates,

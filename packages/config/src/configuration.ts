@@ -224,7 +224,7 @@ export type NotifyTarget = NotifyAddress & {
   readonly problems?: 'off' | 'ticket'
   /** The severity of harm that leaves all clients a healthy address. Default: `page`. */
   readonly failovers?: 'page' | 'ticket'
-  /** `page_after`. */
+  /** `page_after`. With 0, a page neither waits nor stands for several sites. */
   readonly pageAfterMs?: number
 }
 
@@ -278,7 +278,9 @@ export interface ServerConfiguration {
   /** The same for the DS records alone. */
   readonly checkDsMs: number | undefined
   /** Whether the vantages query the name servers of the zones. */
-  readonly checksNameServers: boolean | undefined
+  readonly checksNameServers: boolean
+  /** The checks that run although no key asks for them. The machine may lack their paths, so they report only what has once worked. */
+  readonly impliedChecks: { readonly delegation: boolean; readonly nameServers: boolean }
   /** The settings of the name server package. */
   readonly settings: NameServerSettings
 }

@@ -8,7 +8,13 @@ import { readCompiledSecret } from '../files/own-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ServerSettings } from '../schema/server.ts'
-import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
+import {
+  isLoopback,
+  printSocketAddress,
+  readServerAddress,
+  SERVER_EXAMPLE,
+  type SocketAddress,
+} from '../values/socket-address.ts'
 import type { Secondaries } from '../zones/compile-secondaries.ts'
 import type { TransferredZone } from '../zones/compile-transfer.ts'
 import type { UpdateRule } from '../zones/compile-updates.ts'
@@ -16,6 +22,7 @@ import type { UpdateRule } from '../zones/compile-updates.ts'
 /** How queries are received and answered. On machines with several cores, one core is left for everything except UDP. */
 export function compileServer(
   compilation: Compilation,
+  listen: readonly SocketAddress[],
   transfers: readonly TransferredZone[],
   secondaries: readonly Secondaries[],
   updates: readonly UpdateRule[],
@@ -27,9 +34,7 @@ export function compileServer(
     xdp: [...new Set(server.xdp)],
     stopDelayMs: server.stop_delay,
     resolvers: compileResolvers(compilation, server.resolvers),
-    checkDelegationMs: server.check_delegation,
-    checkDsMs: server.check_ds,
-    checksNameServers: server.check_name_servers,
+    ...compileOwnChecks(server, listen),
     tcp: { maxConnections: server.tcp.max_connections, idleTimeoutMs },
     ...(server.query_log !== undefined && {
       queryLog: {
@@ -65,6 +70,28 @@ export function compileServer(
     },
   }
 }
+
+/** A server that listens only on loopback is taken for a trial, and sends no query that it was not told to send. */
+function compileOwnChecks(
+  { check_delegation: whole, check_ds: ds, check_name_servers: nameServers }: ServerSettings,
+  listen: readonly SocketAddress[],
+): Pick<ServerConfiguration, 'checkDelegationMs' | 'checkDsMs' | 'checksNameServers' | 'impliedChecks'> {
+  const isTrial = listen.every(isLoopback)
+  // Both keys say what the parent is asked, so either one replaces the default.
+  const impliedChecks = {
+    delegation: !isTrial && whole === undefined && ds === undefined,
+    nameServers: !isTrial && nameServers === undefined,
+  }
+  const msOf = (interval: typeof whole): number | undefined => (typeof interval === 'number' ? interval : undefined)
+  return {
+    checkDelegationMs: impliedChecks.delegation ? CHECK_DELEGATION_MS : msOf(whole),
+    checkDsMs: msOf(ds),
+    checksNameServers: nameServers ?? impliedChecks.nameServers,
+    impliedChecks,
+  }
+}
+
+const CHECK_DELEGATION_MS = 300_000
 
 function compileCookieSecret(compilation: Compilation, name: string, i: number): Uint8Array[] {
   const path = ['server', 'cookie_secrets', i]

@@ -18,6 +18,13 @@ export function durationBetween(minMs: number, maxMs: number): z.ZodType<number>
     .meta({ title: `duration from ${printDuration(minMs)} to ${printDuration(maxMs)}` })
 }
 
+/** How often something is done, within bounds in milliseconds, or `off`. */
+export function intervalOrOff(minMs: number, maxMs: number): z.ZodType<number | 'off' | false> {
+  return z.union([z.literal(['off', false]), durationBetween(minMs, maxMs)], {
+    error: `expected off, or a duration from ${printDuration(minMs)} to ${printDuration(maxMs)}`,
+  })
+}
+
 /** A TTL: written like a duration, in whole seconds; its value is seconds. */
 export const ttlSchema: z.ZodType<number> = durationBetween(1_000, 7 * 86_400_000).transform((durationMs, context) => {
   if (durationMs % 1_000 !== 0) context.addIssue('a TTL is a whole number of seconds')

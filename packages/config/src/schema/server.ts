@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { durationBetween } from './duration.ts'
+import { durationBetween, intervalOrOff } from './duration.ts'
 import { dnsServerSchema, integerBetween, pathSchema, prefixSchema, socketSchema, switchSchema } from './name.ts'
 
 /** A character-string of a TXT record (RFC 1035 3.3): at most 255 octets. */
@@ -146,20 +146,20 @@ export const serverSchema = z
       .describe(
         'The resolvers that this server uses for its own lookups. The server uses them to resolve each `alias`, to resolve the host names of endpoints that it probes, and to find the parent zones of your zones. Default: the resolvers of the machine.',
       ),
-    check_delegation: durationBetween(300_000, 604_800_000)
+    check_delegation: intervalOrOff(300_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. The server must be able to reach its own public address, or the test reports this server as unreachable. `windrose init` sets this key to `5m`, except behind NAT. Until the first zone is delegated, the server repeats a failed test every minute, and sends no ticket. Default: never.',
+        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. By default, the server reports only what has once worked. If you set an interval, it also reports a zone that was never delegated, and a name server that it has never reached, such as itself behind NAT. See docs/how-to/get-notified.md#watch-the-delegation-and-the-name-servers. Default: `5m`; `off` if `check_ds` is set, or if the server listens only on loopback.',
       ),
     check_name_servers: switchSchema
       .optional()
       .describe(
-        'Whether this server and all agents query the name servers in the NS records of each zone. `windrose status` warns of a name server that most vantages cannot reach. If that is true of all name servers of a zone, the receivers are paged. `windrose init` turns this key on. See docs/how-to/get-notified.md#watch-the-name-servers. Default: `off`.',
+        'Whether this server and all agents query the name servers in the NS records of each zone. `windrose status` warns of a name server that most vantages cannot reach. If that is true of all name servers of a zone, the receivers are paged. By default, a vantage votes on an address only once it has reached it. If you write `on`, it votes from the start. Default: `on`; `off` if the server listens only on loopback.',
       ),
-    check_ds: durationBetween(60_000, 604_800_000)
+    check_ds: intervalOrOff(60_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server compares the DNSSEC keys of each zone with the DS records in the parent zone. A broken chain of trust is an error and a page, and so is a delegation that existed and is gone. `windrose init` sets this key to `5m`. If you set `check_delegation`, the server ignores `check_ds`, because the test of the delegation also compares the DS records. Default: never.',
+        'How often the server compares the DNSSEC keys of each zone with the DS records in the parent zone. A broken chain of trust is an error and a page, and so is a delegation that existed and is gone. The test of the delegation includes this comparison, so set `check_ds` only to run the comparison alone. The server ignores it if `check_delegation` has an interval. Default: none.',
       ),
   })
   .prefault({})

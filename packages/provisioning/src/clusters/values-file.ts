@@ -46,10 +46,6 @@ configuration: |
     udp_threads: 1
     # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s. Keep this from 15 s to 29 s.
     stop_delay: 20s
-    # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
-    check_ds: 5m
-    # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
-    check_name_servers: on
 
   control:
     listen: [127.0.0.1:8053, "${any}:8443"]

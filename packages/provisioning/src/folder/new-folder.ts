@@ -161,8 +161,9 @@ export function adaptOwnFile(
   else ofModel.push(['server', 'nsid'])
   if ([settings.server?.proxy_protocol?.listen ?? []].flat().some(isOfOneMachine))
     ofModel.push(['server', 'proxy_protocol'])
-  // Behind NAT, a server may not reach its own public address.
-  if (server.addresses.some((one) => one.private !== undefined)) ofModel.push(['server', 'check_delegation'])
+  // Behind NAT, a server may not reach its own public address. The default allows for that, and an interval does not.
+  const isBehindNat = server.addresses.some((one) => one.private !== undefined)
+  if (isBehindNat && /^\d/.test(String(settings.server?.check_delegation))) ofModel.push(['server', 'check_delegation'])
   // A server reaches its own store at its private address.
   const urls = new Map([
     [storeUrl(fromInside(model)), storeUrl(model)],

@@ -189,14 +189,13 @@ test('a whole domain without its zone file gets warnings of lost mail and of its
   expect(design({ ...BASE, servers: ['192.0.2.53'] }).warnings).toEqual([])
 })
 
-test.each([
-  ['fra=192.0.2.53', true],
-  ['fra=192.0.2.53,iad=198.51.100.53/10.0.0.5', false],
-  ['fra=192.0.2.53:5300', false],
-])('for the servers %s, init writes check_delegation: %s', (text, isWritten) => {
-  const designed = design({ ...BASE, servers: [text] })
-  expect(printOwnFile(designed, designed.servers[0]).includes('check_delegation: 5m')).toBe(isWritten)
-})
+test.each(['fra=192.0.2.53', 'fra=192.0.2.53,iad=198.51.100.53/10.0.0.5', 'fra=192.0.2.53:5300'])(
+  'for the servers %s, init leaves the checks of the delegation and the name servers to their defaults',
+  (text) => {
+    const designed = design({ ...BASE, servers: [text] })
+    expect(printOwnFile(designed, designed.servers[0])).not.toMatch(/^server:|check_/m)
+  },
+)
 
 test.each([
   [

@@ -60,28 +60,9 @@ const ALONE = `# For a first try on this machine. In production: the server's ow
 listen: [127.0.0.1:5300]
 state_dir: state`
 
-const CHECK_DS = `
-server:
-  # Asks the parent zone for its NS and DS records. A lost delegation or a broken chain of trust is a page.
-  check_ds: 5m
-`
-
-const CHECK_DELEGATION = `  # Also compares the parent's records with the zone's, and queries each name server. Behind NAT, delete this key.
-  check_delegation: 5m
-`
-
-const CHECK_NAME_SERVERS = `  # All servers and agents query the zone's name servers. One that is unreachable is a ticket, and all are a page.
-  check_name_servers: on
-`
-
 /** A server's own file, with its machine settings. */
-export function printOwnFile({ servers, stores, isTrial }: Design, server: DesignedServer): string {
+export function printOwnFile({ stores, isTrial }: Design, server: DesignedServer): string {
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
-  // NS records have no port, so the check would not find servers on another one.
-  const isOnPort53 = servers.every(({ addresses }) => addresses.every(({ port }) => port === 53))
-  // A server behind NAT may not reach its own public address.
-  const isBehindNat = servers.some(({ addresses }) => addresses.some((one) => one.private !== undefined))
-  const checks = CHECK_DS + (isOnPort53 ? (isBehindNat ? '' : CHECK_DELEGATION) + CHECK_NAME_SERVERS : '')
   const own = ownValues(server, isTrial)
   const sharing = `  keys: fleet.yaml
   signing_key: fleet.key
@@ -95,7 +76,7 @@ listen: ${own.listen}
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
 # "windrose apply FILE" changes ${stores.length > 0 ? 'all servers at once' : 'this server'}. Turn it off if other tools deploy these files.
 revisions: on
-${isTrial ? '' : checks}
+
 control:
   listen: ${own['control.listen']}${tls}
   tokens: tokens.yaml

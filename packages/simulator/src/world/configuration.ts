@@ -93,7 +93,8 @@ function configurationOf(member: Member, layout: Layout, settings: Settings): ob
   const { name, site } = member
   return {
     listen: [`${settings.checksNameServers ? nameServerAddress(layout, member) : '192.0.2.53'}:53`],
-    ...(settings.checksNameServers && { server: { check_name_servers: 'on' } }),
+    // The world has no parent zone, and servers that share an address cannot be queried.
+    server: { check_delegation: 'off', ...(!settings.checksNameServers && { check_name_servers: 'off' }) },
     state_dir: STATE_DIR,
     control: { tokens: 'tokens.yaml' },
     health: {
@@ -106,7 +107,8 @@ function configurationOf(member: Member, layout: Layout, settings: Settings): ob
       ...(layout.isSigned && { keys: 'fleet.yaml', signing_key: 'fleet.key' }),
     },
     ...(layout.isSigned && { revisions: 'on' }),
-    notify: [{ url: 'http://pager.invalid/' }],
+    // The common judges know only pages. A subject that judges tickets sets its own receiver.
+    notify: [{ url: 'http://pager.invalid/', problems: 'off' }],
     ...sharedKeysOf(layout, settings),
   }
 }

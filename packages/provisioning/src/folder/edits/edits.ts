@@ -63,7 +63,11 @@ export function readToEdit(file: string): string {
 export interface WrittenSettings {
   readonly include?: unknown
   readonly geo?: { readonly networks?: unknown }
-  readonly server?: { readonly nsid?: unknown; readonly proxy_protocol?: { readonly listen?: unknown } }
+  readonly server?: {
+    readonly nsid?: unknown
+    readonly check_delegation?: unknown
+    readonly proxy_protocol?: { readonly listen?: unknown }
+  }
   readonly listen?: readonly string[]
   readonly notify?: unknown
   readonly revisions?: unknown

@@ -18,6 +18,8 @@ export interface DelegationOptions {
   readonly parent?: ServerAddress | undefined
   /** The port of all name servers; only tests change it from 53. */
   readonly port?: number
+  /** Chooses the name servers whose answers are judged. Default: all. */
+  readonly sift?: (states: readonly NameServerState[]) => readonly NameServerState[]
 }
 
 export interface DelegationReport {
@@ -74,7 +76,7 @@ export async function checkDelegation(
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
       ...checkDs(delegation.ds, zone, clock.wallMs() / 1000),
-      ...compareServers(zone, states),
+      ...compareServers(zone, options.sift?.(states) ?? states),
     ],
   }
 }

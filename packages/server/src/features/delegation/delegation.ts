@@ -4,17 +4,22 @@ import type { FoundProblem } from '@windrose/fleet'
 import { entryKeysOf, ownDs } from '@windrose/snapshot'
 import type { Cancel } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { checkDelegation, type DelegationOptions } from './check-delegation.ts'
+import { AnsweredServers } from './answered-servers.ts'
+import { checkDelegation, type DelegationOptions, resolversOf } from './check-delegation.ts'
 import { breaksChain, checkDs } from './check-ds.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
+import { isFoundAtParent } from './find-zone.ts'
 import type { Delegation } from './read-delegation.ts'
 import { readStanding, type Standing } from './read-standing.ts'
 import { Standings } from './standings.ts'
 
 /**
  * Compares each zone with what its parent has: all of it at the interval `server.check_delegation`, or else only the DS records at
- * the interval `server.check_ds`. Without both, no query is sent. The findings are listed as problems while they last.
+ * the interval `server.check_ds`. If both are off, no query is sent. The findings are listed as problems while they last.
  * A zone whose delegation is gone, or whose chain of trust is broken, is `zone_unresolvable`.
+ *
+ * If no key asks for the check, a zone may be private, or still be with another provider. Its parent is then asked only once the
+ * resolvers find the zone there, and nothing is reported until the delegation has once been sound.
  */
 export function startDelegation(server: Server): void {
   const { host, served, fleet } = server
@@ -22,18 +27,25 @@ export function startDelegation(server: Server): void {
   let followed: { readonly schedule: string; readonly keys: string } | undefined
   let known: Findings = new Map()
   const standings = new Standings(server)
+  const answered = new AnsweredServers(server)
 
   function reportStandings(found?: ReadonlyMap<string, Standing>): void {
     const { zones, server: settings } = served.current.compiled.configuration
     const isOn = (settings.checkDelegationMs ?? settings.checkDsMs) !== undefined
-    standings.update(isOn ? zones.map(({ apex }) => apex) : [], found)
+    const apexes = isOn ? zones.map(({ apex }) => apex) : []
+    standings.update(apexes, found)
+    answered.keep(apexes)
     fleet.problems.set('zone_unresolvable', standings.problems)
   }
 
   function checkAfter(ms: number, everyMs: number): void {
     cancel?.()
     const own = host.clock.after(ms, async () => {
-      const { findings, failures, seen } = await checkZones(server, known, standings)
+      const { findings, failures, seen } = await checkZones(
+        server,
+        { known, standings, answered },
+        () => cancel === own,
+      )
       // A change of the configuration has ended this check meanwhile.
       if (cancel !== own) return
       known = findings
@@ -56,9 +68,12 @@ export function startDelegation(server: Server): void {
 
   function applyConfiguration(): void {
     reportStandings()
-    const { checkDelegationMs, checkDsMs } = served.current.compiled.configuration.server
+    const { checkDelegationMs, checkDsMs, impliedChecks } = served.current.compiled.configuration.server
     const [before, everyMs] = [followed, checkDelegationMs ?? checkDsMs]
-    followed = { schedule: `${checkDelegationMs} ${checkDsMs}`, keys: everyMs === undefined ? '' : printKeys(server) }
+    followed = {
+      schedule: `${checkDelegationMs} ${checkDsMs} ${impliedChecks.delegation}`,
+      keys: everyMs === undefined ? '' : printKeys(server),
+    }
     if (followed.schedule === before?.schedule && followed.keys === before.keys) return
     if (everyMs !== undefined) checkAfter(checkDelegationMs === undefined ? DS_FIRST_MS : FIRST_MS, everyMs)
     else {
@@ -98,28 +113,43 @@ function printKeys(server: Server): string {
 /** By apex: the findings of the last check that was possible. */
 type Findings = ReadonlyMap<string, readonly FoundProblem[]>
 
+/** What the earlier checks have found. */
+interface Memory {
+  readonly known: Findings
+  readonly standings: Standings
+  readonly answered: AnsweredServers
+}
+
+/** Asks about no further zone once `isWanted` returns false. */
 async function checkZones(
   server: Server,
-  known: Findings,
-  standings: Standings,
+  { known, standings, answered }: Memory,
+  isWanted: () => boolean,
 ): Promise<{
   readonly findings: Findings
   readonly failures: readonly FoundProblem[]
   readonly seen: ReadonlyMap<string, Standing>
 }> {
   const { host, served } = server
-  const { resolvers, checkDelegationMs } = served.current.compiled.configuration.server
+  const { resolvers, checkDelegationMs, impliedChecks } = served.current.compiled.configuration.server
   const options = { host, resolvers: resolverAddresses(host.dns, resolvers) }
-  const isWhole = checkDelegationMs !== undefined
+  const isImplied = impliedChecks.delegation
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
   const seen = new Map<string, Standing>()
   async function checkZone(apex: string, zone: DelegatedZone): Promise<void> {
+    const hasOwnParent = ownDs(zone.zones, zone.apex) !== undefined
+    // The whole check would ask a parent that is served here at its public address, which this server may not reach.
+    const isWhole = checkDelegationMs !== undefined && !(isImplied && hasOwnParent)
+    const isUnproven = isImplied && !standings.wasDelegated(apex)
+    if (isUnproven && !hasOwnParent && !(await isFoundAtParent(zone.apex, resolversOf(options)))) return
+    const sifting: DelegationOptions = { ...options, sift: (states) => answered.sift(apex, states) }
     try {
       const { ds, delegation, standing } = await readParent(apex, zone, options, standings)
+      if (isUnproven && standing !== 'sound') return
       if (standing !== undefined) seen.set(apex, standing)
       const findings = isWhole
-        ? (await checkDelegation(zone, options, delegation)).findings
+        ? (await checkDelegation(zone, isImplied ? sifting : options, delegation)).findings
         : checkChain(ds, zone, options)
       found.set(
         apex,
@@ -131,6 +161,7 @@ async function checkZones(
         })),
       )
     } catch (error) {
+      if (isUnproven) return
       found.set(apex, known.get(apex) ?? [])
       const message = `cannot check the ${isWhole ? 'delegation' : 'DS record'} of ${apex}: ${(error as Error).message}`
       // A private zone has no parent to ask, and is seldom signed.
@@ -139,16 +170,22 @@ async function checkZones(
     }
   }
   // One silent server of a parent costs each zone a second.
-  const waiting = zonesOf(server).values()
+  const waiting = zonesOf(server).entries()
   await Promise.all(
     Array.from({ length: AT_ONCE }, async () => {
-      for (const [apex, zone] of waiting) await checkZone(apex, zone)
+      for (const [i, [apex, zone]] of waiting) {
+        if (isImplied && i >= AT_ONCE) await new Promise<void>((resolve) => host.clock.after(PAUSE_MS, resolve))
+        if (!isWanted()) return
+        await checkZone(apex, zone)
+      }
     }),
   )
   return { findings: found, failures, seen }
 }
 
 const AT_ONCE = 8
+/** A check that nobody has asked for takes at most two zones a second, however many there are. */
+const PAUSE_MS = AT_ONCE * 500
 
 /** A parent that is served here is not asked. Resolvers see its DS records only if a zone above is delegated. */
 async function readParent(

@@ -13,7 +13,7 @@ export interface NameServerSet {
 
 /**
  * Calls `onChange` with the name servers of all zones, at once and whenever they may have changed. Resolvers are asked only for
- * hosts whose addresses are not in a served zone. Without `server.check_name_servers` the list is empty.
+ * hosts whose addresses are not in a served zone. With `server.check_name_servers` off, the list is empty.
  */
 export function followNameServers(server: Server, onChange: (sets: readonly NameServerSet[]) => void): void {
   const { host, served, lifecycle } = server

@@ -15,6 +15,7 @@ interface Evidence {
 }
 
 const REACHED_BY = goodFields(z.array(z.string()))
+const ABSENT_MAX = 100
 
 /**
  * Tells which servers of the fleet are known to answer no queries (T7). Such a server is not heard, no vantage gets an answer from it, and
@@ -38,14 +39,19 @@ export class LostServers {
 
   /** Remembers which vantages get answers. */
   update(all: readonly AddressResults[]): void {
-    if (all.length === 0) return
-    this.#reachedBy = Object.fromEntries(
-      all.map(({ address, results }) => {
-        const passing = [...results.keys()].filter((vantage) => results.get(vantage))
-        return [address, [...new Set([...(this.#reachedBy[address] ?? []), ...passing])]]
-      }),
-    )
+    const present = all.map(({ address, results }) => {
+      const passing = [...results.keys()].filter((vantage) => results.get(vantage))
+      return [address, [...new Set([...(this.#reachedBy[address] ?? []), ...passing])]] as const
+    })
+    // After a restart, the address of a host outside the zones is missing until a resolver answers.
+    const absent = Object.entries(this.#reachedBy).filter(([one]) => !all.some(({ address }) => address === one))
+    this.#reachedBy = Object.fromEntries([...present, ...absent.slice(0, ABSENT_MAX)])
     this.#file.save(this.#reachedBy)
+  }
+
+  /** Whether a vantage has ever had an answer from an address. */
+  wasReached(address: string, vantage: string): boolean {
+    return this.#reachedBy[address]?.includes(vantage) === true
   }
 
   /** `id` is `vantage/name`. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readName } from '@windrose/dns'
 import { NO_ANSWER, ProbingFleet } from '../../testing/probing-fleet.ts'
-import { CONFIG, type ServerFixture, ZONE } from '../../testing/server.ts'
+import { CONFIG, type ServerFixture, startAgain, ZONE } from '../../testing/server.ts'
 import { resolveHost } from '../delegation/find-parent.ts'
 
 jest.mock('../delegation/find-parent.ts', () => ({
@@ -169,4 +169,45 @@ test.each([
   await receive(ns1, CLIENT)
   block((_, address) => address === ADDRESSES.ns2)
   expect(await receive(ns1, undefined)).toEqual(expected)
+})
+
+describe('without the key', () => {
+  const startAt = async (name: string, listen = `${ADDRESSES[name]}:53`): Promise<ServerFixture> => {
+    const server = await fleet.start(name, `${CONFIG.replace('127.0.0.1:5300', listen)}health: { control: [] }`)
+    writeFileSync(join(server.directory, 'gslb.zone'), ZONE + NS2)
+    await server.reloader.reload('api')
+    return server
+  }
+
+  test('by default, a server that listens only on loopback queries no name server', async () => {
+    const ns1 = await startAt('ns1', '127.0.0.1:53')
+    await fleet.clock.advance(10_000)
+    expect(ns1.fleet.prober.stats().targets).toBe(3)
+  })
+
+  test.each([
+    ['are behind NAT without hairpin', '10.0.0.5:53', (server, address) => address === ADDRESSES[server]],
+    ['have outbound port 53 blocked', undefined, (server, address) => address !== ADDRESSES[server]],
+    ['are air-gapped, or listen on another port', '0.0.0.0:5300', () => true],
+  ])('by default, servers that %s report no name server, alone or together', async (_, listen, isBlocked) => {
+    block(isBlocked)
+    const ns1 = await startAt('ns1', listen)
+    await fleet.clock.advance(60_000)
+    const ns2 = await startAt('ns2', listen)
+    await fleet.clock.advance(60_000)
+    expect([...ns1.lines, ...ns2.lines].filter(({ event }) => /^name_server/.test(event))).toEqual([])
+    expect(ns1.fleet.prober.stats().targets).toBe(5)
+  })
+
+  test('A10: by default, name servers that were reached and are lost during a restart are a page', async () => {
+    const [ns1] = [await startAt('ns1'), await startAt('ns2')]
+    expect(await problemsAfter(20, ns1)).toEqual([])
+    await ns1.lifecycle.stop()
+    block((server, address) => address !== ADDRESSES[server])
+    const next = startAgain({ ...ns1, host: { ...ns1.host, clock: fleet.clock } })
+    next.lifecycle.run()
+    const problems = await problemsAfter(60, next)
+    await next.lifecycle.stop()
+    expect(problems).toEqual(ALL_LOST)
+  })
 })

@@ -20,7 +20,7 @@ interface Queried {
 }
 
 /**
- * With `server.check_name_servers`, has all vantages query the name servers of the zones. Reports `name_server_unreachable` for each
+ * Unless `server.check_name_servers` is off, has all vantages query the name servers of the zones. Reports `name_server_unreachable` for each
  * address that most cannot reach, and `name_servers_unreachable` for zones that have no other. `reachability.ts` counts the votes.
  * If no other vantage is heard, only the queries of resolvers show that this server can be reached: see `arrivals.ts`.
  */
@@ -69,10 +69,16 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     return isAlone && arrivals.haveStopped ? dnsAddresses(server).addresses : []
   }
 
+  /** A vantage that has never reached an address may just lack the path: it may be behind NAT, or have port 53 blocked. */
+  function keepWitnesses(one: AddressResults): AddressResults {
+    return { ...one, results: new Map([...one.results].filter(([vantage]) => lost.wasReached(one.address, vantage))) }
+  }
+
   function report(): void {
     const results = gatherResults()
-    reachability.update(results, fleet.clock.now())
     lost.update(results)
+    const { impliedChecks } = server.served.current.compiled.configuration.server
+    reachability.update(impliedChecks.nameServers ? results.map(keepWitnesses) : results, fleet.clock.now())
     if (queried.length > 0 && !lacksContact(fleet.contact)) arrivals.step(INTERVAL_MS)
     const unproven = listUnproven(results)
     const isLost = ({ addresses }: NameServerSet['hosts'][number]): boolean => {

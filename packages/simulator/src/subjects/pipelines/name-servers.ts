@@ -1,7 +1,7 @@
 import type { History } from '../../history.ts'
 import { nameServerAddress } from '../../world/layout.ts'
 
-/** Gives each server an address and an NS record of its own, and has all vantages query them, as `init` does. */
+/** Gives each server an address and an NS record of its own, and has all vantages query them, as they do by default. */
 export function checkNameServers({ layout, settings, preparations }: History): void {
   settings.checksNameServers = true
   preparations.push(({ network, servers }) => {

@@ -1,0 +1,47 @@
+import { beginHistory, faultStep } from '../../history.ts'
+import { play } from '../../play.ts'
+import { layoutOf } from '../../world/layout.ts'
+import { noticesOf } from '../notices/notice.ts'
+import { checkNameServers } from '../pipelines/name-servers.ts'
+
+/** Plays two servers whose port 53 is closed from `closedAtMs` on. Returns the kinds of the messages about name servers. */
+async function toldOf(closedAtMs: number): Promise<string[]> {
+  const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: true }), 130_000)
+  history.settings.more['notify'] = [{ url: 'http://pager.invalid/' }]
+  checkNameServers(history)
+  let isClosed = closedAtMs === 0
+  history.preparations.push(({ network }) => {
+    const find = network.findNameServer
+    network.findNameServer = (address) => (isClosed ? undefined : find(address))
+  })
+  let told: string[] = []
+  history.steps.push(
+    {
+      atMs: closedAtMs,
+      text: 'port 53 is closed',
+      run: () => {
+        isClosed = true
+      },
+    },
+    faultStep({ kind: 'killed', at: 'ns1' }, 29_000, 3000),
+    faultStep({ kind: 'killed', at: 'ns2' }, 29_000, 3000),
+    {
+      atMs: 125_000,
+      text: 'port 53 is open',
+      run: (world) => {
+        told = noticesOf(world).flatMap(({ kind }) => (kind.startsWith('name_server') ? kind : []))
+        isClosed = false
+      },
+    },
+  )
+  expect((await play(history)).breach).toBeUndefined()
+  return told
+}
+
+test('A10: a fleet that has never reached its name servers tells nobody', async () => {
+  expect(await toldOf(0)).toEqual([])
+})
+
+test('A10: a fleet that restarts behind a new firewall remembers that it reached its name servers, and pages once', async () => {
+  expect(await toldOf(30_000)).toEqual(['name_servers_unreachable'])
+})
