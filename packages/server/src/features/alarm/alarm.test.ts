@@ -178,9 +178,9 @@ test.each([
   await list([FRA])
   await list([])
   await pass(130)
-  expect(told()).toEqual([])
+  expect(notices).toMatchObject([{ kind: 'source_failing', severity: 'ticket' }])
   await pass(30)
-  expect(told()).toEqual(expected)
+  expect(told().slice(1)).toEqual(expected)
 })
 
 test('clients that always get one dead address are paged for, but not if each address is dead only for a while', async () => {
