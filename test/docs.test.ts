@@ -170,10 +170,9 @@ test('the figures of the README are those of the benchmarks', () => {
   const [small] = rowsFrom('bench/UNRELIABLE-SITES.md', standby)
   expect(read('README.md')).toContain(`(${small[titles.indexOf('fixed')]} without steering)`)
   const gdnsd = titles.indexOf('gdnsd,')
-  const own = [titles.indexOf('windrose'), titles.indexOf('windrose,')]
-  const columns = [...own, gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
+  const columns = [titles.indexOf('windrose'), gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
   const steered = rowsFrom('bench/QUERIES.md', 'steered A, IPv4 subnet')
-  const costs = ['windrose', 'windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
+  const costs = ['windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
     steered.find(([server]) => server === name),
   )
   const [, relayed] = /the clients lost ([\d.]+) s on average/.exec(read('bench/CLIENTS.md'))

@@ -23,7 +23,6 @@ const exampleOf = (heading) => parse(/```yaml\n(.*?)```/s.exec(MANUAL.slice(MANU
 const { checks } = exampleOf('passive_when')
 const settings = (check) => `
 sites: { fra: { country: DE }, iad: { country: US } }
-check_defaults: ${JSON.stringify(exampleOf('Defaults for all checks').check_defaults)}
 checks: { role: ${JSON.stringify(check)} }
 services: { db: { policy: all, checks: [role], pools: { fra: [${FRA}], iad: [${IAD}] } } }
 `

@@ -10,6 +10,7 @@ import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
 
 const CHECK = {
   ...{ ...CHECK_DEFAULTS, ...HTTP_DEFAULTS, name: 'c', type: 'http', port: 80, headers: {}, timeoutMs: 900 },
+  intervalMs: 10_000,
   load: { in: 'header', name: 'X-Load' },
 } as Check
 

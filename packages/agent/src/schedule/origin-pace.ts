@@ -123,6 +123,6 @@ const ANSWERS_IN_A_ROW = 16
 
 /**
  * Both kinds together are as many handshakes as the renewals cause in half a timeout. So a front that carries the renewals answers
- * each before it is late (`Doubts`). With the timeout that `init` writes, that is 12 of each kind.
+ * each before it is late (`Doubts`). With the default timeout, that is 12 of each kind.
  */
 const ROOM: number = 0.95 * 60 * (RENEWALS_PER_SECOND / 4)

@@ -10,7 +10,7 @@ export const REFUSED = { outcome: 'failure', afterMs: 1 }
 
 const INIT = { intervalMs: 5000, timeoutMs: 2500, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 }
 
-/** A prober with the check that `init` writes, after 20 s. `origin` gets the number of a target, whether it has a kept connection, and when that was opened. */
+/** A prober with the default timing, after 20 s. `origin` gets the number of a target, whether it has a kept connection, and when that was opened. */
 export async function watchSites(sizes, timing = {}, options = {}, nameOf = (_number) => 'web') {
   const { clock = millisecondClock() } = options
   const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, ...INIT, ...timing }

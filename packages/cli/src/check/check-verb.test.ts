@@ -75,11 +75,11 @@ guarantees: [{ service: web, survives: ${survives} }]`,
 })
 
 test.each([
-  ['{ type: tcp, port: 80 }', 'for 23 s to 34 s, and in caches for up to 30 s more (service web, check c)'],
-  ['{ type: tcp, port: 80, interval: 5s, fast_interval: 1s }', 'for 8 s to 13 s, and in caches for up to 15 s more'],
-  ['{ type: tcp, port: 80, interval: 5s, down_after: 2s }', 'for 3 s to 9 s, and in caches for up to 15 s more'],
+  ['{ type: tcp, port: 80 }', 'for 3 s to 9 s, and in caches for up to 15 s more (service web, check c)'],
+  ['{ type: tcp, port: 80, interval: 10s, fall: 3 }', 'for 23 s to 34 s, and in caches for up to 30 s more'],
+  ['{ type: tcp, port: 80, down_after: off }', 'for 8 s to 13 s, and in caches for up to 15 s more'],
   ['{ type: tcp, port: 80, interval: 5s, down_after: 20s }', 'for 20 s to 31 s, and in caches for up to 20 s more'],
-  ['{ type: tcp, port: 80, max_rate: 1 }', '34 s (longer if max_concurrent or max_rate is reached),'],
+  ['{ type: tcp, port: 80, max_rate: 1 }', '9 s (longer if max_concurrent or max_rate is reached),'],
   ['{ type: push, ttl: 40s }', 'for 0 s to 40 s'],
   [undefined, 'no service has a check, so a dead site stays in the answers until you drain it'],
 ])('check says how long a dead site stays with the check %s', async (settings, line) => {
