@@ -858,6 +858,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver

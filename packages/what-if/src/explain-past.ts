@@ -3,6 +3,7 @@ import { basename } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import type { FileContents } from '@windrose/config'
 import { printName } from '@windrose/dns'
+import { asServedIn } from '@windrose/migrations'
 import {
   buildSnapshot,
   type Compiled,
@@ -37,20 +38,23 @@ export interface PastState {
   readonly shares: readonly (readonly [site: string, keeps: number, takes: number])[]
   /** The files of the configuration of then, the main one first; undefined: it and its endpoints are the present ones. */
   readonly files: FileContents | undefined
+  /** The format in which the server stored those files. It says which defaults they had. */
+  readonly filesFormat: number
   /** What is not as it was then. */
   readonly notes: readonly string[]
 }
 
 /** Explains an earlier answer, with the verdicts, overrides and configuration of then. */
 export async function explainPast(
-  { present, verdicts, shares, files, notes }: PastState,
+  { present, verdicts, shares, files, filesFormat, notes }: PastState,
   question: ClientQuestion,
 ): Promise<ExplanationBody | WhatIfRefusal> {
   const { nowMs, aliases, compiled: now, overrides } = present
   const then = await compileThen(present, files)
   if ('refusal' in then) return then
-  const { compiled, problems } = then
-  const { configuration } = compiled
+  const services = then.compiled.configuration.services.map((service) => asServedIn(filesFormat, service))
+  const configuration = { ...then.compiled.configuration, services }
+  const compiled = { ...then.compiled, configuration }
   const known = present.health === undefined ? allUp(now.configuration) : { ...now, health: present.health }
   const checked = withVerdicts(carryOver(known, configuration), verdicts)
   const table = {
@@ -61,7 +65,7 @@ export async function explainPast(
   const snapshot = buildSnapshot(compiled, table, aliases)
   const explanation = explainQuestion(question, { ...compiled, snapshot }, new DatabaseReaders(), nowMs)
   if (explanation === undefined) return { problem: 'this question does not fit into a DNS message' }
-  const unknown = [...notes, ...problems, ...notKept(explanation, compiled, checked.health, nowMs)]
+  const unknown = [...notes, ...then.problems, ...notKept(explanation, compiled, checked.health, nowMs)]
   return { ...explanation, past: { at: new Date(nowMs).toISOString(), notes: unknown } }
 }
 

@@ -138,3 +138,26 @@ test('an explanation of the past says that it does not know the result of a flap
   skip(10_000)
   expect((await answeredAt(`at=${at}`)).past!.notes).toEqual([expect.stringContaining('192.0.2.1 was flapping')])
 })
+
+test('an answer of a time whose record has no format is explained with the defaults of then', async () => {
+  await api.close()
+  await server.close()
+  server = await openFixture(
+    CONFIG.replace('fra: [192.0.2.3]', 'fra: [192.0.2.3, { address: 192.0.2.5, weight: 9 }]'),
+    {
+      clock,
+    },
+  )
+  api = await openApi(server)
+  const { revision } = server.served.current.compiled.configuration
+  const sizes = []
+  for (const line of [{}, { filesFormat: 2 }]) {
+    skip(20_000)
+    server.history.files.add({ kind: 'served', at: clock.wallMs(), revision, ...line })
+    skip(20_000)
+    const at = new Date(clock.wallMs() - 10_000).toISOString()
+    const { response } = (await api.get(`/api/v1/explain?name=plain.gslb.example.com&at=${at}`)).json()
+    sizes.push(response.answers.length)
+  }
+  expect(sizes).toEqual([2, 1])
+})

@@ -1,4 +1,5 @@
 import { listInForce } from '@windrose/health'
+import { FILES_FORMAT } from '@windrose/migrations'
 import type { Verdict } from '@windrose/steering'
 import { type PastState, presentState } from '@windrose/what-if'
 import { printTime } from '../../control/print-values.ts'
@@ -19,7 +20,8 @@ export async function recallState(
   const clearedThen = new Map([...cleared].filter(([, clearing]) => clearing.at <= at))
   const madeThen = new Map([...made].filter(([, override]) => override.createdAt <= at))
   const { added, isPresent, isComplete } = await history.lists.endpointsAt(at)
-  const { files, notes } = await recallFiles(present.compiled.configuration.revision, history, at)
+  const then = await history.servedAt(at)
+  const { files, notes } = await recallFiles(present.compiled.configuration.revision, then?.revision, history)
   const gap = (await history.running.gaps({ ...history.week, signal })).find(({ from, to }) => from < at && at < to)
   return {
     present: { ...present, added, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
@@ -27,6 +29,7 @@ export async function recallState(
     shares: await history.sharesAt(at),
     // Other endpoints need a configuration without the present ones.
     files: files ?? (isPresent ? undefined : served.current.compiled.contents),
+    filesFormat: then === undefined ? FILES_FORMAT : (then.filesFormat ?? 1),
     notes: [
       ...(gap === undefined ? [] : [describeGap(gap)]),
       ...notes,
@@ -67,8 +70,11 @@ async function recallVerdicts(
   return verdicts
 }
 
-async function recallFiles(present: string, history: History, at: number): Promise<Pick<PastState, 'files' | 'notes'>> {
-  const then = await history.revisionAt(at)
+async function recallFiles(
+  present: string,
+  then: string | undefined,
+  history: History,
+): Promise<Pick<PastState, 'files' | 'notes'>> {
   if (then === undefined)
     return { files: undefined, notes: ['this server has no history for that time: this is an estimate'] }
   if (then === present) return { files: undefined, notes: [] }

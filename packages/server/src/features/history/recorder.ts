@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
 import type { FleetProblem } from '@windrose/fleet'
 import type { GrowingSet, Override } from '@windrose/health'
+import { FILES_FORMAT } from '@windrose/migrations'
 import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
@@ -43,7 +44,14 @@ export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | '
 }
 
 /** The revision that this server answers with, written at every load and once a day. */
-type ServedLine = HistoryLine & { readonly kind: 'served'; readonly revision: string }
+/** A configuration that the server began to answer with. */
+export interface ServedFiles {
+  readonly revision: string
+  /** 1 if it is left out. */
+  readonly filesFormat?: number
+}
+
+type ServedLine = HistoryLine & ServedFiles & { readonly kind: 'served' }
 
 /** The shares of clients that full sites keep and take, written when they change. */
 type SharesLine = HistoryLine & { readonly kind: 'shares'; readonly shares: SitesShares }
@@ -146,9 +154,9 @@ export class History {
   }
 
   /** The revision that this server answered with at a time of the last week; undefined if that is unknown. */
-  async revisionAt(at: number): Promise<string | undefined> {
+  async servedAt(at: number): Promise<ServedFiles | undefined> {
     const [line] = await this.files.newest<ServedLine>('served', { from: 0, to: at }, 1)
-    return line?.revision
+    return line
   }
 
   /** The files of a configuration of the last week; undefined if they were not kept. */
@@ -194,7 +202,7 @@ export class History {
   #addServed(revision: string, contents: FileContents): void {
     const at = this.#now()
     this.#served = { revision, contents, at }
-    this.files.add({ kind: 'served', at, revision } satisfies ServedLine)
+    this.files.add({ kind: 'served', at, revision, filesFormat: FILES_FORMAT } satisfies ServedLine)
     const keep = (): Promise<void> => this.#configurations.keep(revision, contents, at)
     // If it cannot be written, neither can the lines above: they are reported.
     this.#keeping = this.#keeping.then(keep).catch(() => undefined)

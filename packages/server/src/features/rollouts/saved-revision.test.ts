@@ -137,7 +137,7 @@ async function restart() {
   try {
     const [action] = (await api.get('/api/v1/audit')).json().actions
     const { config } = (await api.get('/api/v1/status')).json()
-    const files = await features.history.configurationFiles(await features.history.revisionAt(Date.now()))
+    const files = await features.history.configurationFiles((await features.history.servedAt(Date.now())).revision)
     const { reloaded } = await run.server.loader.reloader.reload('api')
     return { compiled, action, config, files, reloaded }
   } finally {
