@@ -54,7 +54,7 @@ export const INIT = defineVerb({
     '--site <name=addresses...>':
       'a site and its endpoints: fra=192.0.2.10,192.0.2.11. The location comes from the name (airport code or city) ' +
       'or the address, or from NAME@CITY=ADDRESSES',
-    '--check <check>': 'health check: a URL, tcp:PORT or none (default: tcp:443)',
+    '--check <check>': 'health check: a URL, tcp:PORT or none (default: any HTTPS status below 500)',
     '--servers <site=address...>':
       'name servers: fra=192.0.2.53,iad=198.51.100.53; behind NAT, fra=PUBLIC/PRIVATE. Each gets a folder with its keys, Redis configuration and tokens',
     '--kubernetes': {

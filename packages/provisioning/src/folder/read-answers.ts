@@ -35,6 +35,8 @@ export interface GivenCheck {
   readonly port?: number
   readonly host?: string
   readonly path?: string
+  /** It accepts any certificate, and any status below 500. */
+  readonly isLenient?: true
 }
 
 export function invalid(what: string, value: string, expected: string): CommandFailure {

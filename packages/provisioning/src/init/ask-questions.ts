@@ -42,8 +42,8 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: D
       site.push(answer)
     }
   }
-  const checkQuestion = `Health check, such as https://www.example.com/healthz (Enter for ${DEFAULT_CHECK}): `
-  const check = given.check ?? (await until(checkQuestion, (text) => readCheck(text || DEFAULT_CHECK)))
+  const checkQuestion = `Health check, such as https://www.example.com/healthz or tcp:443 (Enter if ${DEFAULT_CHECK}): `
+  const check = given.check ?? (await until(checkQuestion, (text) => text === '' || readCheck(text)))
   const serversQuestion =
     'Name servers, such as fra=192.0.2.53,iad=198.51.100.53 (Enter to try windrose on this machine): '
   const servers = given.servers ?? [await until(serversQuestion, (text) => design({ zone, site, servers: [text] }))]

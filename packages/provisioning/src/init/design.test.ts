@@ -232,3 +232,11 @@ test.each([
   expect(configuration.checks).toMatchObject([{ ...advice, ...kept }])
   expect(configuration.services).toMatchObject([{ lingerMs: 70_000 }])
 })
+
+test('without --check, init writes a check that fails with status 502, and needs no health page or certificate', async () => {
+  const text = printSingleFile(design(BASE))
+  const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
+  expect(configuration.checks).toMatchObject([
+    { type: 'https', host: `www.${BASE.zone}`, path: '/', expectStatus: [[200, 499]], verify: false },
+  ])
+})

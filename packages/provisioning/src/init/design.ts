@@ -61,7 +61,9 @@ export interface Design {
 
 /** Any one store is enough, and each more costs every server a connection and all its writes. */
 export const STORES_MAX = 3
-export const DEFAULT_CHECK = 'tcp:443'
+
+/** The check without `--check`, in words. */
+export const DEFAULT_CHECK = 'HTTPS port 443 answers with a status below 500'
 
 /** Turns answers into a design. Throws a usage error for the first answer that is wrong. */
 export function design(answers: InitAnswers): Design {
@@ -69,7 +71,7 @@ export function design(answers: InitAnswers): Design {
   const sites = designSites(answers.site)
   const assumptions = sites.map(({ assumption }) => assumption)
   if (answers.check === undefined)
-    assumptions.push('an endpoint is healthy if TCP port 443 is open; --check takes a URL')
+    assumptions.push(`an endpoint is healthy if ${DEFAULT_CHECK}; --check takes a URL or tcp:PORT`)
   const servers = designServers(readServers((answers.servers ?? []).join(',')), sites, assumptions)
   const agents = [...new Set(answers.agent?.map((place) => readLabel('agent', place)))]
   limit('agents', agents)
@@ -86,7 +88,7 @@ export function design(answers: InitAnswers): Design {
   if (answers.notify === undefined && kinds.has(false))
     assumptions.push('nobody is paged when a site fails; --notify takes a receiver')
   if (answers.smtp !== undefined && answers.notify === undefined) throw usage('--smtp needs --notify email=ADDRESS')
-  const check = readCheck(answers.check ?? DEFAULT_CHECK)
+  const check = answers.check === undefined ? guessCheck(zone) : readCheck(answers.check)
   const hosts = nameServers({ zone, servers }).map(({ name }) => `${name}.${zone}`)
   const steered = chooseSteered(zone, check?.host, hosts)
   const { zoneFile: file } = answers
@@ -107,6 +109,14 @@ export function design(answers: InitAnswers): Design {
     // Nobody delegates to a trial.
     warnings: kinds.has(false) || taken !== undefined ? warnOfMove(zone, taken) : [],
   }
+}
+
+/**
+ * A proxy accepts connections also when its application is dead. The application may have no health page, and its certificate may
+ * have only its public name. Nearly any name passes such a check, so it names the one that is most likely to reach the application.
+ */
+function guessCheck(zone: string): GivenCheck {
+  return { type: 'https', host: `www.${zone}`, path: '/', isLenient: true }
 }
 
 /** The user's web site has the name that the check asks for. */

@@ -19,7 +19,7 @@ import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { printSteps, type Step, step } from '../steps/step.ts'
 import { type Design, design, type InitAnswers } from './design.ts'
 import { configurationFiles, operatorFiles } from './machine-files.ts'
-import { printSites, printVantages } from './print-configuration.ts'
+import { printCheck, printSites, printVantages } from './print-configuration.ts'
 
 /** Reads `fra=192.0.2.53,dc2@Ashburn=198.51.100.53`. Throws a usage error. */
 export function readClusters(texts: readonly string[]): GivenSite[] {
@@ -68,8 +68,8 @@ export function designClusters({ zone, servers, check, ...others }: Partial<Init
 const ANY_APPLICATION =
   'an application is healthy if it has a ready pod, and HTTPS port 443 answers with a status below 500; --check takes a URL'
 
-/** An application may have no health page, and its Ingress and its certificate may have only its public name. */
-const LENIENT = { type: 'https', path: '/' } as const
+/** An application may have no health page, and an ingress may have no certificate for it. */
+const LENIENT = { type: 'https', path: '/', isLenient: true } as const
 
 /** The files of a new cluster that nothing else in the folder has. */
 export function clusterFiles(cluster: Cluster, image: string | undefined): NewFile[] {
@@ -141,16 +141,12 @@ function firstSteps(designed: Design, clusters: readonly Cluster[]): Step[] {
   ]
 }
 
+const ROUTED_HOST = '  # It asks for the host that the Ingress of each application routes.'
+const ANY_ANSWER = `${ROUTED_HOST} Any answer below 500 passes, so an application needs no
+  # health page. The controller also reports whether it has a ready pod.`
+
 function printFleetFile(designed: Design): string {
   const { zone, sites, check } = designed
-  const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
-  const checks =
-    check === LENIENT
-      ? `checks:
-  # Any answer of the ingress below 500 passes, so an application needs no health page, and its Ingress and its certificate need not
-  # have the name in this zone. The controller reports whether it has a ready pod.
-  app: { ${keys.join(', ')}, expect: { status: "200-499" }, tls: { verify: off } }`
-      : `checks:\n  # It asks for each application's name in this zone.\n  app: { ${keys.join(', ')} }`
   const template = (policy: string): string => `  ${policy}:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [app]'}
     pools: { ${sites.map(({ name }) => `${scalar(name)}: []`).join(', ')} }`
@@ -159,7 +155,9 @@ function printFleetFile(designed: Design): string {
 # After a change: windrose fleet sync, then helm upgrade in each cluster.`,
     printVantages(designed),
     printSites(sites),
-    ...(check === undefined ? [] : [checks]),
+    ...(check === undefined
+      ? []
+      : [`checks:\n${check.isLenient ? ANY_ANSWER : ROUTED_HOST}\n  app: ${printCheck(check)}`]),
     `# The controllers fill the pools. Failover follows their order.\nservices:\n${template('nearest')}\n${template('failover')}`,
     `zones:
   ${zone}:

@@ -6,6 +6,7 @@ import { FLEET_FOLDER } from '../folder/layout.ts'
 import type { DesignedServer } from '../folder/member.ts'
 import { ownValues, printStore } from '../folder/own-values.ts'
 import { addressRecords, nameServers } from '../folder/parent-records.ts'
+import type { GivenCheck } from '../folder/read-answers.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import type { Design, DesignedSite } from './design.ts'
 import { printPoint } from './place-site.ts'
@@ -35,15 +36,21 @@ export function printSites(sites: readonly DesignedSite[]): string {
   return `sites:\n${sites.map(printSite).join('\n')}`
 }
 
+export function printCheck({ isLenient, ...check }: GivenCheck): string {
+  const keys = Object.entries(check).map(([key, value]) => `${key}: ${scalar(value)}`)
+  return `{ ${keys.join(', ')}${isLenient ? ', expect: { status: "200-499" }, tls: { verify: off }' : ''} }`
+}
+
+const ANY_ANSWER = `  # Any answer below 500 passes. If your users ask for another name, put that into "host".\n`
+
 function printSteering({ zone, sites, check, steered }: Design): string {
-  const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
   const sharesCity = sites.some(({ at }, i) =>
     sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
   )
   const policy = sharesCity ? `${NEAREST_CITY}   # The sites of one city share their clients.` : 'nearest'
   return [
     printSites(sites),
-    ...(check === undefined ? [] : [`checks:\n  web: { ${keys.join(', ')} }`]),
+    ...(check === undefined ? [] : [`checks:\n${check.isLenient ? ANY_ANSWER : ''}  web: ${printCheck(check)}`]),
     `services:
   web:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
