@@ -250,8 +250,9 @@ export function startProber(
       onStateChange()
     },
     probe: async (target, signal, hooks, pace) => {
-      const [lostBefore, busyBefore, previous] = [lost.ms, lost.busyMs, details.get(target.id)?.latest]
-      const result = await host.probe(target, surroundings, signal, hooks)
+      const [lostBefore, busyBefore, earlier] = [lost.ms, lost.busyMs, details.get(target.id)]
+      const previous = earlier?.latest
+      const result = await host.probe(target, surroundings, signal, { earlier, ...hooks })
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)
       if (pace === 'quick') return counted
       const { downAfterMs, intervalMs } = target.check

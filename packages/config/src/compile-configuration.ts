@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { printName } from '@windrose/dns'
 import { isChallenge } from '@windrose/zone'
 import { compileChecks } from './checks/compile-checks.ts'
+import { implyHosts } from './checks/implied-hosts.ts'
 import { findInheritingVantages } from './checks/inherit-defaults.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import type { Configuration, ZoneSummary } from './configuration.ts'
@@ -101,12 +102,11 @@ export function compileConfiguration(
     services,
     ...findWaysToServices({ services, templates, transfers }, zones),
     endpoints: withServedBy(inventory.endpoints, services),
-    joinRules,
+    ...implyHosts({ probeTargets, joinRules, endpoints: inventory.endpoints, checks }, zones),
     sources: { graceMs: settings.sources.grace },
     declaredSources: compileSources(compilation),
     templates,
     hosts: [],
-    probeTargets,
     zones: zones.map(summariseZone),
     steerFiles: listSteerFiles(compilation),
     transfers,

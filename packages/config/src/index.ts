@@ -5,6 +5,7 @@
  * `revision/` packs fleet settings and joins them with those of a machine. Most other folders compile one subject.
  */
 
+export { checkForSource, lacksHost } from './checks/implied-hosts.ts'
 export { checkForAddress } from './checks/inherit-defaults.ts'
 export { changedServices } from './compare/changed-services.ts'
 export { compareSettings } from './compare/compare-settings.ts'
@@ -101,7 +102,7 @@ export {
 } from './teams/team-files.ts'
 export { TEAM_LIMITS } from './teams/team-limits.ts'
 export { findOtherTeam, teamOfService, teamsIn } from './teams/team-of-service.ts'
-export { chooseHosts, withHost } from './templates/copy-services.ts'
+export { chooseHosts } from './templates/copy-services.ts'
 export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'
 export {

@@ -32,6 +32,7 @@ export {
   type MysqlCheck,
   type Octets,
   OVERDUE_MIN_MS,
+  OWN_HOST,
   type PassiveBody,
   type PortCheck,
   type PostgresCheck,

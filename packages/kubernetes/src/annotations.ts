@@ -11,6 +11,8 @@ export interface Publication {
   readonly hosts: readonly string[]
   /** Whether the hosts come from the annotation, and not from the spec. */
   readonly hasOwnHosts: boolean
+  /** With `hasOwnHosts`: the hosts in the spec. */
+  readonly specHosts?: readonly string[]
   readonly weight: number
   /** It is answered also without a ready pod. */
   readonly scalesToZero: boolean
@@ -101,6 +103,7 @@ function readWish(
     state: 'wanted',
     hosts: readHosts(given, problems),
     hasOwnHosts,
+    ...(hasOwnHosts && inSpec.length > 0 && { specHosts: readHosts(inSpec, []) }),
     weight,
     scalesToZero: readSwitch(SCALES_TO_ZERO, false) ?? before?.scalesToZero ?? false,
     problems,

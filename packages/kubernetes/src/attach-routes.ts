@@ -8,6 +8,8 @@ import type { AnnotatedObject, ClusterObject } from './objects.ts'
 export interface Frontend {
   readonly hosts: readonly string[]
   readonly balancer: LoadBalancer
+  /** If `hosts` come from an annotation: the names, also wildcards, for which requests reach the application. */
+  readonly routed?: readonly string[]
   /** Why names or addresses are missing. */
   readonly lack?: string | undefined
   /** What the owner of the route has to change. */
@@ -31,8 +33,10 @@ export function attachRoutes(all: readonly ClusterObject[]): (route: AnnotatedOb
       ...(ofGateway.problem !== undefined && { problem: `${gateway} has an ${ofGateway.problem}` }),
     }
     if (balancer.targets.length === 0 && balancer.problem === undefined) return nowhere(`${gateway} has no address yet`)
-    const { hosts, hasOwnHosts } = route.publication
-    return { balancer, ...(hasOwnHosts ? { hosts } : servedHosts(route, parent, reference)) }
+    const { hosts, hasOwnHosts, specHosts = [] } = route.publication
+    if (!hasOwnHosts) return { balancer, ...servedHosts(route, hosts, parent, reference) }
+    const hasRequests = route.kind in PROTOCOLS && route.backends?.length !== 0
+    return { balancer, hosts, routed: hasRequests ? servedHosts(route, specHosts, parent, reference).hosts : [] }
   }
   return (route) =>
     route.parents?.length
@@ -53,10 +57,10 @@ function labelOf({ kind = 'Gateway', namespace, name }: ParentRef, from: Cluster
 
 function servedHosts(
   route: AnnotatedObject,
+  own: readonly string[],
   parent: ClusterObject,
   { sectionName, port }: ParentRef,
 ): Pick<Frontend, 'hosts' | 'lack' | 'problem'> {
-  const own = route.publication.hosts
   const hostsOn = ({ hostname }: GatewayListener): readonly string[] => intersect(own, hostname)
   const possible = parent
     .listeners!.filter((one) => (sectionName ?? one.name) === one.name && (port ?? one.port) === one.port)
@@ -111,7 +115,10 @@ function selects({ matchLabels = {}, matchExpressions = [] }: LabelSelector, nam
 function intersect(hosts: readonly string[], listener: string | undefined): readonly string[] {
   if (listener === undefined) return hosts
   if (hosts.length === 0) return [listener]
-  const covers = (pattern: string, name: string): boolean =>
-    pattern === name || (pattern.startsWith('*.') && name.endsWith(pattern.slice(1)))
   return hosts.flatMap((host) => (covers(listener, host) ? host : covers(host, listener) ? listener : []))
+}
+
+/** Whether a host name or a wildcard matches a name. */
+export function covers(pattern: string, name: string): boolean {
+  return pattern === name || (pattern.startsWith('*.') && name.endsWith(pattern.slice(1)))
 }

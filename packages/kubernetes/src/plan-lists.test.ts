@@ -30,7 +30,31 @@ test('the annotation replaces the hosts of an Ingress and of a route', () => {
   Object.assign(named.metadata, { annotations })
   const Ingress = [ingress('a', ['www.example'], [A], annotations)]
   const { lists } = plan({ Ingress, HTTPRoute: [named], Gateway: [gateway('edge', [B], 'www.example')] })
-  expect(lists).toEqual({ 'www.gslb.example': [A, B] })
+  expect(lists).toEqual({ 'www.gslb.example': [A, B].map((address) => ({ address, routedHost: 'www.example' })) })
+})
+
+const NAMED = { 'windrose/hostname': 'shop.gslb.example' }
+const routedTo = (routedHost) => ({ 'shop.gslb.example': [routedHost ? { address: A, routedHost } : A] })
+
+test.each([
+  [['www.example', '*.a.example', 'shop.example'], 'shop.example'],
+  [['*.example.com'], 'www.example.com'],
+  [['shop.example', 'shop.gslb.example'], undefined],
+  [['shop.example', '*.gslb.example'], undefined],
+  [[undefined], undefined],
+])('the checks of an Ingress with the hosts %j are told to ask for %s', (hosts, routedHost) => {
+  expect(plan({ Ingress: [ingress('a', hosts, [A], NAMED)] }).lists).toEqual(routedTo(routedHost))
+})
+
+test('the checks are not told to ask for a host that only redirects', () => {
+  const rules = [{ host: 'a.example', http: { paths: [] } }, { host: 'b.example' }]
+  const Ingress = [patched(ingress('a', [], [A], NAMED), { spec: { rules } })]
+  expect(plan({ Ingress }).lists).toEqual(routedTo('b.example'))
+})
+
+test('the checks of a route without hostnames are told to ask for the host of its listener', () => {
+  const HTTPRoute = [patched(route('b', undefined, { name: 'edge' }), { metadata: { annotations: NAMED } })]
+  expect(plan({ HTTPRoute, Gateway: [gateway('edge', [A], 'www.example')] }).lists).toEqual(routedTo('www.example'))
 })
 
 test.each([

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import { ADDRESS, type LoadBalancer } from './annotations.ts'
-import { attachRoutes, type Frontend } from './attach-routes.ts'
+import { attachRoutes, covers, type Frontend } from './attach-routes.ts'
 import type { AnnotatedObject, ClusterObject } from './objects.ts'
 import { readReadiness } from './readiness.ts'
 
@@ -9,7 +9,12 @@ export interface HostList {
   readonly host: string
   readonly endpoints: readonly (
     | string
-    | { readonly address: string; readonly weight?: number; readonly ready?: false | null }
+    | {
+        readonly address: string
+        readonly weight?: number
+        readonly ready?: false | null
+        readonly routedHost?: string
+      }
   )[]
   /** Without endpoints: an object still asks for the name. A name that is not listed at all has been deleted. */
   readonly lacksAddress?: true
@@ -57,19 +62,23 @@ export function planLists(
 ): ClusterPlan {
   const attach = attachRoutes(all)
   const readinessOf = readReadiness(all, seesSlices)
-  const byHost = new Map<string, Map<string, { readonly weight: number; readonly isReady: boolean | undefined }>>()
-  const list = (object: AnnotatedObject, host: string, addresses: readonly string[]): void => {
+  const byHost = new Map<string, Map<string, Listed>>()
+  const list = (object: AnnotatedObject, host: string, addresses: readonly string[], routed: Routed = []): void => {
     const endpoints = byHost.get(host) ?? byHost.set(host, new Map()).get(host)!
     for (const address of addresses) {
       const known = endpoints.get(address)
       const weight = Math.max(object.publication.weight, known?.weight ?? 0)
-      endpoints.set(address, { weight, isReady: known?.isReady || (readinessOf(object, host) ?? known?.isReady) })
+      const isReady = known?.isReady || (readinessOf(object, host) ?? known?.isReady)
+      endpoints.set(address, { weight, isReady, routed: [...(known?.routed ?? []), ...routed] })
     }
   }
   const frontendsOf = (object: AnnotatedObject): readonly Frontend[] => {
-    const { state, hosts } = object.publication
+    const { state, hosts, hasOwnHosts, specHosts = [] } = object.publication
     if (state !== 'wanted') return []
-    return object.parents === undefined ? [{ hosts, balancer: object.balancer! }] : attach(object)
+    if (object.parents !== undefined) return attach(object)
+    // A host without a backend only redirects.
+    const routed = specHosts.filter((one) => object.backends?.some(({ host }) => host === one))
+    return [{ hosts, balancer: object.balancer!, ...(hasOwnHosts && { routed }) }]
   }
   const plan = (object: AnnotatedObject): ObjectPlan => {
     const [hosts, addresses, problems] = [new Set<string>(), new Set<string>(), new Set(object.publication.problems)]
@@ -88,7 +97,7 @@ export function planLists(
       // and keep the last one, which a list without these addresses would replace.
       const listed = [...found.addresses, ...found.unknown]
       for (const host of listed.length === 0 ? [] : frontend.hosts) {
-        list(object, host, listed)
+        list(object, host, listed, frontend.routed ?? [host])
         hosts.add(host)
       }
     }
@@ -109,14 +118,30 @@ export function planLists(
   const objects = all.filter((one): one is AnnotatedObject => one.publication !== undefined).map(plan)
   const lists = sorted(byHost).map(([host, endpoints]) => ({
     host,
-    endpoints: sorted(endpoints).map(([address, { weight, isReady = null }]) =>
-      weight === 1 && isReady
-        ? address
-        : { address, ...(weight !== 1 && { weight }), ...(!isReady && { ready: isReady }) },
-    ),
+    endpoints: sorted(endpoints).map(([address, { weight, isReady = null, routed }]) => {
+      const routedHost = chooseRoutedHost(host, routed)
+      if (weight === 1 && isReady && routedHost === undefined) return address
+      const state = { ...(weight !== 1 && { weight }), ...(!isReady && { ready: isReady }) }
+      return { address, ...state, ...(routedHost !== undefined && { routedHost }) }
+    }),
     ...(endpoints.size === 0 && { lacksAddress: true as const }),
   }))
   return { lists, objects }
+}
+
+type Routed = NonNullable<Frontend['routed']>
+
+interface Listed {
+  readonly weight: number
+  readonly isReady: boolean | undefined
+  readonly routed: Routed
+}
+
+/** The name that a check must ask for to reach the application; undefined if that is `host` itself, or is not known. */
+function chooseRoutedHost(host: string, routed: Routed): string | undefined {
+  if (routed.some((pattern) => covers(pattern, host))) return undefined
+  const names = routed.toSorted()
+  return names.find((name) => !name.startsWith('*')) ?? names[0]?.replace('*', 'www')
 }
 
 interface FoundAddresses extends Pick<ObjectPlan, 'addresses' | 'lack' | 'isPending'> {

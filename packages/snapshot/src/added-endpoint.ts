@@ -21,6 +21,8 @@ export interface AddedEndpoint {
   readonly standby?: true
   /** Its source reports that it cannot serve. */
   readonly ready?: false
+  /** The host name under which the application is served there. */
+  readonly routedHost?: string
   /** Its source has never reported it as ready, so it is on standby. */
   readonly isStarting?: true
   /** It has just joined its list, and was not merely unknown to this server. */

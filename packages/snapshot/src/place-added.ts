@@ -1,10 +1,10 @@
 import {
   type Configuration,
   checkForAddress,
+  checkForSource,
   findOtherTeam,
   isUndeclared,
   teamOfService,
-  withHost,
   withLoadField,
 } from '@windrose/config'
 import { makeProbeTarget, markUnready, type ProbeTarget } from '@windrose/health'
@@ -155,15 +155,13 @@ function bySeniority({ added: a }: Placement, { added: b }: Placement): number {
   return (a.since ?? 0) - (b.since ?? 0) || (`${a.site}/${a.source}` < `${b.site}/${b.source}` ? -1 : 1)
 }
 
-function compileAdded(
-  configuration: Configuration,
-  { service: name, site: siteName, address, weight = 1, source, standby, ready, isStarting, isNew }: AddedEndpoint,
-  id: string,
-): CompiledEndpoint {
+function compileAdded(configuration: Configuration, added: AddedEndpoint, id: string): CompiledEndpoint {
+  const { service: name, site: siteName, address, weight = 1, source, standby, ready, isStarting, isNew } = added
   const { joinRules, checks, sites, services } = configuration
   const service = indexServices(services).get(name)!
   const { site } = service.pools.find((pool) => pool.siteName === siteName)!
-  const { groups, rule, host, ...ofService } = joinRules[service.index]!
+  const joinRule = joinRules[service.index]!
+  const { groups, rule, host: _host, implied: _implied, ...ofService } = joinRule
   const target = readAddress(address)!
   const kind = target.length === 16 ? 'ipv6' : 'ipv4'
   const group = groups[site]
@@ -182,7 +180,7 @@ function compileAdded(
   const own = mapLeaves(rule, (leaf) => {
     const named = checks.find((one) => one.name === leaf.check)!
     const check = withLoadField(checkForAddress(configuration, named, address), sites[site]?.capacity)
-    const probe = makeProbeTarget(address, kind, withHost(check, host))
+    const probe = makeProbeTarget(address, kind, checkForSource(check, joinRule, added.routedHost))
     probes.push(probe)
     return { ...leaf, target: probe.id }
   })

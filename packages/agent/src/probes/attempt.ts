@@ -65,6 +65,11 @@ export class Attempt {
     this.#end('failure', reason, false, kind && { kind })
   }
 
+  /** Fails with a status of 500 or more. */
+  failByServerError(reason: string): void {
+    this.#end('failure', reason, false, { isServerError: true })
+  }
+
   /** Ends the probe as inconclusive: a problem of the agent itself reveals nothing about the target. */
   giveUp(reason: string): void {
     this.#end('inconclusive', reason, false)
@@ -152,7 +157,7 @@ export class Attempt {
     outcome: ProbeResult['outcome'],
     reason: string,
     degraded: boolean,
-    more?: Pick<ProbeResult, 'load' | 'kind' | 'isExpiring' | 'isPassive'>,
+    more?: Pick<ProbeResult, 'load' | 'kind' | 'isExpiring' | 'isPassive' | 'isServerError'>,
   ): void {
     if (this.#over) return
     this.#over = true

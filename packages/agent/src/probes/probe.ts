@@ -5,6 +5,7 @@ import { openConnection, succeedWith } from './connection.ts'
 import { probeDns } from './dns.ts'
 import { probeGrpc } from './http/grpc.ts'
 import { probeHttp } from './http/http.ts'
+import { tryHosts } from './http/try-hosts.ts'
 import { probeIcmp } from './icmp.ts'
 import { probeMysql } from './mysql.ts'
 import { probePostgres } from './postgres.ts'
@@ -17,7 +18,7 @@ import { tlsRequestOf } from './tls/connection.ts'
 /**
  * Probes a target once, at exactly its address. Never rejects, and takes no longer than the check's timeout,
  * not counting pauses of the process, the reading of its files, and the wait for the turn of its handshake.
- * If `signal` aborts, the result is inconclusive.
+ * A check with `impliedHosts` has that time for each name that it tries. If `signal` aborts, the result is inconclusive.
  */
 export async function probe(
   target: ProbeTarget,
@@ -30,11 +31,14 @@ export async function probe(
   // The time that the disk takes must not count against the target.
   const loading = surroundings.localFiles.load(check)
   if (loading !== undefined) await loading
-  const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs, surroundings.busyMs)
-  begin(attempt, target, check, surroundings, hooks).catch((error: Error) =>
-    attempt.giveUp(`cannot run the probe: ${error.message}`),
-  )
-  return checkDuration(await attempt.result, check)
+  const run = (own: ProbeHooks, host?: string): Promise<ProbeResult> => {
+    const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs, surroundings.busyMs)
+    begin(attempt, target, check, surroundings, own, host).catch((error: Error) =>
+      attempt.giveUp(`cannot run the probe: ${error.message}`),
+    )
+    return attempt.result
+  }
+  return checkDuration(await ('impliedHosts' in check ? tryHosts(check, hooks, run) : run(hooks)), check)
 }
 
 async function begin(
@@ -43,6 +47,7 @@ async function begin(
   check: ProbedCheck,
   surroundings: ProbeSurroundings,
   { onConnect, onHandshake, reuse }: ProbeHooks,
+  host: string | undefined,
 ): Promise<void> {
   const before = attempt.waitingFor
   attempt.waitingFor = `no address for ${name}`
@@ -53,11 +58,11 @@ async function begin(
       : { address: connectTo ?? name }
   attempt.waitingFor = before
   attempt.isResolving = false
-  if ('failure' in resolved) attempt.fail(resolved.failure)
+  if ('failure' in resolved) attempt.fail(resolved.failure, 'unresolved')
   else if ('ownTrouble' in resolved) attempt.giveUp(resolved.ownTrouble)
   else if (!attempt.isOver)
     await ask(
-      { attempt, address: resolved.address, name, site, owner, surroundings, onConnect, onHandshake, reuse },
+      { attempt, address: resolved.address, name, host, site, owner, surroundings, onConnect, onHandshake, reuse },
       check,
     )
 }

@@ -1,3 +1,4 @@
+import type { ProbeResult } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import type { CheckFiles } from './check-files.ts'
 import type { ResolveName } from './resolve-name.ts'
@@ -11,6 +12,8 @@ export interface Probing extends ProbeHooks {
   readonly address: string
   /** The endpoint as configured: an address, or the host name that was resolved to `address`. */
   readonly name: string
+  /** One of the check's `impliedHosts`. */
+  readonly host?: string | undefined
   readonly site?: string | undefined
   readonly owner?: string | undefined
   readonly surroundings: ProbeSurroundings
@@ -40,6 +43,14 @@ export interface ProbeHooks {
   readonly onHandshake?: (() => void) | undefined
   /** For checks with `keep_connection`. */
   readonly reuse?: Reuse | undefined
+  /** For checks with `impliedHosts`. */
+  readonly earlier?: EarlierResults | undefined
+}
+
+export interface EarlierResults {
+  readonly latest: ProbeResult
+  /** The latest result of each outcome. */
+  readonly results: Partial<Record<ProbeResult['outcome'], ProbeResult>>
 }
 
 export interface Reuse {

@@ -101,8 +101,10 @@ const weighted = z.strictObject({ address: z.string(), weight: z.number().option
 const endpoints = z.array(z.union([z.string(), weighted])).describe('a list of IP addresses, or of { address, weight }')
 
 const siteEndpoints = z
-  .array(z.union([z.string(), weighted.extend({ ready: z.boolean().nullish() })]))
-  .describe('a list of IP addresses, or of { address, weight, ready }; "ready": false counts as a failed check')
+  .array(z.union([z.string(), weighted.extend({ ready: z.boolean().nullish(), routedHost: z.string().optional() })]))
+  .describe(
+    'a list of IP addresses, or of { address, weight, ready, routedHost }; "ready": false counts as a failed check, and HTTP checks without a host ask for "routedHost"',
+  )
 
 const entry = z
   .strictObject({

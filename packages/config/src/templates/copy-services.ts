@@ -1,5 +1,6 @@
-import { type Check, type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { withHost } from '../checks/implied-hosts.ts'
 import type { Configuration, ConfiguredEndpoint } from '../configuration.ts'
 import { withServedBy } from '../services/nest-services.ts'
 import { HOSTS_MAX, templateOf } from './template.ts'
@@ -51,12 +52,6 @@ export function copyServices(configuration: Configuration, hosts: readonly strin
     joinRules: withServedBy(joinRules, services),
     probeTargets: [...probes.values()],
   }
-}
-
-/** The check for an endpoint of a template's host: HTTP requests that name no host ask for this one. */
-export function withHost(check: Check, host: string | undefined): Check {
-  const isHttp = check.type === 'http' || check.type === 'https'
-  return host !== undefined && isHttp && check.host === undefined ? { ...check, host } : check
 }
 
 /** Services that contain the template do not contain its copies. */

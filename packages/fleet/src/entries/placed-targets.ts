@@ -8,7 +8,7 @@ export function targetsToProbe(endpointIndex: EndpointIndex): readonly ProbeTarg
   return endpointIndex.targets.map((_, position) => placeTarget(endpointIndex, position))
 }
 
-/** The targets that have come and gone, as probers get them. One of a source with other pools or owners counts as added. */
+/** The targets that have come and gone, as probers get them. One of a source with other pools, owners or hosts counts as added. */
 export function targetsBetween(
   before: EndpointIndex,
   after: EndpointIndex,
@@ -24,7 +24,7 @@ export function targetsBetween(
     const earlier = before.list.ids[position] === id ? position : moved.get(id)
     const target = placeTarget(after, position)
     const known = earlier === undefined ? undefined : placeTarget(before, earlier)
-    if (known === undefined || known.pool !== target.pool || known.owner !== target.owner) added.push(target)
+    if (known?.check !== target.check || known.pool !== target.pool || known.owner !== target.owner) added.push(target)
   }
   return { added, gone: goneFrom(before.list, list) }
 }

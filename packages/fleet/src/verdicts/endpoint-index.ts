@@ -1,5 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import {
+  type Check,
   type CheckRule,
   changedPositions,
   evaluateRule,
@@ -120,8 +121,13 @@ function renewTargets(
     .filter(([, position]) => before.usersOf[position]!.every(({ index }) => rows.has(index)))
     .map(([id]) => id)
   const added = [...brought.keys()].filter((id) => !positionsIn(before.list).has(id))
+  // The id of a target does not cover the names that it asks for.
+  const renamed = [...brought.values()].filter(({ id, check }) => {
+    const position = positionsIn(before.list).get(id) ?? -1
+    return position >= before.common.ids.length && hostsOf(before.targets[position]!.check) !== hostsOf(check)
+  })
   const list = renewList(before.list, added, gone)
-  if (list === before.list) return before
+  if (list === before.list && renamed.length === 0) return before
   const positions = changedPositions(before.list.ids, list.ids)
   const moved = new Map(positions.map((position) => [before.list.ids[position], before.targets[position]]))
   const targets = before.targets.slice(0, list.ids.length)
@@ -129,7 +135,12 @@ function renewTargets(
     const id = list.ids[position]
     if (id !== undefined) targets[position] = moved.get(id) ?? brought.get(id)!
   }
+  for (const target of renamed) targets[positionsIn(list).get(target.id)!] = target
   return { list, targets }
+}
+
+function hostsOf(check: Check): string | undefined {
+  return 'impliedHosts' in check ? check.impliedHosts?.join() : undefined
 }
 
 function tableFor(

@@ -50,6 +50,9 @@ export const DNS_DEFAULTS: {
   readonly tlsPort: number
 } = { qtype: 'A', expectRcodes: ['NOERROR'], tlsPort: 853 }
 
+/** Among `impliedHosts`, this stands for the `host` of the check, or else for the address or name of the target. */
+export const OWN_HOST = ''
+
 /** The user of postgres and mysql checks that name none. */
 export const DEFAULT_DATABASE_USER = 'windrose'
 
@@ -287,6 +290,10 @@ export interface HttpRequestCheck extends PortCheck {
   readonly path: string
   /** The Host header. Default: the target's address or name. */
   readonly host?: string
+  /** The names to ask for, in order, until one passes. The id of a target does not cover them. See `OWN_HOST`. */
+  readonly impliedHosts?: readonly string[]
+  /** The first of `impliedHosts` is known to lead to the application, so only a rejection of that name lets the others count. */
+  readonly isRouted?: true
   readonly headers: Readonly<Record<string, string>>
   /** Sent as UTF-8. */
   readonly body?: string

@@ -1,7 +1,10 @@
 import type { LoadFigure } from '../checks/check.ts'
 
-/** `silent`: no packet came back from the target. `closed`: the connection was refused, reset or closed early. */
-export type FailureKind = 'silent' | 'closed'
+/**
+ * `silent`: no packet came back from the target. `closed`: the connection was refused, reset or closed early. `unresolved`: its name has
+ * no address.
+ */
+export type FailureKind = 'silent' | 'closed' | 'unresolved'
 
 /** The result of one probe. */
 export interface ProbeResult {
@@ -30,6 +33,10 @@ export interface ProbeResult {
   readonly isAnswered?: boolean
   /** The response had status 429, whether or not the check accepts that. */
   readonly isRateLimited?: true
+  /** Of a failure: the response had a status of 500 or more. */
+  readonly isServerError?: true
+  /** Of a check with `impliedHosts`: the one that this result is for. */
+  readonly host?: string
   /** The target's load, if the check reads it and the probe succeeded. */
   readonly load?: LoadFigure
 }

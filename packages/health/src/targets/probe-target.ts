@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Endpoint } from '@windrose/steering'
-import type { Check } from '../checks/check.ts'
+import type { Check, HttpRequestCheck } from '../checks/check.ts'
 
 /** One address and one check. Services that use the same address and check share the probe and its verdict. */
 export interface ProbeTarget {
@@ -64,8 +64,10 @@ export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>
     sparesManualFailback: _spares,
     quickSamples: _quick,
     keepConnectionMs: _kept,
+    impliedHosts: _hosts,
+    isRouted: _routed,
     ...definition
-  } = check
+  } = check as Check & Pick<HttpRequestCheck, 'impliedHosts' | 'isRouted'>
   return canonicalText(check.type === 'push' ? { type: check.type, name } : { ...definition, ...via })
 }
 

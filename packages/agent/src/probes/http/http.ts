@@ -84,7 +84,9 @@ function followOrFail(probing: Probing, check: HttpCheck | HttpsCheck, answer: U
     return
   }
   const wanted = wantedStatuses(check).map(printRange).join(', ')
-  probing.attempt.fail(`status ${status}, expected ${wanted}${redirectNote(check, status, redirect)}`)
+  const reason = `status ${status}, expected ${wanted}${redirectNote(check, status, redirect)}`
+  if (status >= 500) probing.attempt.failByServerError(reason)
+  else probing.attempt.fail(reason)
 }
 
 function redirectNote(
@@ -126,10 +128,11 @@ function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequ
   const { host, ...own } = Object.fromEntries(
     Object.entries(check.headers).map(([name, value]) => [name.toLowerCase(), value]),
   )
+  const withPort = (name: string): string => hostOf(name, check.port, DEFAULT_PORTS[check.type])
   return {
     method: check.method,
     scheme: check.type,
-    host: host ?? check.host ?? hostOf(probing.name, check.port, DEFAULT_PORTS[check.type]),
+    host: host ?? (probing.host ? withPort(probing.host) : (check.host ?? withPort(probing.name))),
     path: check.path,
     headers: { accept: '*/*', 'user-agent': 'windrose-agent', ...authorizationOf(probing, check), ...own },
     body: check.body,

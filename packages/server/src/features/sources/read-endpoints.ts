@@ -1,5 +1,5 @@
 import { containsAddress, printAddress, readAddress, readPrefix } from '@windrose/ip'
-import { type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
+import { isHostName, type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 
 /** An endpoint as a source gives it. */
 export interface GivenEndpoint {
@@ -10,6 +10,7 @@ export interface GivenEndpoint {
   readonly standby?: true
   /** Default true. `null` leaves it to other entries with this address. */
   readonly ready?: boolean | null | undefined
+  readonly routedHost?: string | undefined
 }
 
 /**
@@ -23,13 +24,17 @@ export function readEndpoints(
   if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
   const endpoints = new Map<string, ListedEndpoint>()
   const readiness = new Map<string, boolean>()
-  for (const { address: text, ttl, names, weight = 1, standby, ready = true } of given) {
+  for (const { address: text, ttl, names, weight = 1, standby, ready = true, routedHost } of given) {
     const octets = readAddress(text)
     const shown = JSON.stringify(text.slice(0, 60))
     if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
     if (isUnconnectable(octets)) return { problem: `invalid endpoint ${shown}: ${UNCONNECTABLE}` }
     if (!Number.isInteger(weight) || weight < 0 || weight > 65_535) {
       return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
+    }
+    if (routedHost !== undefined && !isHostName(routedHost)) {
+      const host = JSON.stringify(routedHost.slice(0, 60))
+      return { problem: `invalid routedHost ${host} of ${shown}: expected a DNS name such as www.example.com` }
     }
     const address = printAddress(octets)
     if (ready !== null) readiness.set(address, readiness.get(address) || ready)
@@ -40,6 +45,7 @@ export function readEndpoints(
       ...(weight !== 1 && { weight }),
       ...(standby && { standby }),
       ...(readiness.get(address) === false && { ready: false }),
+      ...(routedHost !== undefined && { routedHost }),
     })
   }
   return [...endpoints.values()].sort(

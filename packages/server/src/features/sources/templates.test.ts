@@ -42,6 +42,32 @@ function endpointsOf(host, { zones, configuration } = server.served.current.comp
 const filled = (host) => [`${host}/fra/192.0.2.30`, `${host}/iad/192.0.2.9`]
 const writeZone = (more) => writeFileSync(join(server.directory, 'gslb.zone'), ZONE + more)
 
+test('the checks of a copy follow the routed host of an endpoint, and keep their ids', async () => {
+  const send = (routedHost) =>
+    server.sources.replace({
+      source: 'k',
+      site: 'fra',
+      lists: new Map([[SHOP, [{ address: '192.0.2.30', routedHost }]]]),
+      author: 'a',
+    })
+  const probed = async (routedHost) => {
+    await send(routedHost)
+    await server.templateCompiler.settled()
+    return server.fleet.endpointIndex.targets.filter(({ address }) => address === '192.0.2.30')
+  }
+  const ids = (await probed(undefined)).map(({ id }) => id)
+  for (const host of ['shop.example.com', 'store.example.com', undefined]) {
+    const targets = await probed(host)
+    expect(targets.map(({ id }) => id)).toEqual(ids)
+    const hosts = Object.fromEntries(targets.map(({ check }) => [check.name, check.impliedHosts?.[0]]))
+    expect(hosts).toEqual({ page: host, fixed: undefined, tcp: undefined })
+  }
+  expect(await send('a.example\r\nx: y')).toMatchObject({
+    kind: 'invalid',
+    problem: expect.stringMatching(/^invalid routedHost .* expected a DNS name/),
+  })
+})
+
 test('a listed host gets a copy of the template until no source lists it, without a reload', async () => {
   const { revision } = configuration()
   expect(server.served.current.compiled.warnings.map(({ message }) => message).join()).not.toContain('services.app:')

@@ -115,7 +115,10 @@ export function endpointsOf(
     const ttl = 'hold' in one ? undefined : one.ttl
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
     const names = 'hold' in one ? undefined : one.names
-    if (isAlike && same.team === team && same.since === since && same.names?.join(' ') === names?.join(' ')) return same
+    // The check of a held endpoint goes on asking for the same name.
+    const routedHost = 'hold' in one ? same?.routedHost : one.routedHost
+    const hasSameNames = same?.names?.join(' ') === names?.join(' ') && same?.routedHost === routedHost
+    if (isAlike && same.team === team && same.since === since && hasSameNames) return same
     const isNew = same === undefined ? !list.isInitial && since !== NO_SENIORITY && since >= newFrom : same.isNew
     return {
       service,
@@ -129,6 +132,7 @@ export function endpointsOf(
       ...(names !== undefined && { names }),
       ...(standby && { standby }),
       ...(ready === false && { ready }),
+      ...(routedHost !== undefined && { routedHost }),
       ...(list.isStarting && { isStarting: true }),
       ...(isNew && { isNew }),
     }

@@ -87,6 +87,8 @@ export interface ListedEndpoint {
   readonly standby?: true
   /** The source reports that it cannot serve, which counts as a failed check. */
   readonly ready?: false
+  /** The host name under which the application is served there. HTTP checks without a host ask for it. */
+  readonly routedHost?: string
   /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
 }
@@ -162,6 +164,7 @@ export const LISTED_ENDPOINT: z.ZodType = z.object({
   weight: z.int().min(0).max(65_535).optional(),
   standby: FLAG,
   ready: z.literal(false).optional(),
+  routedHost: z.string().refine(isHostName).optional(),
   heldUntil: TIME.optional(),
 })
 
@@ -206,6 +209,11 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
       .optional(),
   }),
 )
+
+/** Whether a text can be sent as a Host header and as SNI. */
+export function isHostName(text: string): boolean {
+  return text.length <= 253 && /^[\w-]{1,63}(\.[\w-]{1,63})*$/.test(text)
+}
 
 function isCanonical(text: string): boolean {
   const address = readAddress(text)

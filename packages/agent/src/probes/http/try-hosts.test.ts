@@ -1,0 +1,99 @@
+import { createServer } from 'node:https'
+import { OWN_HOST } from '@windrose/health'
+import { addResult, type DetailState } from '../../reported-detail.ts'
+import { type Authority, createAuthority } from '../../testing/certificates.ts'
+import { runProbe, useServers } from '../../testing/served.ts'
+
+const NAME = 'www.example.org'
+const ADDRESS = '127.0.0.1'
+const servers = useServers()
+let authority: Authority
+beforeAll(() => {
+  authority = createAuthority()
+})
+afterAll(() => authority.remove())
+
+/** A server with a status for each host. `probe` remembers its results as a prober does, and returns the hosts that it asked for. */
+async function start(altNames, statuses, more = {}) {
+  let asked = []
+  let earlier: DetailState | undefined
+  const server = createServer(authority.issue(altNames), (request, response) => {
+    const host = request.headers.host.replace(/:\d+$/, '')
+    asked.push(host)
+    response.writeHead(statuses[host] ?? 404).end()
+  })
+  const port = await servers.listen(server)
+  const check = { type: 'https', port, verify: true, caFile: authority.caFile, impliedHosts: [NAME, OWN_HOST], ...more }
+  return async (hooks = {}) => {
+    asked = []
+    const result = await runProbe(check, ADDRESS, undefined, {}, { earlier, ...hooks })
+    earlier = addResult(earlier, result, 0, 0)
+    return [result.outcome === 'success' ? 'passes' : result.reason, ...asked]
+  }
+}
+
+const BOTH = `DNS:${NAME},IP:${ADDRESS}`
+const failsWith = (status) => expect.stringContaining(`status ${status},`)
+
+test('a check without a host passes with a certificate for the steered name', async () => {
+  const probe = await start(`DNS:${NAME}`, { [NAME]: 200 })
+  expect(await probe()).toEqual(['passes', NAME])
+})
+
+test.each([
+  ['the certificate is only for the address', `IP:${ADDRESS}`, 200, []],
+  ['the name gets 404', BOTH, 404, [NAME]],
+  ['the name gets a redirect', BOTH, 301, [NAME]],
+  ['the name gets 503', BOTH, 503, [NAME]],
+])(
+  'a check that passes by address still passes if %s, and then asks only for that',
+  async (_, names, status, tried) => {
+    const probe = await start(names, { [NAME]: status, [ADDRESS]: 200 })
+    expect([await probe(), await probe()]).toEqual([
+      ['passes', ...tried, ADDRESS],
+      ['passes', ADDRESS],
+    ])
+  },
+)
+
+test('a default page does not stand in for an application that has passed and then fails', async () => {
+  const statuses = { [NAME]: 200, [ADDRESS]: 200 }
+  const probe = await start(BOTH, statuses)
+  await probe()
+  statuses[NAME] = 502
+  for (let i = 0; i < 3; i++) expect(await probe()).toEqual([failsWith(502), NAME])
+})
+
+test('a name that has passed and is then rejected twice gives way to the address', async () => {
+  const statuses = { [NAME]: 200, [ADDRESS]: 200 }
+  const probe = await start(BOTH, statuses)
+  await probe()
+  statuses[NAME] = 404
+  expect([await probe(), await probe()]).toEqual([
+    [failsWith(404), NAME],
+    ['passes', NAME, ADDRESS],
+  ])
+})
+
+test('if no name passes, the reason is that of the first', async () => {
+  const probe = await start('DNS:other.example.org', {})
+  expect(await probe()).toEqual([`certificate is for other.example.org, not ${NAME}`])
+})
+
+test('a routed host that gets 502 fails from the first probe, and is asked again after a rejection', async () => {
+  const statuses = { [NAME]: 502, [ADDRESS]: 200 }
+  const probe = await start(BOTH, statuses, { isRouted: true })
+  expect(await probe()).toEqual([failsWith(502), NAME])
+  statuses[NAME] = 404
+  expect(await probe()).toEqual(['passes', NAME, ADDRESS])
+  statuses[NAME] = 502
+  expect(await probe()).toEqual([failsWith(502), NAME])
+})
+
+test('the connection of a rejected name is not kept', async () => {
+  const probe = await start(BOTH, { [ADDRESS]: 200 })
+  const reuse = { idle: undefined, left: undefined }
+  expect(await probe({ reuse })).toEqual(['passes', NAME, ADDRESS])
+  expect(reuse.left).toBeUndefined()
+  await servers.untilNoSockets()
+})
