@@ -74,12 +74,14 @@ export function reportDetail(
   const { reason, degraded, isExpiring, kind } =
     (state === TargetState.none ? undefined : results[isAlive ? 'success' : 'failure']) ?? latest
   const load = loadOf(known, check, now)
+  const hasFailed = state === TargetState.none && latest.outcome === 'failure'
   const detail: TargetDetail = {
     isUp,
     reason,
     ...(isAlive && !isUp ? { isPassive: true } : {}),
     ...(kind === 'silent' ? { isSilent: true } : {}),
-    ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
+    ...(hasFailed ? { hasFailed } : {}),
+    ...(hasFailed && kind === undefined && latest.durationMs < check.timeoutMs ? { hasResponded: true } : {}),
     ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
     ...((state === TargetState.down || state === TargetState.failing) &&
     latest.outcome === 'success' &&

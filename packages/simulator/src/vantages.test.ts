@@ -69,16 +69,65 @@ test('an address that only its own site reaches is never answered, not even afte
   expect(status.sites[0].endpoints).toMatchObject({ down: 1 })
 })
 
-test('without the key such an address is answered, and the status and the rollouts name it', async () => {
+test('with "reached" such an address is answered, and the status and the rollouts name it', async () => {
   const { answers, status, ledger, outcome } = await watch(
-    historyOf(undefined, [AMS]),
+    historyOf('reached', [AMS]),
     firewall(0),
-    apply('ns1', undefined, [NEW]),
+    apply('ns1', 'reached', [NEW]),
   )
   expect([outcome, ...answers.map((all) => all.at(-1))]).toEqual(['done', NEW, NEW, NEW])
   const message = expect.stringContaining(`never reached: web/ams/${NEW} (not from ord, sin)`)
   expect(status.notes).toEqual([{ kind: 'unreached_addresses', service: 'web', about: { services: ['web'] }, message }])
   expect(ledger).toMatchObject({ notes: status.notes, awaitsVantages: false })
+})
+
+test('without the key such an address ranks lower, also while servers restart, and serves when nothing else is up', async () => {
+  const restarts = ['ns1', 'ns3'].map((at, i) => faultStep({ kind: 'stopped', at }, 40_000 + i * 25_000, 15_000))
+  const { answers, status } = await watch(
+    { ...historyOf(undefined, [AMS], { layout: UNSIGNED }), endMs: 110_000 },
+    startsAt(WARM_MS),
+    firewall(0),
+    ...restarts,
+    step(95_000, (world) => world.network.origins.set(ORD, 'off', 200_000)),
+  )
+  expect(answers).toEqual(everywhere(ORD, AMS))
+  const message = expect.stringContaining(`web avoids addresses that most vantages have never reached: web/ams/${AMS}`)
+  expect(status.notes).toContainEqual(expect.objectContaining({ message }))
+})
+
+test.each([
+  ['of two vantages, one has never reached it', ['ams', 'ord'], [firewall(0)]],
+  [
+    'no address of its service is reached by most',
+    ['ams', 'ord', 'sin'],
+    [firewall(0), faultStep({ kind: 'edge', at: 'ord' }, 0)],
+  ],
+])('without the key an address keeps its clients if %s', async (_, sites, firewalls) => {
+  const layout = { ...layoutOf(sites), isSigned: false }
+  const { answers } = await watch(historyOf(undefined, [AMS], { layout }), ...firewalls)
+  expect(answers).toEqual(sites.map(() => [AMS]))
+})
+
+test('with manual failback, a pool that loses its clients to new vantages is held', async () => {
+  const late = ['ns2', 'ns3'].map((at) => faultStep({ kind: 'stopped', at }, 0, 50_000))
+  const history = { ...historyOf(undefined, [AMS], { layout: UNSIGNED }), endMs: 90_000 }
+  const { answers, status } = await watch(history, firewall(0), ...late)
+  expect([answers[0], status.overrides.length]).toEqual([[AMS, ORD], 1])
+})
+
+test('among endpoints that have never passed, clients get one that responds, and the problem names "host"', async () => {
+  const history = { ...historyOf(undefined, [AMS], { layout: UNSIGNED }), endMs: 60_000 }
+  history.settings.checks.web = { type: 'http' }
+  const set = (atMs, address, condition, forMs?) =>
+    step(atMs, (world) => world.network.origins.set(address, condition, forMs))
+  const { answers, status } = await watch(
+    history,
+    set(0, AMS, 'erring', 30_000),
+    set(0, ORD, 'erring'),
+    set(30_000, AMS, 'restarting'),
+  )
+  expect(answers).toEqual(everywhere(AMS, ORD))
+  expect(status.problems.find(({ kind }) => kind === 'service_unhealthy').message).toContain('check web has no "host"')
 })
 
 test.each([0, 2, 4])(
@@ -160,7 +209,7 @@ test('one faulty agent neither aborts a rollout nor keeps its new address out', 
 })
 
 test('any server can roll out a check for one vantage, and the status predicts what the loss of that site costs', async () => {
-  const seen = await watch(historyOf(undefined, [AMS]), firewall(0), apply('ns2', ['ams'], [AMS]))
+  const seen = await watch(historyOf('reached', [AMS]), firewall(0), apply('ns2', ['ams'], [AMS]))
   expect([seen.outcome, seen.answers, seen.status.notes, seen.notices]).toEqual(['done', everywhere(AMS), [], []])
   expect(seen.status.losses[0].missing).toEqual(['no other vantage confirms the remaining endpoints of web'])
 })

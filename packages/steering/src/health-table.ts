@@ -11,12 +11,13 @@ import { type RampStep, rampPercent } from './pools/ramp.ts'
  *              its ramp is that of a new endpoint; or, without a ramp, sharing
  *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
  *              them. Up and flapping: it sheds clients, and keeps so many quarters of them.
- *              Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited
+ *              Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited.
+ *              Unknown also 3: absent, but something responds
  *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
  *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
  *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
  *              failback has made the drain; one less if the endpoint is dead, and its failover is pending; two less if it is
- *              dead, and gives way to ready endpoints
+ *              dead, and gives way to ready endpoints; three less if it is up, and most vantages have never reached it
  *
  * Verdict and stability share one word (an idea of gdnsd).
  */
@@ -65,6 +66,8 @@ export const ABSENT: number = 1 << 6
 export const PASSIVE: number = 1 << 7
 /** It has just become passive, so the checks may not have seen its successor yet. */
 export const STEPPING_DOWN: number = PASSIVE | ABSENT
+/** Of an unknown endpoint that is absent: its probes fail with a response, so the check may be wrong. */
+export const RESPONDS: number = PASSIVE
 
 export const RAMP_SHIFT = 6
 /** The drain is a team's. This is a bit of its own, because a partial drain has an owner too. */
@@ -76,6 +79,8 @@ export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
 export const KEEPS_CLIENTS: number = 0x7e << PARTIAL_SHIFT
 /** Of a dead endpoint: its source reports it as not ready, while a ready one fails its checks but responds. */
 export const UNREADY: number = 0x7d << PARTIAL_SHIFT
+/** Of an endpoint that is up: most vantages have never reached it, so it ranks as unknown. */
+export const UNREACHED: number = 0x7c << PARTIAL_SHIFT
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
 export const STABILITY_MAX = 0xffff
@@ -117,6 +122,15 @@ export function cellResult(cell: number): Verdict {
 
 export function isAbsentCell(cell: number): boolean {
   return (cell & (Verdict.up | ABSENT)) === ABSENT && !isPassiveCell(cell)
+}
+
+/** Whether an endpoint has failed every probe, but responds. */
+export function isRespondingCell(cell: number): boolean {
+  return (cell & (RESULT_MASK | ABSENT | RESPONDS)) === (ABSENT | RESPONDS)
+}
+
+export function isUnreachedCell(cell: number): boolean {
+  return cell >>> PARTIAL_SHIFT === UNREACHED >>> PARTIAL_SHIFT
 }
 
 export function isPassiveCell(cell: number): boolean {
@@ -176,6 +190,8 @@ export function cellDrainedPercent(cell: number): number {
 
 /** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
 export function partlyDrained(cell: number, percent: number): number {
+  // The clients that stay must not come to prefer it.
+  if (isUnreachedCell(cell)) return cell
   const isFlagged = keepsClients(cell) || isUnreadyCell(cell)
   return ((isFlagged ? cell & ~(0x7f << PARTIAL_SHIFT) : cell) | (percent << PARTIAL_SHIFT)) >>> 0
 }

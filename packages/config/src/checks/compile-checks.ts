@@ -109,6 +109,7 @@ function compileCommon(
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
     vantages: compileVoters(compilation, path, check.vantages),
+    isAnyVantageEnough: check.vantages === 'reached' ? (true as const) : undefined,
     whenUnreliable: check.when_unreliable === 'note' ? undefined : ('avoid' as const),
     sparesManualFailback: check.when_unreliable === undefined || undefined,
     quickSamples: check.quick_samples === false ? ('off' as const) : undefined,

@@ -7,9 +7,9 @@ async function compile(check, steer, api = '192.0.2.2') {
     'windrose.yaml': `sites: { fra: { country: DE } }
 checks: { web: { ${check} }, other: { type: tcp, port: 1 } }
 services:
-  web: { checks: [web], pools: { fra: [192.0.2.1] } }
-  api: { checks: [${api === '192.0.2.2' ? 'other' : 'web'}], pools: { fra: [${api}] } }
-  outer: { pools: { fra: { service: web } } }
+  web: { policy: all, checks: [web], pools: { fra: [192.0.2.1] } }
+  api: { policy: all, checks: [${api === '192.0.2.2' ? 'other' : 'web'}], pools: { fra: [${api}] } }
+  outer: { policy: all, pools: { fra: { service: web } } }
 zones: { example.org: { records: z.zone, steer: { ${steer} } } }`,
     'z.zone': '$TTL 1h\n@ SOA ns.example.net. hostmaster 1 1h 15m 1w 30s\n@ NS ns.example.net.\n',
   })

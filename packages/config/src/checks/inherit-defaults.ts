@@ -77,8 +77,8 @@ export function findInheritingVantages({ checks, check_defaults: defaults }: Set
 }
 
 /**
- * The check as it runs against an address or a host name. A private address may be reachable only from its own site, so it gets no
- * inherited `vantages`. `name` is the check's name in the endpoint's rule: equal checks share one target, whatever their names.
+ * The check as it runs against an address or a host name. A private address may be reachable only from its own site, so it gets
+ * `reached` for an inherited `vantages`. `name` is the check's name in the endpoint's rule: equal checks share one target, whatever their names.
  */
 export function checkForAddress(
   { inheritingVantages }: Inheriting,
@@ -90,7 +90,7 @@ export function checkForAddress(
   const octets = readAddress(address)
   if (octets === undefined || !isPrivateAddress(octets)) return check
   const { vantages: _, ...without } = check
-  if (!WITHOUT_VANTAGES.has(check)) WITHOUT_VANTAGES.set(check, without)
+  if (!WITHOUT_VANTAGES.has(check)) WITHOUT_VANTAGES.set(check, { ...without, isAnyVantageEnough: true })
   return WITHOUT_VANTAGES.get(check)!
 }
 

@@ -1,4 +1,5 @@
 import type { ProblemKind } from '@windrose/api'
+import { lacksHost } from '@windrose/config'
 import { type Dependants, leafPools, listUnserved, type UnservedGroup } from '@windrose/guarantees'
 import {
   cellResult,
@@ -10,6 +11,7 @@ import {
   isAbsentCell,
   isCandidate,
   isPassiveCell,
+  isRespondingCell,
   isSteppingDownCell,
   poolHealth,
   type Service,
@@ -99,7 +101,8 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
  * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. The service of `on_all_down` is no
  * help, since it answers only during an outage. One that has just become passive stands for its successor, which is not seen yet.
  */
-function findProblems(service: Service, { table: { health }, maps }: EndpointIndex, doubtsAbsent: boolean): Found {
+function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbsent: boolean): Found {
+  const [{ health }, { maps }] = [endpointIndex.table, endpointIndex]
   const isUnvoted = (cell: number): boolean =>
     cellResult(cell) === Verdict.unknown && (doubtsAbsent || !isAbsentCell(cell))
   const listWith = (drains: number): readonly UnservedGroup[] =>
@@ -118,12 +121,26 @@ function findProblems(service: Service, { table: { health }, maps }: EndpointInd
     (one) => !dead.some(({ dependants, family }) => one.dependants === dependants && one.family === family),
   )
   const unhealthy = describe(dead, health, 'error', 'no healthy endpoints')
+  const cause = dead.length === 0 ? '' : findLikelyCause(service, endpointIndex)
   return {
     unserved: unhealthy.subjects,
-    service_unhealthy: unhealthy.problems,
+    service_unhealthy: unhealthy.problems.map((one) => ({ ...one, message: one.message + cause })),
     service_drained: describe(drained, health, 'warn', 'only drained endpoints').problems,
     pool_too_small: findSmallPools(service, health),
   }
+}
+
+/** Web servers that respond, and of which none has ever passed, probably do not know the name that the check asks for. */
+function findLikelyCause(service: Service, { endpoints, targets, table: { health } }: EndpointIndex): string {
+  const rows = leafPools(service).flatMap((pool) => pool.endpoints.map(({ index }) => index))
+  if (rows.some((row) => endpoints[row]!.counting.length > 0 && cellResult(health.cells[row]!) !== Verdict.unknown))
+    return ''
+  const check = rows
+    .filter((row) => isRespondingCell(health.cells[row]!))
+    .flatMap((row) => endpoints[row]!.counting.map((i) => targets[i]!.check))
+    .find(lacksHost)
+  if (check === undefined) return ''
+  return `; endpoints respond but have never passed, probably because check ${check.name} has no "host": set it to the name that users ask for`
 }
 
 /** With `missing_family: same_site`, clients at a site without IPv6 use its IPv4. Predictions call them served, too. */

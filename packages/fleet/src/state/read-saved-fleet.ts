@@ -72,6 +72,7 @@ const SAVED_FLEET = z.object({
     .optional()
     .catch(undefined),
   absent: TEXTS.optional(),
+  unreached: goodFields(z.array(z.string())).optional(),
   keeping: TEXTS.optional(),
   prober: z
     .object({

@@ -40,6 +40,8 @@ export interface Situation extends Moment {
   readonly hasFailed: (position: number) => boolean
   /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
   readonly failureOf: DetailLookup
+  /** By id: the endpoints that rank lower, with the vantages that have never reached them. The same map while nothing changes. */
+  readonly unreached?: ReadonlyMap<string, readonly string[]>
   /** The failure scores of all who vote; empty if they are no evidence. Undefined between two counts of the votes. */
   readonly scores?: (() => readonly ScoreReport[]) | undefined
   /** Whether quick samples have found a target unreliable, so that the scores are urgent. */
@@ -103,6 +105,9 @@ export function writeEndpoint(
       isSeenUp,
       isUnconfirmed,
       isAbsent: record.absence !== undefined,
+      responds: record.responds,
+      // The clients of a vantage with a view get what that vantage sees.
+      isUnreached: record.unreachedFrom?.some((vantage) => view === 0 || vantage === name) === true,
       isOutranked: record.isOutranked,
       failsOverAt: record.pool[record.family].failover?.at,
       isPassive: isPassiveOn(endpoint, row, passive[view]!),

@@ -32,7 +32,7 @@ interface Watched {
 /**
  * Finds the endpoints at which no machine seems to be. `serve_all` suspects the checks, and these give no reason for that:
  *
- *   never up      it has failed every probe, as a spare address or a typo does
+ *   never up      it has failed every probe, as a spare address or a typo does. If it responds, the check may be what is wrong
  *   unreachable   it sends no packet back, as a burnt site does, while another endpoint responds
  *
  * An unreachable endpoint is left out at once if the other one is up. Otherwise that takes SILENT_MS, so that overload does not chase
@@ -50,6 +50,7 @@ export class AbsentEndpoints {
   note({ index: row }: IndexedEndpoint, record: EndpointRecord, now: LivedTime): void {
     if (isAlive(record.memory)) {
       record.absence = undefined
+      record.responds = false
       record.isOutranked = false
       this.#watched.delete(record)
     } else this.#watched.set(record, { since: now, ...this.#watched.get(record), row })
@@ -77,12 +78,14 @@ export class AbsentEndpoints {
       record,
       row: watched.row,
       absence: findAbsence(record, watched, look),
+      responds: record.memory.verdict === TargetState.none && hasResponded(endpoints[watched.row]!, record, situation),
       isOutranked: isOutranked(watched.row),
     }))
     const changed = found.filter(
-      ({ record, absence, isOutranked }) => !absence !== !record.absence || isOutranked !== record.isOutranked,
+      ({ record, absence, responds, isOutranked }) =>
+        !absence !== !record.absence || responds !== record.responds || isOutranked !== record.isOutranked,
     )
-    for (const { record, absence, isOutranked } of found) Object.assign(record, { absence, isOutranked })
+    for (const { record, row: _, ...facts } of found) Object.assign(record, facts)
     return changed.map(({ row }) => endpoints[row]!)
   }
 }
@@ -128,6 +131,12 @@ function isSilent({ counting }: IndexedEndpoint, { seenUp, failureOf }: Situatio
   if (counting.some((position) => isUpState(seenUp[position]!))) return false
   const failures = counting.flatMap((position) => failureOf(position) ?? [])
   return failures.length === 0 ? undefined : failures.every((failure) => failure.isSilent)
+}
+
+/** While no failure is known, as after a change of the check, what was known stays. */
+function hasResponded({ counting }: IndexedEndpoint, { responds }: EndpointRecord, { failureOf }: Situation): boolean {
+  const failures = counting.flatMap((position) => failureOf(position) ?? [])
+  return failures.length === 0 ? responds : failures.some((failure) => failure.hasResponded)
 }
 
 /** Whether an endpoint fails by the checks on which nobody votes. A push fails if none has come for its whole ttl. */

@@ -27,10 +27,12 @@ import {
   partlyDrained,
   RAMP_SHIFT,
   REJOINED,
+  RESPONDS,
   SHARING,
   STABILITY_MAX,
   STALE,
   STEPPING_DOWN,
+  UNREACHED,
   UNREADY,
   Verdict,
   WARMING,
@@ -50,6 +52,10 @@ export interface CellSource {
   readonly isUnconfirmed: boolean
   /** No machine seems to be at its address. */
   readonly isAbsent: boolean
+  /** It has failed every probe, but it responds. */
+  readonly responds?: boolean
+  /** Most vantages have never reached it. */
+  readonly isUnreached?: boolean
   /** It is not ready, and a ready endpoint that is not up either responds. */
   readonly isOutranked?: boolean
   /** Its pool has failed, but keeps its clients until then. */
@@ -95,8 +101,9 @@ export function endpointCell(source: CellSource): EndpointCell {
   const { flags, changesInMs } =
     result === Verdict.up ? withShedding(whileUp(source), source) : whileNotUp(source, result)
   const plannedAt = Number.isFinite(changesInMs) ? addMs(now, Math.min(changesInMs, PLANNED_MS)) : NO_END
+  const doubt = isStale ? STALE : result === Verdict.up && source.isUnreached ? UNREACHED : 0
   return {
-    cell: underOverride(healthCell(result, isStale ? flags | STALE : flags, stability), override),
+    cell: underOverride(healthCell(result, flags | doubt, stability), override),
     changesInMs,
     dueAt: earlierOf(plannedAt, unconfirmedAt(memory, now)),
   }
@@ -137,7 +144,8 @@ function withPool({ flags, changesInMs }: Standing, source: CellSource): Standin
 }
 
 function whileNotUp(source: CellSource, result: Verdict): Standing {
-  const flags = (result === Verdict.down && source.isSeenUp ? DISPUTED : 0) | (source.isAbsent ? ABSENT : 0)
+  const absence = result === Verdict.unknown && source.responds ? ABSENT | RESPONDS : ABSENT
+  const flags = (result === Verdict.down && source.isSeenUp ? DISPUTED : 0) | (source.isAbsent ? absence : 0)
   const flapsMs = elapsedMs(source.now, flapsUntil(source))
   const standing = flapsMs > 0 ? { flags: flags | FLAPPING, changesInMs: flapsMs } : { ...SETTLED, flags }
   return result === Verdict.down ? untilFailover(standing, source) : standing

@@ -6,13 +6,14 @@ import {
   type Endpoint,
   type Family,
   type HealthTable,
+  isUnreachedCell,
   type Pool,
   poolsAfter,
   type Service,
   Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { avoidedFor, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
+import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
 
 export interface FailedPool {
@@ -29,7 +30,9 @@ export function findFailedPools(endpointIndex: EndpointIndex, records: Records):
     for (const [position, pool] of service.pools.entries()) {
       const record = pool.nested === undefined ? records.poolAt(service, pool.siteName) : undefined
       if (record === undefined || record.failure === 'undersized' || isExcused(record)) continue
-      const lost = FAMILIES.filter((family) => hasFailed(record, pool, family))
+      const lost = FAMILIES.filter(
+        (family) => hasFailed(record, pool, family) || hasBecomeUnreached(record[family], pool, endpointIndex, records),
+      )
       if (!lost.some((family) => isPassedOver(service, position, family, endpointIndex))) continue
       failed.set(record.name, {
         service: service.name,
@@ -47,6 +50,22 @@ function hasFailed(record: PoolRecord, { endpoints }: Pool, family: Family): boo
   if (own.state === 'empty') return endpoints.length === 0 && failure !== undefined
   return (failureOf(own) ?? avoidedFor(own.episode)) !== undefined
 }
+
+/** New vantages that are kept out can take the clients from a pool that has long served. They must not return by themselves either. */
+function hasBecomeUnreached(
+  own: FamilyRecord,
+  { endpoints }: Pool,
+  { table }: EndpointIndex,
+  records: Records,
+): boolean {
+  const hasServed = ({ id }: Endpoint): boolean => own.okUntil - records.memoryOf(id).turnedAt > FIRST_RESULTS_MS
+  return (
+    own.state === 'open' && endpoints.some((one) => isUnreachedCell(table.health.cells[one.index]!) && hasServed(one))
+  )
+}
+
+/** A new address serves until the failed first probes of the other vantages are known. That takes less than this. */
+const FIRST_RESULTS_MS = 30_000
 
 function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
   // A service may have lost all its endpoints.

@@ -136,6 +136,7 @@ export class Verdicts {
     const [record, { now }] = [this.records.of(endpoint), situation]
     const { memory, keptOutUntil } = record
     record.keptOutUntil = trueUntil(keepsOut, keptOutUntil, now)
+    record.unreachedFrom = situation.unreached?.get(endpoint.id)
     const held = findHeld(endpoint, record)
     if (held === undefined) this.#learn(endpoint, record, endpointIndex, situation)
     record.maintenanceUntil = nextMaintenance(record, () => repairMs(endpoint, endpointIndex, situation), now)
@@ -261,6 +262,8 @@ export class Verdicts {
     }
     for (const position of findRemarked(before.passive, situation.passive, list))
       for (const endpoint of endpointsOf[position]!) due.add(endpoint)
+    if (before.unreached !== situation.unreached)
+      for (const one of endpoints) if (before.unreached?.get(one.id) !== situation.unreached?.get(one.id)) due.add(one)
     return due
   }
 

@@ -11,6 +11,7 @@ import {
   type ProbeTarget,
   type SampleCounts,
   seenUpAnywhere,
+  type TargetDetail,
   TargetState,
   vantageView,
 } from '@windrose/health'
@@ -25,6 +26,7 @@ import { type CountedVotes, type Evidence, NamedVantages } from './named-vantage
 import { countMarks, type MarkedVote } from './passive-votes.ts'
 import { isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
+import { UnreachedTargets } from './unreached-targets.ts'
 import type { Verdicts } from './verdicts.ts'
 
 /** A process that votes. This server has no key. */
@@ -43,6 +45,7 @@ export interface Voter extends MarkedVote {
 export interface FleetVotes extends CountedVotes {
   /** The ids of the targets that are passive if `global` has them as down. */
   readonly passive: ReadonlySet<string>
+  readonly unreached: Pick<UnreachedTargets, 'targets' | 'endpoints'>
 }
 
 type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states' | 'passive'> &
@@ -61,9 +64,15 @@ export class VoteCounter {
   readonly #prober: FleetProber
   readonly #reader: Peers
   readonly #returning = new ReturningPeers()
+  readonly #unreached = new UnreachedTargets()
   readonly #named = new NamedVantages()
   #peers: readonly Peer[] = []
-  #votes: FleetVotes = { ...countVotes([], new Uint8Array()), undecided: new Set(), passive: NO_MARKS }
+  #votes: FleetVotes = {
+    ...countVotes([], new Uint8Array()),
+    undecided: new Set(),
+    passive: NO_MARKS,
+    unreached: this.#unreached,
+  }
   #hasSeenHealth = false
 
   constructor(self: FleetOptions['self'], prober: FleetProber, reader: Peers) {
@@ -89,7 +98,10 @@ export class VoteCounter {
     { endpointIndex, pushes, verdicts, contact }: FleetState,
     peers: readonly Peer[],
     now: number,
-  ): Pick<Situation, 'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'scores' | 'hasEarlyVerdicts'> {
+  ): Pick<
+    Situation,
+    'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'unreached' | 'scores' | 'hasEarlyVerdicts'
+  > {
     const { list, table, targets } = endpointIndex
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
@@ -108,7 +120,8 @@ export class VoteCounter {
       list,
       table.health.vantages,
     )
-    this.#votes = { ...votes, passive: passive[0]! }
+    this.#votes = { ...votes, passive: passive[0]!, unreached: this.#unreached }
+    this.#unreached.see({ endpointIndex, records: verdicts.records, contact }, heard, evidence)
     pushes.hear(endpointIndex, peers, now, contact)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     if (!this.#hasSeenHealth) {
@@ -124,6 +137,7 @@ export class VoteCounter {
         detailOf(position)?.hasFailed === true &&
         mayVote(this.#self.vantage, targets[position]!.check),
       failureOf: this.#findFailures(voters, targets, global, detailOf),
+      unreached: this.#unreached.endpoints,
       hasEarlyVerdicts: voters.some(({ early = {} }) => Object.values(early).some((percent) => percent > 0)),
       scores: () => {
         // A server behind a bad link loses its peers, and finds all other sites unreliable.
@@ -163,13 +177,16 @@ export class VoteCounter {
     const details: DetailLookup[] = []
     return (position) => {
       const state = global[position]
+      let first: TargetDetail | undefined
       for (const [i, { key, vantage, states }] of voters.entries()) {
         if (states[position] !== state || !mayVote(vantage, targets[position]!.check)) continue
         details[i] ??= key === undefined ? own : this.#reader.details(key)
         const detail = details[i](position)
-        if (state === TargetState.none ? detail?.hasFailed : detail?.isUp === false) return detail
+        // A response to any process counts, so that all servers rank the endpoints alike that have never been up.
+        if (state === TargetState.none ? detail?.hasResponded : detail?.isUp === false) return detail
+        if (state === TargetState.none && detail?.hasFailed) first ??= detail
       }
-      return undefined
+      return first
     }
   }
 

@@ -102,6 +102,8 @@ export interface CheckCommon {
    * address. It does not affect the probe, but the id of a target covers it, because votes are counted by target.
    */
   readonly vantages?: 'all' | readonly string[]
+  /** Without `vantages`: an address keeps its rank although most vantages have never reached it. Does not affect the probe. */
+  readonly isAnyVantageEnough?: true
   /** A pool that this check finds unreliable is paged, and loses its clients. Otherwise there is a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
   /** Nobody has asked for `avoid`, so it moves no clients that could not return by themselves. Only servers know this. */

@@ -64,6 +64,7 @@ export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>
     sparesManualFailback: _spares,
     quickSamples: _quick,
     keepConnectionMs: _kept,
+    isAnyVantageEnough: _any,
     impliedHosts: _hosts,
     isRouted: _routed,
     ...definition

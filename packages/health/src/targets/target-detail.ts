@@ -11,6 +11,8 @@ export interface TargetDetail {
   readonly isSilent?: true
   /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
+  /** With `hasFailed`: that probe got a response, and was neither refused nor timed out. */
+  readonly hasResponded?: true
   /** The latest probe passed, although the state is still "down" or "failing". */
   readonly isRecovering?: true
   /** The state is unknown, because the check cannot run. This is not sent to other processes. */
@@ -59,7 +61,8 @@ type Flags = [
   isRecovering?: boolean,
   isExpiring?: boolean,
   failedPercent?: number | null,
-  isPassive?: true,
+  isPassive?: boolean,
+  hasResponded?: true,
 ]
 
 /** 0: not up, 1: up, 2: degraded, 3: `hasFailed`. */
@@ -72,7 +75,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
     if (detail === undefined) return 0
     const { isUp, reason, hasFailed, degraded = false, latencyMs = 0, load } = detail
     const state = isUp ? (degraded ? 2 : 1) : hasFailed ? 3 : 0
-    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${detail.failedPercent} ${detail.isPassive} ${reason}`
+    const key = `${state} ${detail.isSilent} ${detail.isRecovering} ${detail.isExpiring} ${detail.failedPercent} ${detail.isPassive} ${detail.hasResponded} ${reason}`
     const known = reasons.get(key)
     if (known === undefined) reasons.set(key, [reason, state, [position], ...flagsOf(detail)])
     else known[2].push(position)
@@ -85,6 +88,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
 /** The later flags are left out if they are not set. */
 function flagsOf(detail: TargetDetail): Flags {
   const { isSilent = false, isRecovering = false, isExpiring = false, failedPercent } = detail
+  if (detail.hasResponded) return [isSilent, isRecovering, isExpiring, failedPercent ?? null, false, true]
   if (detail.isPassive) return [isSilent, isRecovering, isExpiring, failedPercent ?? null, true]
   if (failedPercent !== undefined) return [isSilent, isRecovering, isExpiring, failedPercent]
   if (isExpiring) return [isSilent, isRecovering, true]
@@ -100,7 +104,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
   const published: TargetDetail[] = []
   const reasonOf = new Uint32Array(count)
   for (const [reason, state, positions, ...more] of listOf(reasons).map(listOf)) {
-    const [isSilent, isRecovering, isExpiring, failedPercent, isPassive] = more
+    const [isSilent, isRecovering, isExpiring, failedPercent, isPassive, hasResponded] = more
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
     const flags = state === 2 ? { degraded: true } : state === 3 ? ({ hasFailed: true } as const) : {}
@@ -112,6 +116,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
       ...(isRecovering === true && { isRecovering }),
       ...(isExpiring === true && { isExpiring }),
       ...(isPassive === true && { isPassive }),
+      ...(hasResponded === true && { hasResponded }),
       ...(isFigure(failedPercent) && { failedPercent: Math.min(100, failedPercent) }),
     })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length

@@ -29,12 +29,13 @@ export interface Members {
  *   panic         the first tier with anything up: its up endpoints
  *   standby       the first tier with an endpoint on standby that is up
  *   flapping      the first tier with an endpoint that flaps, and is up now; then those on standby
- *   unknown       the first tier with an endpoint that is not probed yet, or stale; then those on standby
+ *   unknown       the first tier with an endpoint that is not probed yet, stale, or not reached by most vantages; then those on standby
  *   drained       the first tier with a drained endpoint that is not down: up before flapping before unknown
  *   disputed      the first tier with an endpoint that is down by the votes, although some place sees it up
  *   all-down      the first tier with an endpoint that is passive; then with one that is down
  *   unreachable   the same for those that send no packet back, although others did
- *   never-up      the same for those that have failed every probe. From `disputed` on, standby and drained ones come last
+ *   never-up      the same for those that have failed every probe, first those that respond. From `disputed` on, standby and
+ *                 drained ones come last
  *   all-down      the same for those that their source reports as not ready, while a ready one responds
  *   none          every candidate is forced down, or there is none
  *
@@ -150,6 +151,7 @@ const LEVELS: readonly Level[] = [
   ...failedLevels('all-down', 'passive').map((level): Level => ({ ...level, isOwn: true })),
   ...failedLevels('all-down', 'down'),
   ...failedLevels('unreachable', 'unreachable'),
+  ...failedLevels('never-up', 'responding'),
   ...failedLevels('never-up', 'neverUp'),
   ...failedLevels('all-down', 'unready'),
 ]

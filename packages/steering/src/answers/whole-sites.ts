@@ -1,5 +1,6 @@
 import type { Tier } from '../policies/tier.ts'
 import type { PoolState } from '../pools/pool-state.ts'
+import { countNeverUp } from '../pools/sort-by-health.ts'
 import { type Choice, chooseEndpoints, levelOf, serveAlike } from './choice.ts'
 
 /** The choice of a site for both families, as IPv4 sees it. */
@@ -53,6 +54,6 @@ function levelsOf(tiers: readonly Tier[], ipv6: readonly PoolState[]): ReadonlyM
 /** Addresses that are new, have never been up or are on standby do not count: their site is as good as without them. */
 export function isAbsent({ candidates, inService, nested }: PoolState): boolean {
   if (nested !== undefined) return ['unknown', 'never-up', 'standby'].includes(nested.decision.basis)
-  const unseen = inService.unknown.length + inService.neverUp.length
+  const unseen = inService.unknown.length + countNeverUp(inService)
   return unseen === candidates.length || candidates.every(({ standby }) => standby === true)
 }

@@ -12,12 +12,14 @@ import {
   type HealthTable,
   isAbsentCell,
   isPassiveCell,
+  isRespondingCell,
   isSheddingCell,
+  isUnreachedCell,
   isUnreadyCell,
   Verdict,
 } from '../health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
-import { allOf } from '../pools/sort-by-health.ts'
+import { allOf, countNeverUp } from '../pools/sort-by-health.ts'
 import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
@@ -115,7 +117,7 @@ function whyKept(cell: number): string {
 function remarkOn(cell: number): string {
   const verdict = cellVerdict(cell)
   const state = describeCell(cell)
-  const isAside = (cell & DRAINED) !== 0 || verdict !== Verdict.up
+  const isAside = (cell & DRAINED) !== 0 || verdict !== Verdict.up || isUnreachedCell(cell)
   if (isAside) return `dropped: ${state}`
   return state === 'up' ? '' : `kept: ${state}`
 }
@@ -137,6 +139,8 @@ export function describeCell(cell: number): string {
 }
 
 function qualify(cell: number): string {
+  if (isUnreachedCell(cell)) return 'most vantages have never reached it'
+  if (isRespondingCell(cell)) return 'responds, but has failed every probe'
   if (isSheddingCell(cell)) return `sheds ${100 - cellOpenPercent(cell)} % of its clients`
   if (cellResult(cell) === Verdict.up) return ''
   const isDown = cellResult(cell) === Verdict.down
@@ -196,7 +200,7 @@ function explainCondition(
 ): string {
   const up = [...inService.up, ...inService.passive]
   const well = inService.passive.length === 0 ? 'up' : 'up or passive'
-  const known = allOf({ ...inService, unknown: [], neverUp: [] })
+  const known = allOf({ ...inService, unknown: [], responding: [], neverUp: [] })
   switch (condition) {
     case 'ok':
       return `has too few endpoints of the other address family up: ${fate}`
@@ -213,7 +217,7 @@ function explainCondition(
     case 'unsure':
       if (nested?.decision.basis === 'flapping')
         return `is service ${nested.service.name}, which is flapping: it ranks below every pool with an endpoint up`
-      if (allOf(inService).length === inService.neverUp.length)
+      if (allOf(inService).length === countNeverUp(inService))
         return 'has only endpoints that have failed every probe: it ranks last'
       return 'has no endpoint up, but not all are down: it ranks below every pool with an endpoint up'
     case 'down':

@@ -3,7 +3,7 @@ import { decide } from '../decide.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Pool, Service } from '../service.ts'
 import { isTooFew, type PoolQuestion, type PoolState, poolCondition, readPools, readPresent } from './pool-state.ts'
-import { allOf } from './sort-by-health.ts'
+import { allOf, countNeverUp } from './sort-by-health.ts'
 
 /** What the checks say about one pool in the global view. */
 export interface PoolHealth {
@@ -55,7 +55,7 @@ export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: n
   // An endpoint that has never been up may still be starting, but it does not make up for one that is down.
   const hasDead =
     inService.disputed.length + inService.down.length + inService.unreachable.length + inService.unready.length > 0
-  const open = inService.unknown.length + (hasDead ? 0 : inService.neverUp.length)
+  const open = inService.unknown.length + (hasDead ? 0 : countNeverUp(inService))
   return isTooFew(pool, healthy + open + allOf(drained).length + forcedDown.length) ? 'small' : undefined
 }
 

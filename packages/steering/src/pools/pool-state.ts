@@ -242,7 +242,7 @@ function allOrNone({ inService, considered }: Sorted): ByHealth {
  * point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as they should be.
  */
 export function poolCondition(inService: ByHealth, panic: number): Condition {
-  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready } = inService
+  const { up, flapping, unknown, disputed, passive, down, unreachable, responding, neverUp, unready } = inService
   const dead = disputed.length + down.length + unreachable.length + unready.length
   if (up.length + passive.length > 0) {
     const enough = up.length > 0 ? 'ok' : 'passive'
@@ -252,7 +252,7 @@ export function poolCondition(inService: ByHealth, panic: number): Condition {
   }
   if (flapping.length + unknown.length > 0) return 'unsure'
   if (dead > 0) return 'down'
-  return neverUp.length > 0 ? 'unsure' : 'aside'
+  return responding.length + neverUp.length > 0 ? 'unsure' : 'aside'
 }
 
 /** The weights that `panic` compares: of the endpoints that are up or passive, and of all that count. */

@@ -11,6 +11,8 @@ import {
   isAbsentCell,
   isHeldCell,
   isPassiveCell,
+  isRespondingCell,
+  isUnreachedCell,
   isUnreadyCell,
   keepsClients,
   REJOINED,
@@ -24,7 +26,7 @@ export interface ByHealth {
   readonly up: readonly Endpoint[]
   /** Up now, but it has fallen repeatedly. */
   readonly flapping: readonly Endpoint[]
-  /** Not probed yet, or stale. */
+  /** Not probed yet, or stale, or up only for a minority because most vantages have never reached it. */
   readonly unknown: readonly Endpoint[]
   /** Down by the votes, although some place sees it up. */
   readonly disputed: readonly Endpoint[]
@@ -33,7 +35,9 @@ export interface ByHealth {
   readonly down: readonly Endpoint[]
   /** Down, and it sends no packet back, although other endpoints did. */
   readonly unreachable: readonly Endpoint[]
-  /** It has failed every probe. */
+  /** It has failed every probe, but it responds. */
+  readonly responding: readonly Endpoint[]
+  /** It has failed every probe, and does not respond. */
   readonly neverUp: readonly Endpoint[]
   /** Its source reports that it cannot serve, while a ready endpoint only fails its checks. */
   readonly unready: readonly Endpoint[]
@@ -48,13 +52,19 @@ export const NOTHING: ByHealth = {
   passive: NOBODY,
   down: NOBODY,
   unreachable: NOBODY,
+  responding: NOBODY,
   neverUp: NOBODY,
   unready: NOBODY,
 }
 
 export function allOf(sorted: ByHealth): readonly Endpoint[] {
-  const { up, flapping, unknown, disputed, passive, down, unreachable, neverUp, unready } = sorted
-  return [...up, ...flapping, ...unknown, ...disputed, ...passive, ...down, ...unreachable, ...neverUp, ...unready]
+  const { up, flapping, unknown, disputed, passive, down, unreachable, responding, neverUp, unready } = sorted
+  return up.concat(flapping, unknown, disputed, passive, down, unreachable, responding, neverUp, unready)
+}
+
+/** The number of endpoints that have failed every probe. */
+export function countNeverUp({ responding, neverUp }: ByHealth): number {
+  return responding.length + neverUp.length
 }
 
 /**
@@ -112,8 +122,8 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
     }
     const place = (cell & DRAINED) !== 0 ? 'drained' : endpoint.standby === true ? 'standby' : 'inService'
     const rank = rankOf(cell, (cell & WARMING) === 0 ? ramped : warmed)
-    const isReserve =
-      place === 'inService' && rank !== 'up' && cellResult(cell) === Verdict.up && (cell & REJOINED) !== 0
+    const isRejoined = cellResult(cell) === Verdict.up && (cell & REJOINED) !== 0 && !isUnreachedCell(cell)
+    const isReserve = place === 'inService' && rank !== 'up' && isRejoined
     if (isReserve && !usesReserve) reserve += endpoint.weight
     if (place === 'inService') considered.push(endpoint)
     isHeld ||= isHeldCell(cell)
@@ -136,6 +146,7 @@ function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint
 export function rankOf(cell: number, ramped: number): keyof ByHealth {
   switch (cellResult(cell)) {
     case Verdict.up:
+      if (isUnreachedCell(cell)) return 'unknown'
       if (cellOpenPercent(cell) > ramped) return 'up'
       if ((cell & FLAPPING) !== 0) return 'flapping'
       return (cell & WARMING) === 0 ? 'down' : 'unknown'
@@ -145,6 +156,7 @@ export function rankOf(cell: number, ramped: number): keyof ByHealth {
       if (isUnreadyCell(cell)) return 'unready'
       return isAbsentCell(cell) ? 'unreachable' : 'down'
     default:
+      if (isRespondingCell(cell)) return 'responding'
       return isAbsentCell(cell) ? 'neverUp' : 'unknown'
   }
 }

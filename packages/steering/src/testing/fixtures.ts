@@ -16,7 +16,9 @@ import {
   PASSIVE,
   RAMP_SHIFT,
   REJOINED,
+  RESPONDS,
   STABILITY_MAX,
+  UNREACHED,
   UNREADY,
   Verdict,
   WARMING,
@@ -41,7 +43,7 @@ export interface Fixture {
  *   L       flapping, down now     U r1  came back, first step of its ramp
  *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
  *   D k     down, but it keeps its clients: its manual failover is pending
- *   R       down, and not ready
+ *   R       down, and not ready    N responds  never up, but it responds       U unreached  most vantages have never reached it
  *   N       never up               X     down and unreachable                 ~^U   drained by a team
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
@@ -139,6 +141,8 @@ function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 
     (marks.includes('^') ? BY_TEAM : 0) |
     (marks.includes('=') ? HELD : 0) |
     (/ k\b/.test(rest!) ? KEEPS_CLIENTS : 0) |
+    (/ responds\b/.test(rest!) ? RESPONDS : 0) |
+    (/ unreached\b/.test(rest!) ? UNREACHED : 0) |
     (/ j\b/.test(rest!) ? REJOINED : 0) |
     ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE, R: UNREADY }[letter] ?? 0) |
     ramp

@@ -15,6 +15,7 @@ import {
   PASSIVE,
   RAMP_SHIFT,
   REJOINED,
+  RESPONDS,
   RESULT_MASK,
   STABILITY_MAX,
   Verdict,
@@ -362,12 +363,14 @@ const RANKS = {
   passive: 6,
   down: 7,
   unreachable: 8,
-  neverUp: 9,
-  unready: 10,
+  responding: 9,
+  neverUp: 10,
+  unready: 11,
 }
 
 function rankOf(verdict: number, cell: number): number {
   const isAbsent = (cell & ABSENT) !== 0
+  if (verdict === Verdict.unknown && isAbsent && (cell & RESPONDS) !== 0) return RANKS.responding
   if (verdict === Verdict.unknown) return isAbsent ? RANKS.neverUp : RANKS.unknown
   if (verdict !== Verdict.down) return verdict === Verdict.up ? RANKS.up : RANKS.flapping
   if ((cell & PASSIVE) !== 0) return RANKS.passive

@@ -30,6 +30,10 @@ export interface EndpointRecord extends RememberedVerdicts {
   unvotedSince: LivedTime | undefined
   /** No machine seems to be there. `provisional`: the others may have fallen silent with it, and only be slower to show that. */
   absence: 'provisional' | 'sure' | undefined
+  /** It has failed every probe, but it responds. */
+  responds: boolean
+  /** If it ranks lower because most vantages have never reached it: these vantages. */
+  unreachedFrom: readonly string[] | undefined
   /** It is not ready, and a ready endpoint that is not up either responds. */
   isOutranked: boolean
   /** A source has added it, and it is not warm yet: the number of warm endpoints that its pool had then. With 0 it has no ramp. */
@@ -62,6 +66,8 @@ export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: Rememb
     views: known?.views,
     unvotedSince: undefined,
     absence: undefined,
+    responds: false,
+    unreachedFrom: undefined,
     isOutranked: false,
     warmBefore: undefined,
     isOnTrial: false,

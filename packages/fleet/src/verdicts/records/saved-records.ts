@@ -16,6 +16,8 @@ export interface SavedRecords {
   /** `warmBefore`, by id. */
   readonly newcomers: Record<string, number>
   readonly absent: string[]
+  /** `unreachedFrom`, by id. */
+  readonly unreached: Record<string, readonly string[]>
   /** The ids of the endpoints whose pool has a pending `failover`. After a restart, its wait begins again. */
   readonly keeping: string[]
   /** `falls` by `service/site`, then by `family` or `family view`. */
@@ -37,7 +39,15 @@ export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: Saved
 export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
   const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, onClock(move, -now)]))
   const unreliable = { pools: {}, excused: {}, moves }
-  const saved: SavedRecords = { verdicts: {}, newcomers: {}, absent: [], keeping: [], pools: {}, unreliable }
+  const saved: SavedRecords = {
+    verdicts: {},
+    newcomers: {},
+    absent: [],
+    unreached: {},
+    keeping: [],
+    pools: {},
+    unreliable,
+  }
   let count = 0
   for (const [id, verdicts] of records.removed) {
     saveVerdicts(id, verdicts, saved, now)
@@ -67,6 +77,7 @@ function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTim
   saveVerdicts(id, record, saved, now)
   if (warmBefore !== undefined) saved.newcomers[id] = warmBefore
   if (pool[family].failover !== undefined) saved.keeping.push(id)
+  if (record.unreachedFrom !== undefined) saved.unreached[id] = record.unreachedFrom
   if (absence === 'sure') saved.absent.push(id)
   if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
 }
@@ -101,6 +112,7 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
   for (const [id, warmBefore] of Object.entries(newcomers)) set(id, { warmBefore })
   for (const { pool, family } of keeping.flatMap((id) => records.find(id) ?? []))
     pool[family] = { ...pool[family], failover: UNSCHEDULED }
+  for (const [id, unreachedFrom] of Object.entries(saved.unreached ?? {})) set(id, { unreachedFrom })
   for (const id of absent) set(id, { absence: 'sure' })
   for (const [id, leftMs] of Object.entries(unreliable?.excused ?? {}))
     set(id, { scoreExcusedUntil: addMs(now, leftMs) })

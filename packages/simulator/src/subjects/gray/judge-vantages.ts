@@ -25,7 +25,9 @@ export async function judgeVantages(
       const isAnswered = ask(world, server, name, layout.sites[i])!.addresses.includes(address)
       const gives = `${server.name} ${isAnswered ? 'gives' : 'withholds'} ${address} of ${name}`
       if (named === undefined) {
-        world.rule('C9 unnamed', brokenBy(!isAnswered && `${gives}, although it has never failed where it was reached`))
+        const ranksLower = shareAt(address) < 0.5 && reached.length > 0
+        const wrong = `${gives}, although most vantages reach [${reached.join(' ')}]`
+        world.rule('C9 unnamed', brokenBy(isAnswered === ranksLower && wrong))
         const hasNote = notes.some(({ message }) => message.includes(address))
         const flaw = `${gives}, which ${shareAt(address) * voters.length} of ${voters.length} vantages reach, and has ${hasNote ? 'a' : 'no'} note`
         world.rule('C9 note', brokenBy(hasNote !== shareAt(address) < 0.5 && flaw))
