@@ -19,7 +19,7 @@ export const MEANINGS: Readonly<Partial<Record<Kind, string>>> = {
   clients_shared: 'An overloaded pool has passed a part of its clients to other pools.',
   failing_addresses: 'Some answers have addresses that fail their probes.',
   credential_expires: 'A certificate or token of windrose is overdue for renewal.',
-  path_broken: 'One vantage no longer reaches an address that is in the answers.',
+  path_broken: 'One vantage no longer reaches an address that is up.',
   unreached_addresses: 'Most vantages have never reached an address that is in the answers.',
   receivers_differ: 'Another server has a receiver that this one lacks, or the reverse.',
   tokens_differ: 'A token works on only some of the servers.',

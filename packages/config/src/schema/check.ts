@@ -123,7 +123,7 @@ const checkSchema = z.strictObject({
   host: textSchema
     .optional()
     .describe(
-      'The host name that the probe sends in the Host header and in the TLS handshake. The probe still connects to the address of the endpoint. Default: the address or name of the endpoint.',
+      'The host name that the probe sends in the Host header and in the TLS handshake. The probe still connects to the address of the endpoint. Default: the address or name of the endpoint. An `https` check first tries the names that are steered to its service. See docs/checks.md#without-host.',
     ),
   method: z
     .string()
