@@ -22,6 +22,8 @@ export interface Observation {
   /** Its entry in `EarlyScores`. */
   readonly early?: number | undefined
   readonly sampled?: SampleCount | undefined
+  /** The target has taken over the vote of a twin, and has not passed with its own timing yet. */
+  readonly isUnproven?: boolean | undefined
 }
 
 /** What a prober sees of its targets, by id. */
@@ -54,12 +56,29 @@ export class Observations {
     this.#isCut = isCut
   }
 
-  /** Keeps only these targets, and adds new ones. */
-  retain(targets: ReadonlyMap<string, unknown>): void {
+  /**
+   * Keeps only these targets, and adds new ones. A new one begins with the vote of its earlier twin: if a change of timing silenced
+   * this place even for a moment, one broken path elsewhere could make a tie. Returns the ids of the twins whose votes were taken over.
+   */
+  retain(
+    targets: ReadonlyMap<string, unknown>,
+    twins: ReadonlyMap<string, { readonly id: string }> = new Map(),
+  ): ReadonlySet<string> {
+    const taken = new Set<string>()
+    for (const [id, twin] of twins) {
+      const shown = this.#byId.get(twin.id)
+      // A timing under which the endpoint has never passed may be a mistake that is being undone.
+      if (shown === undefined || (shown.isUnproven && shown.detail !== undefined)) continue
+      taken.add(twin.id)
+      this.#byId.set(id, NO_OBSERVATION)
+      // A rollout knows from the details whether the new timing has passed. The mark of a passive target travels in them.
+      this.set(id, { ...shown, detail: shown.detail?.isPassive ? shown.detail : undefined, isUnproven: true })
+    }
     for (const id of this.#byId.keys()) if (!targets.has(id)) this.#delete(id)
     for (const id of targets.keys()) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
     this.#row.touchAll()
     this.#revision++
+    return taken
   }
 
   /** Removes some targets, and adds others. */

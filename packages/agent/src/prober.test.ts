@@ -139,7 +139,7 @@ describe('a prober', () => {
     const [kept, removed, added] = [
       target(port),
       target(port, { fall: 9 }),
-      target(port, { fall: 8, initialDelayMs: 60_000 }),
+      target(port, { send: 'other', initialDelayMs: 60_000 }),
     ]
     const prober = start()
     prober.setTargets([kept, removed], [])

@@ -3,7 +3,8 @@ import {
   type CountedProbes,
   type EarlyScores,
   earlyScoreOf,
-  findPredecessors,
+  findTwins,
+  isAsPatient,
   type ProbeResult,
   type ProbeTarget,
   type SampleCounts,
@@ -35,7 +36,8 @@ import { Scores, type ScoresMemory } from './scores.ts'
 export interface Prober {
   /**
    * Sets the targets to probe. Push checks are ignored, because their targets report by themselves. Targets with a known id keep
-   * their state and schedule, and those whose check has only become more patient keep their state.
+   * their state and schedule. Those with another timing keep their state if that is "down", or the check has only become more patient.
+   * Otherwise they keep their vote until their first result.
    * `control` are the `ADDRESS:PORT` of DNS servers outside that should always answer; if empty, the
    * network is assumed to work.
    */
@@ -166,6 +168,7 @@ export function startProber(
   const show = ({ id, check }: ProbeTarget): void => {
     const before = observations.get(id)
     const known = details.get(id)
+    if (before?.isUnproven && known === undefined && !reporter.isCut) return
     const alive = check.isAuxiliary ? STATE_AFTER[known?.latest.outcome ?? 'inconclusive'] : reporter.stateOf(id)
     const updated = known && reportDetail(known, alive, check, clock.monotonicMs(), scores.get(id))
     if (updated !== undefined) details.set(id, updated)
@@ -179,8 +182,10 @@ export function startProber(
     const hasTurned = before.state !== state || before.detail?.isPassive !== updated?.reported?.isPassive
     const isNews =
       hasTurned || before.counted !== counted || before.early !== early || before.sampled?.[1] !== sampled?.[1]
-    if (!isNews && before.detail === updated?.reported && before.sampled === sampled) return
-    const observation = { state, detail: updated?.reported, counted, early, sampled }
+    const isUnproven = (before.isUnproven && known?.results.success === undefined) || undefined
+    const isSame = before.detail === updated?.reported && before.sampled === sampled && before.isUnproven === isUnproven
+    if (!isNews && isSame) return
+    const observation = { state, detail: updated?.reported, counted, early, sampled, isUnproven }
     observations.set(id, observation)
     onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
@@ -282,15 +287,20 @@ export function startProber(
     setTargets: (all, control) => {
       const probed = all.filter(({ check }) => check.type !== 'push')
       const ofEndpoints = probed.filter(isOfEndpoint)
-      for (const [id, earlier] of findPredecessors([...targets.values()], ofEndpoints)) {
-        reporter.inherit(id, earlier)
+      const twins = findTwins([...targets.values()], probed)
+      targets = new Map(probed.map((target) => [target.id, target]))
+      const taken = observations.retain(targets, twins)
+      for (const [id, { id: earlier, check }] of twins) {
+        // The server's own thread has taken over its copy of the vote, which may be older.
+        onObservation?.(id, observations.get(id)!)
+        if (!taken.has(earlier)) continue
         scores.inherit(id, earlier)
+        if (!isAsPatient(targets.get(id)!.check, check) && reporter.stateOf(earlier) !== TargetState.down) continue
+        reporter.inherit(id, earlier)
         if (details.has(earlier)) details.set(id, structuredClone(details.get(earlier)!))
       }
-      targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) forget(id)
       reporter.setTargets(ofEndpoints, control, clock.monotonicMs())
-      observations.retain(targets)
       counters.retain(targets)
       showAll()
       scheduler.setTargets(probed)

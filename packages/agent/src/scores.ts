@@ -53,7 +53,7 @@ export class Scores {
     return this.#clock.monotonicMs() - (this.#pausedAt.get(id) ?? Number.NEGATIVE_INFINITY) < PAUSE_MS
   }
 
-  /** For a target whose check has only become more patient. */
+  /** For a target whose check has got another timing. */
   inherit(id: string, earlier: string): void {
     if (this.#scores.has(earlier)) this.#scores.set(id, this.#scores.get(earlier)!)
     if (this.#pausedAt.has(earlier)) this.#pausedAt.set(id, this.#pausedAt.get(earlier)!)

@@ -7,6 +7,7 @@ import {
   LONG_AGO,
   type Moment,
   NO_END,
+  type ProbeTarget,
   SILENCE_MS,
   TargetState,
 } from '@windrose/health'
@@ -24,8 +25,13 @@ export interface Contact {
    *   blind       it does neither, and sees nothing up. It keeps its last verdicts
    */
   readonly phase: 'starting' | 'connected' | 'cut' | 'blind'
-  /** It is starting, and has not yet heard everybody whom the stores know. */
+  /** It is starting, and has not yet heard everybody whom the stores know, or `awaitsOwnVotes`. */
   readonly awaitsPeers: boolean
+  /**
+   * The votes of the process before it still count, and its own first probes are under way. Until they end, it writes no entry: an entry
+   * without votes would turn one broken path elsewhere into a tie.
+   */
+  readonly awaitsOwnVotes: boolean
   /** Its own results count in its verdicts. */
   readonly trustsOwnResults: boolean
   /** Since when it hears another place, although everybody fails the connectivity test. NO_END otherwise. */
@@ -60,6 +66,8 @@ export interface ContactFacts extends Moment {
   readonly failsTest: boolean
   /** The results of its own probes. */
   readonly ownStates: Uint8Array
+  /** In the same order. */
+  readonly targets: readonly ProbeTarget[]
 }
 
 export const SELF = ''
@@ -68,12 +76,16 @@ export const START_MS: number = SILENCE_MS
 /** This long after a repair, a server has read its stores again, and has repeated its connectivity test. */
 export const CATCH_UP_MS: number = 2 * SILENCE_MS
 
-/** The contact of a server before its first step. */
-export function firstContact(at: Moment): Contact {
+/** First probes are spread over a second. One that takes much longer will probably fail, and give no vote either. */
+const OWN_VOTES_MS = 1500
+
+/** The contact of a server before its first step. `currentAt` is that of its saved state, in epoch milliseconds. */
+export function firstContact(at: Moment, currentAt: number = Number.NEGATIVE_INFINITY): Contact {
   const lastCut = { from: LONG_AGO, to: LONG_AGO }
   return {
     phase: 'starting',
     awaitsPeers: true,
+    awaitsOwnVotes: Math.abs(at.timeMs - currentAt) < SILENCE_MS,
     trustsOwnResults: true,
     allFailSince: NO_END,
     steadySince: at,
@@ -103,9 +115,18 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
   const keys = [...(failsTest ? [] : [SELF]), ...voting.map(({ key }) => key)]
   // If all its probes fail, they may be blocked too. Then its verdicts grow stale, which is paged.
   const trustsOwnResults = !failsTest || (isTestBlocked && facts.ownStates.some(isUpState))
+  const lacksVote = ({ check }: ProbeTarget, i: number): boolean =>
+    check.type !== 'push' && facts.ownStates[i] === TargetState.none
+  // The entry also needs the lists of the other servers, to vote in them.
+  const awaitsOwnVotes =
+    before.awaitsOwnVotes &&
+    facts.hasStores &&
+    now < OWN_VOTES_MS &&
+    (!facts.hasReadStores || facts.targets.some(lacksVote))
   return {
     phase,
-    awaitsPeers: phase === 'starting' && (!facts.hasReadStores || peers.some(({ isAlive }) => !isAlive)),
+    awaitsPeers: phase === 'starting' && (awaitsOwnVotes || !facts.hasReadStores || peers.some(isUnheard)),
+    awaitsOwnVotes,
     trustsOwnResults,
     allFailSince,
     steadySince: hasContact && !hasPaused ? before.steadySince : at,
@@ -122,6 +143,11 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
 }
 
 const LATE_MS = 2.5 * BEAT_MS
+
+/** Its beat, or a part of its votes, has not arrived. */
+function isUnheard({ isAlive, isBehind, lacksList }: Peer): boolean {
+  return !isAlive || isBehind === true || lacksList === true
+}
 
 /** The processes of one vantage count once. */
 export function countVantages(processes: readonly { readonly vantage: string }[]): number {

@@ -38,6 +38,7 @@ import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { Roster } from './state/roster.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
+import { recallDown } from './twins/recall-down.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
@@ -60,7 +61,7 @@ export class Fleet {
   readonly #parts: SharedParts
   readonly #moves: MoveExchange
   readonly #targets: TargetDistributor
-  readonly #peers: Peers
+  readonly #peers = new Peers(() => this.#replicator.received)
   readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
   readonly outages: ExpectedOutages = new ExpectedOutages(() => this.overrides.inForce)
@@ -94,7 +95,7 @@ export class Fleet {
     const timing = { monotonicMs: now, after: clock.after }
     this.vantage = self.vantage
     this.#options = options
-    this.#contact = firstContact({ now: now(), timeMs: timeMs() })
+    this.#contact = firstContact({ now: now(), timeMs: timeMs() }, saved?.currentAt)
     this.#endpointIndex = endpointIndex
     this.#hasCaughtUp = stores.length === 0
     this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
@@ -126,9 +127,9 @@ export class Fleet {
       clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,
-      mayWrite: options.mayWrite,
+      mayWrite: () => !this.#contact.awaitsOwnVotes && options.mayWrite?.() !== false,
       onReceived: stepSoon,
-      onOwnPart: (part, body) => this.#parts.recall(part, body),
+      onOwnPart: (part, body) => (part === 'checks' ? this.#peers.recall(body) : this.#parts.recall(part, body)),
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
@@ -136,10 +137,9 @@ export class Fleet {
       sign,
       trust,
     })
-    this.#prober = options.startProber(saved?.prober, stepSoon)
-    this.#announcer = new Announcer(this.#replicator, this.#prober, options)
+    this.#prober = options.startProber(recallDown(saved?.prober, endpointIndex, this.verdicts), stepSoon)
+    this.#announcer = new Announcer(this.#replicator, this.#prober, this.#peers, options)
     this.#targets = new TargetDistributor(this.#replicator, this.#prober)
-    this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
     this.#parts = new SharedParts(this.#replicator)
     this.#moves = new MoveExchange(this.#parts, this.verdicts.records, this.verdicts.unreliable)
@@ -177,7 +177,7 @@ export class Fleet {
       return
     }
     this.pushes.forgetGone(before, endpointIndex)
-    this.#peers.setList(endpointIndex.list, endpointIndex.common)
+    this.#peers.setList(endpointIndex.list, endpointIndex.common, endpointIndex.targets)
     if (changed !== undefined && endpointIndex.common === before.common) this.#targets.change(before, endpointIndex)
     else this.#targets.set(endpointIndex)
     this.step()
@@ -191,7 +191,7 @@ export class Fleet {
     this.step()
     // Some problems are reported only when they have lasted.
     this.problems.setAll(this.#serviceProblems.all)
-    this.#announcer.publishDetails(this.#endpointIndex, this.clock.now())
+    this.#announcer.publishDetails(this.clock.now())
     this.#parts.prepareBeat()
     await this.#replicator.beat()
     this.#beats++
@@ -234,7 +234,7 @@ export class Fleet {
     this.#uptimes.measure(this.#replicator.received)
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
-    const peers = this.#peers.all(now)
+    const [peers, { awaitsOwnVotes }] = [this.#peers.all(now), this.#contact]
     const contact = this.#updateContact(peers, { now, timeMs })
     const situation = { ...this.#voteCounter.count(this, peers, now), contact, now, timeMs }
     const { changes, mustSave } = this.#table.update(this, situation)
@@ -248,7 +248,8 @@ export class Fleet {
     const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact) }
     this.#moves.step(endpointIndex)
     const moment = { now, timeMs, requests: this.verdicts.requests }
-    const body = this.#announcer.publish(endpointIndex, [...this.votes.vantages.keys()], figures, moment)
+    const body = this.#announcer.publish(this, [...this.votes.vantages.keys()], figures, moment)
+    if (awaitsOwnVotes && !contact.awaitsOwnVotes && this.#beats > 0) void this.beat()
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(new Map([...found, ['own_key_not_trusted', this.#announcer.trust.findProblems(peers)]]))
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
@@ -256,8 +257,9 @@ export class Fleet {
 
   #updateContact(peers: readonly Peer[], at: Moment): Contact {
     const stores = { hasStores: this.hasStores, hasReadStores: this.#replicator.hasReadStores }
-    const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(this.#endpointIndex.list) }
-    const place = { vantage: this.vantage, sites: this.#endpointIndex.configuration.sites }
+    const { list, targets, configuration } = this.#endpointIndex
+    const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(list), targets }
+    const place = { vantage: this.vantage, sites: configuration.sites }
     this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, ...at, peers })
     return this.#contact
   }

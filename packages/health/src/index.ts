@@ -137,9 +137,9 @@ export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
 export { COUNTED_MAX, type CountedProbes } from './targets/counted-probes.ts'
 export { EARLY_MAX, type EarlyScores, earlyScoreOf, SUSPICION } from './targets/early-scores.ts'
-export { findPredecessors } from './targets/patience.ts'
+export { findPredecessors, isAsPatient } from './targets/patience.ts'
 export type { FailureKind, ProbeResult } from './targets/probe-result.ts'
-export { makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'
+export { definitionText, makeProbeTarget, type ProbeTarget, SEVERAL_TEAMS } from './targets/probe-target.ts'
 export {
   AWAITED,
   AWAITED_MAX,
@@ -167,6 +167,7 @@ export {
   type TargetIds,
   type TargetList,
 } from './targets/target-list.ts'
+export { findTwins, probeText, timingText } from './targets/twins.ts'
 export { hasFamily, mayVote } from './targets/vantages.ts'
 export {
   addMs,

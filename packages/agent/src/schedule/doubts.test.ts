@@ -280,6 +280,36 @@ test('a check that becomes more patient keeps its results, and uses its new timi
   expect(await world.msUntil(TargetState.down)).toBeGreaterThanOrEqual(30_000)
 })
 
+describe('a check that becomes less patient', () => {
+  const { none, up, down } = TargetState
+  function retime(world, timing) {
+    for (const [i, { address, check }] of world.targets.entries())
+      world.targets[i] = makeProbeTarget(address, 'ipv4', { ...check, ...timing })
+    world.prober.setTargets(world.targets, [])
+  }
+
+  test('keeps a "down" until it has risen, and an "up" until its first result', async () => {
+    const world = await watch(2)
+    await world.change((address) => (address === '10.0.0.0' ? WELL : REFUSED))
+    await pass(10_000)
+    retime(world, { timeoutMs: 1000 })
+    expect([world.states(), world.prober.detail(world.targets[0].id)]).toEqual([[up, down], undefined])
+    world.origin = (address) => (address === '10.0.0.0' ? REFUSED : WELL)
+    await pass(500)
+    expect(world.states()).toEqual([none, down])
+  })
+
+  test('passes on no "down" if the endpoint has never passed it', async () => {
+    const world = await watch()
+    retime(world, { timeoutMs: 1000 })
+    world.origin = () => REFUSED
+    await pass(10_000)
+    expect(world.states()).toEqual([down])
+    retime(world, { timeoutMs: 2500 })
+    expect(world.states()).toEqual([none])
+  })
+})
+
 test('a check without down_after follows up nothing, and ignores the doubts of others', async () => {
   const world = await watch(1, { downAfterMs: undefined })
   await world.change(() => SILENT)

@@ -3,23 +3,24 @@ import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
-import type { FleetOptions, FleetProber } from '../fleet-options.ts'
+import type { FleetOptions } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
 import { ServerTrust } from '../state/server-trust.ts'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
+import type { Findings } from '../twins/findings.ts'
+import { LentVotes, type OtherTargets, type OwnResults } from '../twins/lent-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
+import type { Verdicts } from '../verdicts/verdicts.ts'
 import { DoubtExchange, type DoubtingProber, type Requests } from './doubt-exchange.ts'
-import { NO_MARKS, packMarks } from './passive-marks.ts'
+import { packMarks } from './passive-marks.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
-type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision' | 'stats'> &
-  Pick<FleetProber, 'counted' | 'early' | 'sampled' | 'passive'> &
-  DoubtingProber
+type OwnStates = Pick<Prober, 'isCut' | 'stats'> & OwnResults & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {
@@ -27,6 +28,8 @@ export class Announcer {
   readonly #prober: OwnStates
   readonly #about: About
   readonly #report: SelfReport
+  readonly #others: OtherTargets
+  readonly #results: LentVotes
   readonly #votes: VotesWriter
   readonly #doubts: DoubtExchange
   readonly sourceDigest: SourceDigest = new SourceDigest()
@@ -36,32 +39,35 @@ export class Announcer {
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
 
-  constructor(replicator: Listeners, prober: OwnStates, about: About) {
+  constructor(replicator: Listeners, prober: OwnStates, others: OtherTargets, about: About) {
     this.#replicator = replicator
     this.#prober = prober
     this.#about = about
     this.trust = new ServerTrust(about)
     this.#report = new SelfReport(prober)
-    this.#votes = new VotesWriter(replicator, prober)
+    this.#others = others
+    this.#results = new LentVotes(prober)
+    this.#votes = new VotesWriter(replicator, this.#results)
     this.#doubts = new DoubtExchange(about.self.vantage, prober)
   }
 
   /** Call it at every beat, and at once when a check result changes. `vantages` are those that vote. Returns what was sent. */
   publish(
-    endpointIndex: EndpointIndex,
+    { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: Verdicts },
     vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
     { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: Requests },
   ): ServerBody {
-    const { list, common, targets, configuration } = endpointIndex
+    const { list, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
-    this.#votes.publish(list, common.ids.length)
+    const results = this.#results
+    results.update(endpointIndex, this.#others, verdicts)
+    this.#votes.publish(...results.keyed)
     const own = this.#prober.states(list)
-    const states = isCut ? {} : packedStates(common, own.subarray(0, common.ids.length))
-    const counted = isCut ? undefined : this.#prober.counted?.()
-    const early = isCut ? undefined : this.#prober.early?.()
-    const sampled = isCut ? undefined : this.#prober.sampled?.()
-    const passive = isCut ? undefined : packMarks([common], this.#prober.passive?.() ?? NO_MARKS)
+    const lists = isCut ? [] : results.lists
+    const states: ServerBody['words'] = Object.assign({}, ...lists.map((one) => packedStates(one, results.states(one))))
+    const { counted, early, sampled }: Findings = isCut ? {} : results.findings()
+    const passive = packMarks(lists, results.passive())
     const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early, sumFailures(sampled)])}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
@@ -70,13 +76,14 @@ export class Announcer {
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
     const report = this.#report.make(withoutState(targets, own), now, timeMs)
-    this.#doubts.hear(this.#replicator.received.values())
+    this.#doubts.hear(this.#replicator.received.values(), this.#others.twins.ours)
     const doubts = this.#doubts.tell(now, requests)
     const places = this.#doubts.takeTurn(vantages)
     const body = {
       cut: isCut,
       words: states,
       passive,
+      onTrial: results.isWithholding || undefined,
       counted,
       early,
       sampled,
@@ -105,13 +112,15 @@ export class Announcer {
   }
 
   /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */
-  publishDetails({ common: list }: EndpointIndex, now: number): void {
+  publishDetails(now: number): void {
     this.#votes.publishDetails(now)
     const { revision, hash, at } = this.#detailed
-    const isKnown = this.#prober.revision === revision && list.hash === hash
-    if (isKnown || (list.hash === hash && now - at < DETAIL_MS)) return
-    this.#detailed = { revision: this.#prober.revision, hash: list.hash, at: now }
-    this.#replicator.publishPart('detail', { [list.hash]: packDetails(list.ids.map((id) => this.#prober.detail(id))) })
+    const { lists } = this.#results
+    const hashes = lists.map((list) => list.hash).join()
+    if (hashes === hash && (this.#prober.revision === revision || now - at < DETAIL_MS)) return
+    this.#detailed = { revision: this.#prober.revision, hash: hashes, at: now }
+    const details = lists.map((list) => [list.hash, packDetails(list.ids.map((id) => this.#results.detail(id)))])
+    this.#replicator.publishPart('detail', Object.fromEntries(details))
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Prober } from '@windrose/agent'
 import { AWAITED, AWAITED_MAX, BEAT_MS, COMPARISON, SUSPICION } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
+import { withTwins } from '../twins/findings.ts'
 import { fieldsOf } from './fields-of.ts'
 
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
@@ -51,8 +52,12 @@ export class DoubtExchange {
     if (marked.length > 0) this.#prober.hearDoubts(marked)
   }
 
-  /** Passes the new doubts of others to the prober. */
-  hear(received: Iterable<PeerEntry>): void {
+  /** Passes the new doubts of others to the prober. `ours` has the ids of its targets by those of their twins. */
+  hear(received: Iterable<PeerEntry>, ours?: ReadonlyMap<string, readonly string[]>): void {
+    const twinsOf = (doubt: string): readonly string[] => {
+      const mark = doubt.startsWith(SUSPICION) ? SUSPICION : ''
+      return (ours?.get(doubt.slice(mark.length)) ?? []).map((id) => mark + id)
+    }
     const heard = new Map<string, readonly string[]>()
     for (const { key, body } of received) {
       const doubts = textsIn(fieldsOf(body)['doubts'], DOUBTS_MAX).filter(
@@ -61,7 +66,7 @@ export class DoubtExchange {
       if (doubts.length === 0) continue
       heard.set(key, doubts)
       const added = doubts.filter((id) => !this.#heard.get(key)?.includes(id))
-      if (added.length > 0) this.#prober.hearDoubts(added)
+      if (added.length > 0) this.#prober.hearDoubts(withTwins(added, twinsOf))
     }
     this.#heard = heard
   }

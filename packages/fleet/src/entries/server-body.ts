@@ -45,6 +45,8 @@ export interface ServerBody {
   readonly words: Readonly<Record<string, string>>
   /** The passive targets among its "down". Absent if there are none. */
   readonly passive?: PackedMarks | undefined
+  /** Only of servers: some "down" is from a timing on trial, so it says nothing about twins. */
+  readonly onTrial?: boolean | undefined
   /** Absent while all its targets pass. */
   readonly counted?: CountedProbes | undefined
   /** Absent unless quick samples have found something. */
@@ -111,6 +113,7 @@ const SERVER_BODY = z.object({
   cut: FLAG,
   words: goodFields(z.string()),
   passive: ifValid(z.record(z.string(), z.string())),
+  onTrial: ifValid(z.boolean()),
   counted: ifValid(
     z.object({
       failed: z.array(z.string()).max(COUNTED_MAX.failed),

@@ -8,12 +8,15 @@ export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | '
 /** Reads the map of one `KeyedWriter`. In whatever order the levels arrive, a key never goes back to an older value. */
 export class KeyedReader {
   readonly #names: readonly string[]
+  readonly #prefix: string
   readonly #entries = new Map<string, { sequence: number; readonly value: unknown }>()
   readonly #taken = new WeakSet<object>()
   #start: number | undefined
   #floor = 0
 
-  constructor(map: string) {
+  /** Only the keys that begin with `prefix` are kept. */
+  constructor(map: string, prefix = '') {
+    this.#prefix = prefix
     this.#names = levelNames(map)
   }
 
@@ -63,7 +66,8 @@ export class KeyedReader {
   #take(entry: unknown, changed: string[]): void {
     if (!Array.isArray(entry)) return
     const [sequence, key, value] = entry as unknown[]
-    if (!isSequence(sequence) || sequence < this.#floor || typeof key !== 'string') return
+    if (!isSequence(sequence) || sequence < this.#floor || typeof key !== 'string' || !key.startsWith(this.#prefix))
+      return
     const known = this.#entries.get(key)
     if (known === undefined ? this.#entries.size >= KEYS_MAX : known.sequence >= sequence) return
     this.#entries.set(key, { sequence, value })

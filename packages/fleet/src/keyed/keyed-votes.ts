@@ -91,7 +91,7 @@ export class VotesWriter {
   }
 }
 
-/** Reads what the `VotesWriter` of one process has published. A process that restarts needs a new reader. */
+/** Reads what the `VotesWriter` of one server or agent has published. */
 export class VotesReader {
   readonly #reader = new KeyedReader('votes')
   /** The versions of the levels that a beat has named, and that have not arrived yet. */
@@ -127,6 +127,11 @@ export class VotesReader {
       else this.passive.delete(id)
     }
     return changed
+  }
+
+  /** Whether the writer has said anything about a target, if only that it has no state. */
+  has(id: string): boolean {
+    return Array.isArray(this.#reader.get(id))
   }
 
   state(id: string): TargetState {

@@ -96,6 +96,19 @@ export class TargetSubscriber {
   }
 }
 
+/** Reads only the checks of what the `TargetPublisher` of one server has published. */
+export class WantedChecks {
+  readonly #reader = new KeyedReader('wants', CHECK)
+  #checks: readonly unknown[] = []
+
+  /** They are not validated. Returns the same array as long as nothing changes. */
+  read(server: KeyedEntries): readonly unknown[] {
+    if (this.#reader.read(server).length > 0)
+      this.#checks = [...this.#reader.keys()].map((key) => this.#reader.get(key))
+    return this.#checks
+  }
+}
+
 const CHECK = '#'
 const KEYS = new WeakMap<Check, string>()
 

@@ -3,23 +3,26 @@ import {
   type DetailLookup,
   findUnreliable,
   listTargets,
+  type ProbeTarget,
   packStates,
   positionsIn,
   readDetails,
   SILENCE_MS,
-  StateRow,
   type TargetIds,
   type TargetList,
   TargetState,
   unpackStates,
 } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { writerKey } from '@windrose/system'
+import { LastResult, writerKey } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { unpackMarks } from '../entries/passive-marks.ts'
 import { readPublished } from '../entries/published-checks.ts'
 import { readServerBody, type ServerBody } from '../entries/server-body.ts'
-import { VotesReader } from '../keyed/keyed-votes.ts'
+import type { VotesReader } from '../keyed/keyed-votes.ts'
+import { repeatFindings, withTwins } from '../twins/findings.ts'
+import { NO_TWINS, type TwinIds, TwinTargets } from '../twins/twin-targets.ts'
+import { borrowersIn, bridgeGap, type Declared, entryThatCounts, marksOf, openVotes, type Votes } from './peer-votes.ts'
 
 /** A process that is known from the stores. */
 export interface Peer {
@@ -49,34 +52,10 @@ export interface Peer {
   readonly lacksList?: boolean
 }
 
-/** The results in a beat. */
-interface Declared {
-  /** This server's common list when the beat was read. */
-  readonly list: TargetList
-  /** By position in `list`. */
-  readonly states: Uint8Array
-  /** By id, if they were sent for other lists. */
-  readonly byId?: ReadonlyMap<string, number>
-  readonly passive: ReadonlySet<string>
-  /** None of these lists is known. */
-  readonly lacksList?: boolean
-}
-
-/** All results of one process. */
-interface Votes {
-  readonly start: number
-  readonly keyed: VotesReader
-  readonly row: StateRow
-  declared: Declared
-  /** When its beat last had a known list, in milliseconds of LivedClock. */
-  placedAt: number
-  isBehind: boolean
-}
-
 /**
  * Reads the check results of other processes for the targets of this server. A writer sends results by position in a target list,
  * and names the list by its hash: the list may be this server's or that of another server. Results of targets that only
- * endpoints of sources have come by id.
+ * endpoints of sources have come by id. If a writer has a target only with another timing, its vote on that twin counts.
  */
 export class Peers {
   readonly #received: () => ReadonlyMap<string, PeerEntry>
@@ -91,29 +70,59 @@ export class Peers {
   readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly declared: Declared }>()
   readonly #details = new Map<string, { readonly from: unknown; readonly lookup: DetailLookup }>()
 
+  readonly #twinTargets = new TwinTargets()
+  #twins = NO_TWINS
+
   constructor(received: () => ReadonlyMap<string, PeerEntry>) {
     this.#received = received
   }
 
-  /** Sets this server's targets. `all` begins with those of `list`. */
-  setList(all: TargetIds, list: TargetList): void {
+  /** Sets this server's targets. `all` has the ids of `targets`, and begins with those of `list`. */
+  setList(all: TargetIds, list: TargetList, targets: readonly ProbeTarget[] = []): void {
     this.#all = all
+    this.#twinTargets.setTargets(targets)
     if (list === this.#lists[0]) return
     this.#lists = [list, ...this.#lists.filter(({ hash }) => hash !== list.hash).slice(0, OLD_LISTS)]
     this.#readAgain()
+  }
+
+  /** Takes the part `checks` of the process that ran before this one. Agents still vote in its list. */
+  recall(body: unknown): void {
+    const { list } = readPublished(body)
+    if (this.#listOf(list.hash) === undefined) this.#lists = [...this.#lists, list]
+    this.#twinTargets.recall(body)
+    this.#readAgain()
+  }
+
+  /** As of the last call of `all`. */
+  get twins(): TwinIds {
+    return this.#twins
+  }
+
+  /** The lists of the other servers. The same array as long as nothing changes. */
+  get published(): readonly TargetList[] {
+    const lists = [...this.#published.values()]
+    return PUBLISHED.of(this, lists, () => lists)
   }
 
   /** All known processes, except those that were stopped. */
   all(now: number): readonly Peer[] {
     const received = this.#received()
     this.#learnLists(received)
+    const twins = this.#twinTargets.find(received.values(), now)
+    if (twins !== this.#twins) this.#readAgain()
+    this.#twins = twins
     for (const key of this.#votes.keys()) if (!received.has(key)) this.#votes.delete(key)
-    return [...received.values()].flatMap((one) => {
-      const key = writerKey(one)
+    return [...received.values()].flatMap((latest) => {
+      const key = writerKey(latest)
+      const one = entryThatCounts(latest, this.#votes.get(key), now)
       const ageMs = now - one.receivedAt
-      const { body, declared } = this.#readBody(key, one.body)
-      if (body.left) return []
-      const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
+      const { body: sent, declared } = this.#readBody(key, one)
+      if (sent.left) return []
+      const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !sent.cut, now)
+      const body = twins === NO_TWINS ? sent : { ...sent, ...repeatFindings(sent, borrowersIn(votes)) }
+      const states = body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all)
+      if (one.kind === 'agent') votes.last = { entry: { ...one }, list: this.#all, states }
       return {
         key,
         kind: one.kind,
@@ -124,7 +133,7 @@ export class Peers {
         ageMs,
         knownMs: now - one.since,
         body,
-        states: body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all),
+        states,
         passive: marksOf(votes),
         counted: body.counted,
         isBehind: votes.isBehind,
@@ -137,14 +146,18 @@ export class Peers {
   details(key: string): DetailLookup {
     const [common, keyed] = [this.#commonDetails(key), this.#votes.get(key)?.keyed]
     const [{ ids }, { length }] = [this.#all, this.#lists[0].ids]
-    return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
+    const twins = this.#twinsForDetails(key)
+    const byId = (id: string) =>
+      keyed?.detail(id) ?? keyed?.detail(twins.get(id)?.find((twin) => keyed.has(twin)) ?? id)
+    return (position) => (position < length ? common(position) : undefined) ?? byId(ids[position]!)
   }
 
   /** The ids of the targets that a process finds unreliable. */
   unreliable(key: string): readonly string[] {
     const { list, packed } = this.#findDetails(this.#detailPart(key)) ?? {}
     const common = findUnreliable(packed).flatMap((position) => list?.ids[position] ?? [])
-    return [...common, ...(this.#votes.get(key)?.keyed.unreliable ?? [])]
+    const votes = this.#votes.get(key)
+    return votes === undefined ? common : withTwins([...common, ...votes.keyed.unreliable], borrowersIn(votes))
   }
 
   /** What a process has published by the ids of targets, if that is as recent as its beats. */
@@ -155,14 +168,17 @@ export class Peers {
 
   #readVotes(writer: PeerEntry, latest: Declared, isVoting: boolean, now: number): Votes {
     const known = this.#votes.get(writer.key)
-    const votes = known?.start === writer.start ? known : openVotes(writer.start, latest)
+    const votes = known?.start === writer.start ? known : openVotes(writer.start, latest, known)
     this.#votes.set(writer.key, votes)
+    if (writer.kind === 'agent') bridgeGap(votes, known, writer, now)
     // A new list and the beat that names it arrive one after the other. Without the last votes, verdicts would turn in between.
     if (!latest.lacksList) votes.placedAt = writer.receivedAt
     const declared = latest.lacksList && now - votes.placedAt < SILENCE_MS ? votes.declared : latest
-    for (const id of votes.keyed.read(writer, isVoting, now)) votes.row.touch(id)
+    const twinsOf = (id: string): readonly string[] => this.#twins.ours.get(id) ?? []
+    for (const id of withTwins(votes.keyed.read(writer, isVoting, now), twinsOf)) votes.row.touch(id)
     const isBehind = isVoting && !votes.keyed.isCurrent
-    if (declared !== votes.declared || isBehind !== votes.isBehind) votes.row.touchAll()
+    if (declared !== votes.declared || isBehind !== votes.isBehind || this.#twins !== votes.twins) votes.row.touchAll()
+    votes.twins = this.#twins
     votes.declared = declared
     votes.isBehind = isBehind
     return votes
@@ -172,9 +188,14 @@ export class Peers {
     const body = this.#detailPart(key)
     const known = this.#details.get(key)
     if (known !== undefined && known.from === body) return known.lookup
-    const lookup = this.#readDetails(body)
+    const lookup = this.#readDetails(body, this.#twinsForDetails(key))
     this.#details.set(key, { from: body, lookup })
     return lookup
+  }
+
+  /** An agent soon runs this server's own checks, and a rollout knows from its details when it has. */
+  #twinsForDetails(key: string): TwinIds['theirs'] {
+    return (this.#received().get(key)?.kind === 'server' ? this.#twins : NO_TWINS).theirs
   }
 
   #detailPart(key: string): unknown {
@@ -188,48 +209,46 @@ export class Peers {
     return list && { list, packed: details[list.hash] }
   }
 
-  #readDetails(body: unknown): DetailLookup {
+  #readDetails(body: unknown, twins: TwinIds['theirs']): DetailLookup {
     const { list, packed } = this.#findDetails(body) ?? {}
     if (list === undefined) return () => undefined
     const lookup = readDetails(packed, list.ids.length)
     if (list === this.#lists[0]) return lookup
-    const placed = this.#place(list, (position) => position)
+    const positions = positionsIn(list)
+    const placed = this.#lists[0].ids.map((id) =>
+      positions.get(twins.get(id)?.find((twin) => !positions.has(id) && positions.has(twin)) ?? id),
+    )
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
   }
 
-  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly declared: Declared } {
+  #readBody(key: string, { body: from, kind }: PeerEntry): { readonly body: ServerBody; readonly declared: Declared } {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
+    // An agent probes what any server publishes.
+    const mayBeOnTrial = kind === 'agent' || body.onTrial === true
     const isSame = known !== undefined && printResults(known.body) === printResults(body)
-    const read = { from, body, declared: isSame ? known.declared : this.#unpack(body) }
+    const read = { from, body, declared: isSame ? known.declared : { ...this.#unpack(body, kind), mayBeOnTrial } }
     this.#read.set(key, read)
     return read
   }
 
-  #unpack({ words, passive: marks }: ServerBody): Declared {
+  #unpack({ words, passive: marks }: ServerBody, kind: Peer['kind']): Declared {
     const passive = unpackMarks(marks, (hash) => this.#listOf(hash))
     const [list] = this.#lists
     const { hash: own, ids } = list
-    if (words[own] !== undefined)
-      return { list, states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length), passive }
+    const states =
+      words[own] === undefined ? undefined : (unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length))
+    if (states !== undefined && (kind === 'server' || this.#twins === NO_TWINS)) return { list, states, passive }
     const byId = new Map<string, number>()
     for (const [hash, packed] of Object.entries(words)) {
-      const other = this.#listOf(hash)
+      const other = hash === own ? undefined : this.#listOf(hash)
       const unpacked = other && unpackStates(packed, other.ids.length)
       for (const [i, state] of unpacked?.entries() ?? []) byId.set(other!.ids[i]!, state)
     }
+    if (states !== undefined) return { list, states, byId, passive }
     const lacksList = byId.size === 0 && Object.keys(words).some((hash) => this.#listOf(hash) === undefined)
     return { list, states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId, passive, lacksList }
-  }
-
-  /** Reorders values from another target list to the one of this server. */
-  #place<T>({ ids }: TargetList, at: (position: number) => T): readonly (T | undefined)[] {
-    const positions = new Map(ids.map((id, position) => [id, position]))
-    return this.#lists[0].ids.map((id) => {
-      const position = positions.get(id)
-      return position === undefined ? undefined : at(position)
-    })
   }
 
   #listOf(hash: string): TargetList | undefined {
@@ -256,25 +275,8 @@ export class Peers {
   }
 }
 
-/** While a new configuration is rolled out, a target may be in the common list of one process and not in that of another. */
-function openVotes(start: number, declared: Declared): Votes {
-  const keyed = new VotesReader()
-  const row = new StateRow((id, position) => {
-    const { list, states, byId } = votes.declared
-    const placed = list.ids[position] === id ? position : positionsIn(list).get(id)
-    const state = (placed === undefined ? byId?.get(id) : states[placed]) ?? TargetState.none
-    return state !== TargetState.none || votes.isBehind ? (state as TargetState) : keyed.state(id)
-  })
-  const votes: Votes = { start, keyed, row, declared, placedAt: Number.NEGATIVE_INFINITY, isBehind: false }
-  return votes
-}
-
-function marksOf({ declared, keyed }: Votes): ReadonlySet<string> {
-  return keyed.passive.size === 0 ? declared.passive : new Set([...declared.passive, ...keyed.passive])
-}
-
-function printResults({ words, passive }: ServerBody): string {
-  return JSON.stringify([words, passive])
+function printResults({ words, passive, onTrial }: ServerBody): string {
+  return JSON.stringify([words, passive, onTrial])
 }
 
 /** The check results of a peer in the form in which it sends them. */
@@ -283,6 +285,7 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 }
 
 const OLD_LISTS = 4
+const PUBLISHED = new LastResult<readonly TargetList[]>()
 
 /** A process votes while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {

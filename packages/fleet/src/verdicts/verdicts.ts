@@ -249,6 +249,7 @@ export class Verdicts {
       before === undefined ||
       before.contact.phase !== situation.contact.phase ||
       before.overrides !== situation.overrides ||
+      before.contact.awaitsOwnVotes !== situation.contact.awaitsOwnVotes ||
       before.contact.awaitsPeers !== situation.contact.awaitsPeers
     if (isOther) return endpoints
     const due = new Set<IndexedEndpoint>()
@@ -283,7 +284,8 @@ export class Verdicts {
         state !== TargetState.none &&
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
-      if (contact.awaitsPeers && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
+      if (contact.awaitsPeers && isChange && (contact.awaitsOwnVotes || isUpState(stateOn(endpoint, seenUp))))
+        return memory
       const staleAt = (): LivedTime => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
       const next = remember(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))
       if (isKeptOut(record) && isAlive(memory) && !isAlive(next)) return withoutFall(next, memory)

@@ -1,32 +1,33 @@
 import type { Check } from '../checks/check.ts'
 import { upForMs } from '../checks/check-time.ts'
-import { definitionText, type ProbeTarget } from './probe-target.ts'
+import type { ProbeTarget } from './probe-target.ts'
+import { findTwins } from './twins.ts'
 
 /**
  * Finds the new targets whose check has only become more patient: it sends the same probe, and takes no endpoint down that the
  * earlier check would have left up. Returns the id of the earlier target by the id of the new one.
- *
- * Ids cover the timing, and must go on doing so: all servers compute them, and match votes by them.
  */
 export function findPredecessors(
   before: readonly ProbeTarget[],
   after: readonly ProbeTarget[],
 ): ReadonlyMap<string, string> {
-  const found = new Map<string, string>()
-  const known = new Set(before.map(({ id }) => id))
-  const added = after.filter(({ id }) => !known.has(id))
-  const addresses = new Set(added.map(({ address }) => address))
-  const earlier = new Map(before.filter(({ address }) => addresses.has(address)).map((one) => [probeOf(one), one]))
-  for (const target of earlier.size === 0 ? [] : added) {
-    const same = earlier.get(probeOf(target))
-    if (same !== undefined && isAsPatient(target.check, same.check)) found.set(target.id, same.id)
-  }
-  return found
+  const twins = findTwins(before, after)
+  return new Map(
+    after.flatMap(({ id, check }) => {
+      const twin = twins.get(id)
+      return twin !== undefined && isAsPatient(check, twin.check) ? [[id, twin.id] as const] : []
+    }),
+  )
 }
 
-function isAsPatient(check: Check, earlier: Check): boolean {
+/** Whether a check is the `earlier` one of its twin, made more patient. */
+export function isAsPatient(check: Check, earlier: Check): boolean {
   const { timeoutMs, intervalMs, fastIntervalMs = intervalMs, fall, tolerant = 1, downAfterMs } = check
   return (
+    check.name === earlier.name &&
+    String(check.vantages) === String(earlier.vantages) &&
+    check.jitter === earlier.jitter &&
+    check.initialDelayMs === earlier.initialDelayMs &&
     timeoutMs >= earlier.timeoutMs &&
     intervalMs >= earlier.intervalMs &&
     fastIntervalMs >= (earlier.fastIntervalMs ?? earlier.intervalMs) &&
@@ -36,13 +37,3 @@ function isAsPatient(check: Check, earlier: Check): boolean {
     (downAfterMs === undefined ? earlier.downAfterMs === undefined : downAfterMs >= upForMs(earlier))
   )
 }
-
-/** A text that is equal for targets that differ only in their timing. */
-function probeOf({ address, connectTo, check }: ProbeTarget): string {
-  if (!PROBES.has(check)) PROBES.set(check, definitionText({ ...check, ...NO_TIMING }, {}))
-  return `${address} ${connectTo} ${check.name} ${PROBES.get(check)}`
-}
-
-const NO_TIMING = { timeoutMs: 0, intervalMs: 0, fastIntervalMs: 0, rise: 0, fall: 0, tolerant: 0, downAfterMs: 0 }
-/** Thousands of endpoints share a check. */
-const PROBES = new WeakMap<Check, string>()

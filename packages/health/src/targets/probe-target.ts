@@ -41,8 +41,7 @@ export function makeProbeTarget(
   connectTo?: string,
 ): ProbeTarget {
   const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
-  if (!TEXTS.has(check)) TEXTS.set(check, definitionText(check, {}))
-  const text = 'connectTo' in via ? definitionText(check, via) : TEXTS.get(check)!
+  const text = 'connectTo' in via ? printDefinition(check, via) : definitionText(check)
   const id = createHash('sha256')
     .update(`["${family}",${JSON.stringify(address)},${text}]`)
     .digest('hex')
@@ -54,7 +53,12 @@ export function makeProbeTarget(
 const TEXTS = new WeakMap<Check, string>()
 
 /** What the id of a target covers of its check. */
-export function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
+export function definitionText(check: Check): string {
+  if (!TEXTS.has(check)) TEXTS.set(check, printDefinition(check, {}))
+  return TEXTS.get(check)!
+}
+
+function printDefinition(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
   const {
     name,
     maxConcurrent: _concurrent,

@@ -7,7 +7,7 @@ import type { Rollout } from './ledger.ts'
 import { PoolTrial } from './pool-trial.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 import { suspectOutage } from './suspect-outage.ts'
-import { findReason, ownDetails, statesOf, withOwnResults } from './trial-states.ts'
+import { awaitsAgents, findReason, ownDetails, statesOf, withOwnResults } from './trial-states.ts'
 
 /**
  * Compares health under a new revision with health before it. Make it just before the revision is served.
@@ -105,9 +105,11 @@ export class RevisionTrial {
     const { endpoints, configuration } = fleet.endpointIndex
     let isWaiting = false
     for (const endpoint of endpoints) {
-      const [state, before] = [stateOn(endpoint, states), this.#before.get(endpoint.id)]
+      const before = this.#before.get(endpoint.id)
       const isSame =
         before !== undefined && (this.#failsOnlyAsBefore(endpoint, before) || this.#isOverruled(endpoint.id))
+      // The votes of other servers may be for the timing before, so this server's own probes must show that a rollback works.
+      const state = stateOn(endpoint, this.#isRollback && !isSame && before?.wasSeenHere ? ownStates : states)
       results.push(this.#resultOf(endpoint, state, isSame))
       // A passive endpoint is not broken. If no active one is left, the trial of the clients finds that.
       if (isPassiveOn(endpoint, states, fleet.votes.passive)) passive.add(endpoint.index)
@@ -118,7 +120,7 @@ export class RevisionTrial {
         fallen.push(endpoint)
       if (isSame || !before?.wasHealthy || this.#isRollback) continue
       const found = aliveStateOn(endpoint, before.wasSeenHere ? ownStates : states, fleet.votes.passive)
-      if (found === TargetState.none) isWaiting = true
+      if (found === TargetState.none || (!before.wasSeenHere && awaitsAgents(fleet, endpoint))) isWaiting = true
       else if (isUpState(found)) passing.push(endpoint)
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoints: [endpoint] })
     }

@@ -1,4 +1,4 @@
-import { type Fleet, tallyNamed } from '@windrose/fleet'
+import { type Fleet, type IndexedEndpoint, tallyNamed } from '@windrose/fleet'
 import { type DetailLookup, isUpState, mayVote, TargetState } from '@windrose/health'
 
 /** Whether this server's own probes of a target count. Otherwise it goes by the results of the others. */
@@ -65,6 +65,21 @@ export function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
     const isUp = details(i)?.isUp
     return isUp === undefined ? TargetState.none : isUp ? state : TargetState.down
   })
+}
+
+/** Whether the "up" of an agent may still be for the timing before. Its details are always for the present one. */
+export function awaitsAgents(fleet: Fleet, { counting }: IndexedEndpoint): boolean {
+  const { targets } = fleet.endpointIndex
+  const agents = new Set<string | undefined>(fleet.peers.flatMap(({ kind, key }) => (kind === 'agent' ? key : [])))
+  return fleet
+    .voters()
+    .some(
+      ({ key, states }) =>
+        agents.has(key) &&
+        counting.some(
+          (i) => targets[i]!.check.type !== 'push' && isUpState(states[i]!) && !fleet.details(key)(i)?.isUp,
+        ),
+    )
 }
 
 /** Why some targets fail: here, or else at another place that votes on them. */

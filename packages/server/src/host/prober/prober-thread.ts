@@ -9,7 +9,15 @@ import {
   type Turn,
 } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import type { CountedProbes, EarlyScores, ProbeTarget, SampleCounts, TargetDetail, TargetIds } from '@windrose/health'
+import {
+  type CountedProbes,
+  type EarlyScores,
+  findTwins,
+  type ProbeTarget,
+  type SampleCounts,
+  type TargetDetail,
+  type TargetIds,
+} from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
@@ -58,9 +66,10 @@ class ProberThread implements Prober {
 
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void {
     const probed = targets.filter(({ check }) => check.type !== 'push')
+    const twins = findTwins([...this.#targets.values()], probed)
     this.#targets = new Map(probed.map((target) => [target.id, target]))
     this.#control = control
-    this.#observations.retain(this.#targets)
+    this.#observations.retain(this.#targets, twins)
     if (this.#watchdog === undefined) this.#beginIfNeeded()
     else this.#postTargets()
   }

@@ -1,0 +1,33 @@
+import { COUNTED_MAX, EARLY_MAX, SAMPLED_MAX } from '@windrose/health'
+import type { ServerBody } from '../entries/server-body.ts'
+
+/** What a beat says about single targets, by their ids. */
+export type Findings = Pick<ServerBody, 'counted' | 'early' | 'sampled'>
+
+/** The further ids for which something counts that was found under one id. */
+export type TwinsOf = (id: string) => readonly string[]
+
+/** The ids, and after them those of their twins. */
+export function withTwins(ids: Iterable<string>, twinsOf: TwinsOf): readonly string[] {
+  const own = [...ids]
+  return [...new Set([...own, ...own.flatMap(twinsOf)])]
+}
+
+/** Repeats each finding for the twins of its target, as far as a beat has room. */
+export function repeatFindings({ counted, early, sampled }: Findings, twinsOf: TwinsOf): Findings {
+  const repeat = <T>(byId: Readonly<Record<string, T>>, max: number): Readonly<Record<string, T>> => {
+    const entries = Object.entries(byId)
+    const added = entries.flatMap(([id, value]) =>
+      twinsOf(id).flatMap((twin) => (Object.hasOwn(byId, twin) ? [] : [[twin, value] as const])),
+    )
+    return Object.fromEntries([...entries, ...added].slice(0, max))
+  }
+  return {
+    counted: counted && {
+      failed: withTwins(counted.failed, twinsOf).slice(0, COUNTED_MAX.failed),
+      passed: withTwins(counted.passed, twinsOf).slice(0, COUNTED_MAX.passed),
+    },
+    early: early && repeat(early, EARLY_MAX),
+    sampled: sampled && repeat(sampled, SAMPLED_MAX),
+  }
+}

@@ -1,0 +1,27 @@
+import type { ProberMemory } from '@windrose/agent'
+import { positionsIn, TargetState } from '@windrose/health'
+import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { Verdicts } from '../verdicts/verdicts.ts'
+
+/**
+ * The memory of a prober names its "down" targets by ids, and these change with the timing. Verdicts are saved by endpoint. So if such a
+ * target has vanished across a start, the targets that only dead endpoints have begin as "down".
+ *
+ * Otherwise this server would abstain until its probes have failed again, and a single success would bring the endpoint back.
+ */
+export function recallDown(
+  memory: ProberMemory | undefined,
+  { list, targets, endpointsOf }: EndpointIndex,
+  verdicts: Pick<Verdicts, 'memoryOf'>,
+): ProberMemory | undefined {
+  if (memory?.down === undefined || memory.down.every((id) => positionsIn(list).has(id))) return memory
+  const seenUp = new Set(memory.seenUp)
+  const isDead = ({ id }: IndexedEndpoint): boolean => {
+    const { verdict, passive } = verdicts.memoryOf(id)
+    return verdict === TargetState.down && passive !== 'now'
+  }
+  const dead = targets.filter(
+    ({ address }, i) => seenUp.has(address) && endpointsOf[i]!.length > 0 && endpointsOf[i]!.every(isDead),
+  )
+  return { ...memory, down: [...memory.down, ...dead.map(({ id }) => id)] }
+}
