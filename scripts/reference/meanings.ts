@@ -5,7 +5,7 @@ export const MEANINGS: Readonly<Partial<Record<Kind, string>>> = {
   answers_failing: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
   requests_failing: 'The error rate of a service stays high for some clients.',
   pool_unreliable:
-    'With when_unreliable set to avoid, a pool fails a steady share of its probes, but its clients cannot move. Or pools keep overloading each other.',
+    'A pool fails a steady share of its probes, but its clients stay. Or pools keep overloading each other.',
   lapsed_endpoints_answered: 'Some clients have only endpoints whose lease has expired.',
   dropped_endpoints_answered:
     'A source has dropped the last healthy endpoints of some clients, and half of the grace period is over.',
@@ -20,6 +20,8 @@ export const MEANINGS: Readonly<Partial<Record<Kind, string>>> = {
   failing_addresses: 'Some answers have addresses that fail their probes.',
   credential_expires: 'A certificate or token of windrose is overdue for renewal.',
   path_broken: 'One vantage no longer reaches an address that is up.',
+  path_unreliable:
+    'Probes of an endpoint keep failing from half of the vantages, such as one of two, and from no other.',
   unreached_addresses: 'Most vantages have never reached an address that is in the answers.',
   receivers_differ: 'Another server has a receiver that this one lacks, or the reverse.',
   tokens_differ: 'A token works on only some of the servers.',

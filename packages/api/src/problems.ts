@@ -229,6 +229,8 @@ const NOTES = {
   failing_addresses: UNSENT,
   credential_expires: TICKET,
   path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
+  /** It has taken a number of failed probes to find. */
+  path_unreliable: { ...TICKET, rule: 'none', delayMs: 15_000 },
   unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
   tokens_differ: { ...TICKET, rule: 'none' },

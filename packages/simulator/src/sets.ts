@@ -4,6 +4,7 @@ import { companyHour } from './subjects/alarm/company.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
+import { pathHistory } from './subjects/gray/paths.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
 import { WRITTEN } from './subjects/health/written.ts'
 import { EVENTS } from './subjects/night/bad-night.ts'
@@ -22,6 +23,7 @@ export const SETS: Readonly<Record<string, (seed: number) => History>> = {
   company: companyHour,
   standby: (seed) => standbyHistory(seed),
   gray: grayHistory,
+  paths: (seed) => pathHistory(seed),
   bursts: burstHistory,
   overloads: (seed) => overloadHistory(seed),
   regret: regretHistory,

@@ -6,6 +6,7 @@ import { blinkHistory, DATABASE_BLINK, SELDOM } from './subjects/blinks/historie
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
 import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
+import { pathHistory } from './subjects/gray/paths.ts'
 import { SURGES } from './subjects/gray/surges.ts'
 import { healthHistory, lasting } from './subjects/health/histories.ts'
 import { addWeb } from './subjects/health/services.ts'
@@ -156,6 +157,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     ...addGray(initFleet(1, 130_000, ['ams', 'ord']), { plot: 'bad pool', isSpared: true }),
     endMs: 150_000,
   }),
+  'lossy-path': () => pathHistory(1, 'the servers also lose each other'),
+  'errors-from-both-vantages': () => pathHistory(1, 'both see errors'),
   'no-reason-to-leave': () => {
     const history = initFleet(1, 65_000)
     for (const plot of ['bad link', 'no refuge'] as const) addGray(history, { plot, sizes: [1, 1] })

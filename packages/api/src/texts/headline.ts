@@ -167,6 +167,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
 
 function failingHeading({ kind, service }: NonNullable<StatusBody['notes']>[number]): string {
   if (kind === 'path_broken') return `Some locations cannot reach an address of ${service}.`
+  if (kind === 'path_unreliable') return 'The path between two locations is unreliable.'
   return kind === 'unreliable' ? 'Some endpoints are unreliable.' : 'Some answers have a failing address.'
 }
 

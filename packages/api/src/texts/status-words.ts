@@ -79,7 +79,9 @@ type Notes = StatusBody['notes']
 
 /** The notes on failing or unreliable addresses in the answers. While there is any, nothing says "all healthy" (A8). */
 export function failingNotes({ notes }: Pick<StatusBody, 'notes'>): Notes {
-  return notes.filter(({ kind }) => kind === 'failing_addresses' || kind === 'unreliable' || kind === 'path_broken')
+  return notes.filter(({ kind }) =>
+    ['failing_addresses', 'unreliable', 'path_broken', 'path_unreliable'].includes(kind),
+  )
 }
 
 /** The notes that people see. An error about the same service says more. */

@@ -6,10 +6,10 @@ import { CONFIG } from './server.ts'
 const CHECK = 'timeout: 2s, fast_interval: 1s, when_unreliable: avoid'
 
 /**
- * A server and two agents with real probers, whose only service `web` has these keys. `share` gives the share of the probes of an
+ * A server and some agents with real probers, whose only service `web` has these keys. `share` gives the share of the probes of an
  * address that fail. They fail evenly, and never twice in a row below a half.
  */
-export async function openSickFleet(web, edit = (config) => config) {
+export async function openSickFleet(web, edit = (config) => config, agents = ['iad', 'sin']) {
   const fleet = new ProbingFleet()
   const notices = []
   const base = CONFIG.replace('timeout: 2s', CHECK)
@@ -18,7 +18,7 @@ export async function openSickFleet(web, edit = (config) => config) {
   const service = `  web: { checks: [tcp], ${web} }\n`
   const config = `${base.replace(/(?<=services:\n).*(?=geo:)/s, service)}notify: [{ url: "http://127.0.0.1:1" }]\n`
   const server = await fleet.start('ns1', edit(config), { sendNotice: async (_, notice) => void notices.push(notice) })
-  for (const name of ['iad', 'sin']) fleet.startAgent(name)
+  for (const name of agents) fleet.startAgent(name)
   const api = await openApi(server)
   const debts = new Map()
   const world = {

@@ -8,10 +8,11 @@ import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { BrokenPaths } from './broken-paths.ts'
 import { findDeadEndpoints } from './dead-endpoints.ts'
 import type { EndpointFault } from './endpoint-fault.ts'
+import { UnreliablePaths } from './unreliable-paths.ts'
 
 /**
- * Notes the faults that move no client, and so page nobody: a dead machine in a pool that still serves, and an address that only some
- * vantages have lost. If they last, the feature `notices` sends them as tickets.
+ * Notes the faults that move no client, and so page nobody: a dead machine in a pool that still serves, an address that only some
+ * vantages have lost, and a path that loses packets. If they last, the feature `notices` sends them as tickets.
  */
 export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
   const { fleet, host, lifecycle } = server
@@ -19,11 +20,19 @@ export function startLastingFaults(server: Server, incidents: IncidentTracker): 
   const paths = new BrokenPaths(file.loaded)
   const reportDead = addNotes(server, incidents, 'endpoint_stays_down')
   const reportPaths = addNotes(server, incidents, 'path_broken')
+  const unreliablePaths = new UnreliablePaths()
+  let lossy: readonly FoundNote[] = []
+  server.notes.add(
+    'path_unreliable',
+    () => lossy.filter(({ isSymptom }) => !isSymptom),
+    () => lossy,
+  )
 
   async function scan(): Promise<void> {
     // A server that is cut off cannot see a repair either.
     if (lacksContact(fleet.contact)) return
     reportDead(findDeadEndpoints(fleet))
+    lossy = unreliablePaths.find(fleet, findPaged(server, incidents))
     reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
     file.save(paths.saved)
   }

@@ -57,6 +57,7 @@ const OWNERS = [
   [TEAM, '', 'shop', 'receivers_differ team_unprotected site_removed'],
   [SITE, 'pager platform', 'shop', 'endpoints_unconfirmed'],
   [SITE, 'platform', 'shop', 'site_full'],
+  [SITE, 'platform', '', 'path_unreliable'],
   [ZONE, 'pager platform', 'mail shop', 'zone_unresolvable name_servers_unreachable'],
   [ZONE, 'platform', 'mail shop', 'zone_not_refreshed'],
   [ZONE, 'platform', '', 'key_ends primary_failing delegation'],

@@ -16,6 +16,7 @@ export interface Notice extends Omit<ReceivedNotice, 'body'> {
     | 'answers_failing'
     | 'requests_failing'
     | 'pool_unreliable'
+    | 'path_unreliable'
     | 'dropped_endpoints_answered'
     | 'lapsed_endpoints_answered'
   readonly subject: string

@@ -1,0 +1,132 @@
+import type { Fleet, FoundNote } from '@windrose/fleet'
+import { isUpState, positionsIn, TargetState } from '@windrose/health'
+import { cellResult, isKeptOutCell, Verdict } from '@windrose/steering'
+import { groupBy } from '@windrose/system'
+import { printFirst } from '@windrose/text'
+import { type EndpointFault, faultAt } from './endpoint-fault.ts'
+
+type Voter = ReturnType<Fleet['voters']>[number]
+
+/** A target that one vantage finds unreliable. */
+interface Path {
+  readonly vantage: string
+  readonly target: string
+  /** Its count of failed samples since which the other half of the vantages have seen none. */
+  readonly failuresBefore: number | undefined
+  readonly isProven: boolean
+}
+
+/**
+ * Finds the targets that half of the vantages find unreliable, while the other half see no probe fail (C8). Two servers are in this state
+ * when the uplink of one loses packets. Each then blames the site of the other, so no client moves, and only a person can find out more.
+ *
+ * The scores of a fault that all have seen decay at different times, which looks the same for a while. So the failures must go on.
+ */
+export class UnreliablePaths {
+  #paths: ReadonlyMap<string, Path> = new Map()
+
+  /** One note for each pair of places. `isPaged` says whether people know of an endpoint's trouble already. */
+  find(fleet: Fleet, isPaged: (fault: EndpointFault) => boolean): readonly FoundNote[] {
+    this.#follow(fleet)
+    const faults = [...this.#paths.values()].flatMap((path) => (path.isProven ? listFaults(path, fleet, isPaged) : []))
+    return [...groupBy(faults, ({ vantage, site }) => [vantage, site].sort().join(' and '))].map(([subject, all]) => {
+      const untold = all.filter(({ isDormant }) => !isDormant)
+      const named = (untold.length > 0 ? untold : all).sort((a, b) => (a.name < b.name ? -1 : 1))
+      const names = printFirst([...new Set(named.map(({ name }) => name))], NAMED)
+      return {
+        subject,
+        about: { site: named[0]!.site },
+        message: `the path between ${subject} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
+        isSymptom: untold.length === 0,
+      }
+    })
+  }
+
+  #follow(fleet: Fleet): void {
+    const voters = fleet.voters()
+    const { known, voting } = fleet.contact.vantages
+    const hearsAll = voting === known
+    // A path that loses packets also loses the votes of the other side for a while.
+    const isUnheard = ({ vantage }: Path): boolean => !hearsAll && !voters.some((one) => one.vantage === vantage)
+    const next = new Map([...this.#paths].filter(([, path]) => isUnheard(path)))
+    const ties = new Ties(fleet, voters)
+    for (const voter of voters) {
+      const { vantage, key = '', sampled } = voter
+      for (const target of ties.verdictsOf(voter)) {
+        const name = `${target} ${key}`
+        const [before, failures] = [this.#paths.get(name), sampled?.[target]?.[1]]
+        if (before?.isProven || (before !== undefined && !hearsAll)) next.set(name, before)
+        else if (hearsAll && ties.isTied(target)) {
+          const failuresBefore = failures && Math.min(failures, before?.failuresBefore ?? failures)
+          const goesOn = (failures ?? 0) - (failuresBefore ?? 0) >= FURTHER_FAILURES
+          next.set(name, { vantage, target, failuresBefore, isProven: goesOn && ties.isConfirmedBy(voter, target) })
+        }
+      }
+    }
+    this.#paths = next
+  }
+}
+
+/** Reads the scores of the voters at one moment. */
+class Ties {
+  readonly #fleet: Fleet
+  readonly #vantages: readonly (readonly Voter[])[]
+  readonly #confirmed: ReadonlyMap<Voter, ReadonlySet<string>>
+
+  constructor(fleet: Fleet, voters: readonly Voter[]) {
+    this.#fleet = fleet
+    this.#vantages = [...groupBy(voters, ({ vantage }) => vantage).values()]
+    this.#confirmed = new Map(voters.map((one) => [one, new Set(one.unreliable())]))
+  }
+
+  /** The ids of the targets that a voter finds unreliable, by regular probes or by quick samples. */
+  verdictsOf(voter: Voter): ReadonlySet<string> {
+    const { early = {} } = voter
+    return new Set([...this.#confirmed.get(voter)!, ...Object.keys(early).filter((id) => early[id]! > 0)])
+  }
+
+  isConfirmedBy(voter: Voter, target: string): boolean {
+    return this.#confirmed.get(voter)!.has(target)
+  }
+
+  isTied(target: string): boolean {
+    const position = positionsIn(this.#fleet.endpointIndex.list).get(target)
+    if (position === undefined) return false
+    const voting = this.#vantages
+      .map((voters) => voters.filter(({ states }) => states[position] !== TargetState.none))
+      .filter(({ length }) => length > 0)
+    const hasVerdict = (one: Voter): boolean => this.isConfirmedBy(one, target) || (one.early?.[target] ?? 0) > 0
+    // Details arrive later than the counts in the beat.
+    const isClean = ({ key, states, sampled }: Voter): boolean =>
+      isUpState(states[position]!) &&
+      !sampled?.[target]?.[1] &&
+      this.#fleet.details(key)(position)?.failedPercent === undefined
+    const isHalf = (holds: (voters: readonly Voter[]) => boolean): boolean =>
+      2 * voting.filter(holds).length === voting.length
+    return voting.length > 0 && isHalf((voters) => voters.some(hasVerdict)) && isHalf((voters) => voters.every(isClean))
+  }
+}
+
+/** An endpoint is dormant if something else tells of it, or an operator's work explains its failures. */
+function listFaults(
+  { vantage, target }: Path,
+  { endpointIndex, verdicts }: Fleet,
+  isPaged: (fault: EndpointFault) => boolean,
+): readonly (EndpointFault & Pick<Path, 'vantage'>)[] {
+  const { list, endpointsOf, table } = endpointIndex
+  return (endpointsOf[positionsIn(list).get(target) ?? -1] ?? []).flatMap((endpoint) => {
+    if (!endpoint.counting.some((position) => list.ids[position] === target)) return []
+    const [cell, { isOnTrial, scoreExcusedUntil }] = [
+      table.health.cells[endpoint.index]!,
+      verdicts.records.of(endpoint),
+    ]
+    const isExcused = isOnTrial || scoreExcusedUntil !== undefined || isKeptOutCell(cell)
+    const isKnown = cellResult(cell) !== Verdict.up || verdicts.unreliable.endpoints.has(endpoint.id)
+    const fault = faultAt(endpointIndex, endpoint.index, false, vantage)
+    return { ...fault, vantage, isDormant: isExcused || isKnown || isPaged(fault) }
+  })
+}
+
+const NAMED = 3
+/** So many samples must fail at one side, while the other sees none. A fault that all can see seldom does that by chance. */
+const FURTHER_FAILURES = 3
