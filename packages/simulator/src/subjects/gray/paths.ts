@@ -26,7 +26,7 @@ export function pathHistory(
 ): History {
   const { failure, pools, forMs } = SCENES[name]
   const history = initFleet(seed, forMs, ['ams', 'ord'])
-  Object.assign(history.settings.more, { notify: [{ url: 'http://pager.invalid/', problems: 'ticket' }] })
+  Object.assign(history.settings.more, { notify: [{ url: 'http://pager.invalid/' }] })
   const services = Array.from({ length: SERVICES }, () => addInitService(history, { policy: 'failover' }))
   history.steps.push(
     grayStep(
