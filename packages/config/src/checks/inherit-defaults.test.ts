@@ -41,7 +41,7 @@ test.each([
   ['type: push, ttl: 1m', 'type: push, ttl: 1m'],
   [
     'type: http, keep_connection: off, when_unreliable: note, vantages: reached',
-    'type: http, keep_connection: off, when_unreliable: note',
+    'type: http, keep_connection: off, when_unreliable: note, vantages: reached',
   ],
   [
     'type: http, keep_connection: 1m, vantages: [fra]',
@@ -51,6 +51,15 @@ test.each([
   const [inheriting, written] = [await compiled(ADVICE, short), await compiled(undefined, long)]
   expect(inheriting.checks).toStrictEqual(written.checks)
   expect(inheriting.probeTargets).toStrictEqual(written.probeTargets)
+})
+
+test('"vantages: reached" turns the lower rank off, and changes no id', async () => {
+  const [[plain], [reached]] = await Promise.all(
+    ['type: http', 'type: http, vantages: reached'].map(
+      async (check) => (await compiled(undefined, check)).probeTargets,
+    ),
+  )
+  expect(reached).toEqual({ ...plain, check: { ...plain.check, isAnyVantageEnough: true } })
 })
 
 test('private addresses inherit no vantages, but get those that their check names', async () => {

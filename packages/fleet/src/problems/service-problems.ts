@@ -133,12 +133,11 @@ function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbse
 /** Web servers that respond, and of which none has ever passed, probably do not know the name that the check asks for. */
 function findLikelyCause(service: Service, { endpoints, targets, table: { health } }: EndpointIndex): string {
   const rows = leafPools(service).flatMap((pool) => pool.endpoints.map(({ index }) => index))
-  if (rows.some((row) => endpoints[row]!.counting.length > 0 && cellResult(health.cells[row]!) !== Verdict.unknown))
-    return ''
-  const check = rows
-    .filter((row) => isRespondingCell(health.cells[row]!))
-    .flatMap((row) => endpoints[row]!.counting.map((i) => targets[i]!.check))
-    .find(lacksHost)
+  const responding = rows.filter((row) => isRespondingCell(health.cells[row]!))
+  const hasPassed = (row: number): boolean =>
+    endpoints[row]!.counting.length > 0 && cellResult(health.cells[row]!) !== Verdict.unknown
+  if (responding.length === 0 || rows.some(hasPassed)) return ''
+  const check = responding.flatMap((row) => endpoints[row]!.counting.map((i) => targets[i]!.check)).find(lacksHost)
   if (check === undefined) return ''
   return `; endpoints respond but have never passed, probably because check ${check.name} has no "host": set it to the name that users ask for`
 }

@@ -9,7 +9,7 @@ import {
   type ProbeTarget,
   TargetState,
 } from '@windrose/health'
-import { isDeadCell, isPassiveCell, Verdict } from '@windrose/steering'
+import { isDeadCell, isPassiveCell, isUnreachedCell, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
@@ -77,6 +77,14 @@ export async function tryChecks(
     const isDownNow = isDeadCell(cell)
     for (const id of targets)
       if (users.get(id)?.isDownNow !== false) users.set(id, { endpoint: endpoint.id, isDownNow })
+  }
+
+  // A probe from here cannot show that the other vantages reach an address, so only `vantages: reached` gives it its rank back.
+  const lenient = new Set(targetsOf(after).flatMap(({ id, check }) => (check.isAnyVantageEnough ? id : [])))
+  for (const { endpoint, targets } of after.endpoints) {
+    if (!isUnreachedCell(carried.health.cells[endpoint.index]!) || verdicts.get(endpoint.id) === Verdict.down) continue
+    if (targets.every((id) => lenient.has(id))) verdicts.set(endpoint.id, Verdict.up)
+    else verdicts.delete(endpoint.id)
   }
 
   const whyNot = (target: ProbeTarget): string => {

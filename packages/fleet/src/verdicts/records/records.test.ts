@@ -24,6 +24,7 @@ function everything(site) {
     verdicts: { '': { [id]: memory }, eu: { [id]: flapping(7000) } },
     newcomers: { [id]: 2 },
     absent: [id],
+    unreached: { [id]: ['iad', 'sin'] },
     keeping: [id],
     pools: { [pool]: { ipv4: memory, 'ipv4 eu': flapping(9000), ipv6: flapping(0, TargetState.down) } },
     unreliable: {

@@ -16,8 +16,8 @@ export interface SavedRecords {
   /** `warmBefore`, by id. */
   readonly newcomers: Record<string, number>
   readonly absent: string[]
-  /** `unreachedFrom`, by id. */
-  readonly unreached: Record<string, readonly string[]>
+  /** `unreachedFrom`, by id. Left out if there are none. */
+  unreached?: Record<string, readonly string[]>
   /** The ids of the endpoints whose pool has a pending `failover`. After a restart, its wait begins again. */
   readonly keeping: string[]
   /** `falls` by `service/site`, then by `family` or `family view`. */
@@ -43,7 +43,6 @@ export function* saveRecords(records: Records, now: LivedTime): Generator<void, 
     verdicts: {},
     newcomers: {},
     absent: [],
-    unreached: {},
     keeping: [],
     pools: {},
     unreliable,
@@ -77,7 +76,10 @@ function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTim
   saveVerdicts(id, record, saved, now)
   if (warmBefore !== undefined) saved.newcomers[id] = warmBefore
   if (pool[family].failover !== undefined) saved.keeping.push(id)
-  if (record.unreachedFrom !== undefined) saved.unreached[id] = record.unreachedFrom
+  if (record.unreachedFrom !== undefined) {
+    saved.unreached ??= {}
+    saved.unreached[id] = record.unreachedFrom
+  }
   if (absence === 'sure') saved.absent.push(id)
   if (scoreExcusedUntil !== undefined) excused[id] = Math.round(elapsedMs(now, scoreExcusedUntil))
 }
