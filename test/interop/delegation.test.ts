@@ -6,8 +6,9 @@ import { type Name, readName } from '@windrose/dns'
 import { realDnsClient } from '@windrose/dns-client'
 import { realClock, realMachine } from '@windrose/system'
 import { checkServed } from '../../packages/cli/src/check/check-live.ts'
-import { checkDelegation } from '../../packages/server/src/features/delegation/check-delegation.ts'
+import { checkDelegation, resolversOf } from '../../packages/server/src/features/delegation/check-delegation.ts'
 import { startDelegation } from '../../packages/server/src/features/delegation/delegation.ts'
+import { isFoundAtParent } from '../../packages/server/src/features/delegation/find-zone.ts'
 import { compileEverything } from '../../packages/snapshot/src/compile/compile-everything.ts'
 import type { Compiled } from '../../packages/snapshot/src/compile/compiled.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
@@ -106,6 +107,9 @@ remote-control:
 stub-zone:
   name: "."
   stub-addr: ${ROOT}@${port}
+stub-zone:
+  name: "nowhere.example"
+  stub-addr: ${NS1}@${port}
 stub-zone:
   name: "example"
   stub-addr: ${ROOT}@${port}
@@ -279,4 +283,12 @@ test('a server with server.check_delegation lists wrong delegations as problems'
   expect(problems.filter(({ level }) => level === 'error')).toHaveLength(7)
   expect(found.get('zone_unresolvable')).toMatchObject([{ subject: 'wrongds.example.' }])
   expect(problems.find(({ message }) => message.includes('no DS record of the parent'))).toBeDefined()
+})
+
+test('unbound finds a delegated zone at its parent, but not one that it resolves only through a stub zone', async () => {
+  expect((await dig(RESOLVER, port, 'nowhere.example', 'NS', '+recurse')).answer).toHaveLength(2)
+  const found = ['example.', 'nowhere.example.', 'absent.example.'].map((apex) =>
+    isFoundAtParent(readName(apex) as Name, resolversOf(surroundings)),
+  )
+  expect(await Promise.all(found)).toEqual([true, false, false])
 })
