@@ -3,6 +3,7 @@ import type { BuildCache } from '@windrose/zone'
 import type { ZoneKey } from './dnssec/zone-key.ts'
 import type { FileReader } from './files/file-reader.ts'
 import type { Hint } from './problems/hint.ts'
+import { asMistake } from './problems/mistakes.ts'
 import type { Settings } from './schema/settings.ts'
 import type { Team } from './teams/team.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
@@ -66,6 +67,11 @@ export function reportUnchecked(compilation: Compilation, path: DocumentPath, wh
 /** Reports an error at the value of a path. */
 export function reportError(compilation: Compilation, path: DocumentPath, message: string, hint?: Hint): void {
   report(compilation, { severity: 'error', path, message, hint })
+}
+
+/** Reports a mistake: an error, except in a configuration that a server has stored. */
+export function reportMistake(compilation: Compilation, finding: Omit<DocumentFinding, 'severity'>): void {
+  compilation.problems.push(asMistake(problemAt(compilation.document, { ...finding, severity: 'warning' })))
 }
 
 /** Reports an error or warning at the key that a path ends with. */

@@ -32,7 +32,7 @@ import { findWaysToServices } from './services/steered-services.ts'
 import { compileTemplates } from './templates/compile-templates.ts'
 import { warnOfOverruledAreas, warnOfUnknownAreas } from './warnings/areas.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
-import { warnOfGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
+import { refuseGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
 import { warnOfMissingFamilies, warnOfNestedKeys, warnOfSmallPools } from './warnings/services.ts'
 import { warnOfMisplacedSites } from './warnings/sites.ts'
 import { warnOfUnused } from './warnings/unused.ts'
@@ -84,7 +84,7 @@ export function compileConfiguration(
   warnOfLowRates(compilation, checks, probeTargets)
   warnOfUnused(compilation)
   warnOfMisplacedSites(compilation)
-  warnOfGroupedDigits(compilation)
+  refuseGroupedDigits(compilation)
   warnOfNestedKeys(compilation, services)
   warnOfSmallPools(compilation, services)
   warnOfOrderingWeights(compilation, services)

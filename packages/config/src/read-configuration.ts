@@ -20,6 +20,7 @@ import {
 import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
+import { refuseMistakes } from './problems/mistakes.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
@@ -64,6 +65,8 @@ interface ReadOptions extends ConfigurationOptions {
   /** The files of teams, for a configuration that is not a revision. */
   readonly teams?: TeamsFiles | undefined
   readonly sandbox?: Sandbox | undefined
+  /** Mistakes in the files are only warnings, as in a stored revision. */
+  readonly toleratesMistakes?: boolean | undefined
   /** No server is started with the file. If it has fleet settings alone, what only servers have may be missing. */
   readonly allowsFleetFile?: boolean | undefined
   readonly knownFiles?: KnownFiles | undefined
@@ -111,10 +114,11 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     knownKeys: options.zoneKeys,
   }
   const compiled = compilation && compileAll(compilation, teams, options)
+  const isNew = revision ? options.isSent : !options.toleratesMistakes
   const shown = [
     ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
-    ...showProblems(problems, reader, file),
+    ...showProblems(isNew ? refuseMistakes(problems, options.team) : problems, reader, file),
   ]
   const isOnDisk = (path: string): boolean => !reader.isMounted(path)
   const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])

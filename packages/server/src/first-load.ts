@@ -16,7 +16,8 @@ type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
 /** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
 export async function compileFirst(options: LoadOptions): Promise<Compiled> {
   const { host, configFile, listen, log } = options
-  const compiled = await host.compiler.everything({ file: configFile, listen, mapBuild })
+  const own = await host.compiler.everything({ file: configFile, listen, mapBuild })
+  const compiled = 'refusal' in own ? ((await compileReplacedFile(options)) ?? own) : own
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
       ? new ConfigurationRefused(compiled.problems, compiled.refusal)
@@ -24,6 +25,13 @@ export async function compileFirst(options: LoadOptions): Promise<Compiled> {
   }
   log.level = compiled.configuration.log.level
   return compiled
+}
+
+/** The own file in spite of its mistakes, if a saved revision will be served in its place. */
+async function compileReplacedFile({ host, configFile: file, listen }: LoadOptions): Promise<Compiled | undefined> {
+  const own = await host.compiler.everything({ file, listen, mapBuild, toleratesMistakes: true })
+  if ('refusal' in own || !own.configuration.takesRevisions) return undefined
+  return readSavedRevision(host.disk, own.configuration.stateDir) === undefined ? undefined : own
 }
 
 /** Adds what the state directory has: a saved revision, and the endpoints of sources. */

@@ -23,6 +23,8 @@ export interface Inputs {
   readonly revision?: RevisionFiles | undefined
   /** The revision comes from a request, not from a store or the disk. */
   readonly isSent?: boolean
+  /** A revision is served in place of these files, so their mistakes refuse nothing. */
+  readonly toleratesMistakes?: boolean
   /** Only the files of this team have changed, so only its services are held to guarantees. */
   readonly team?: string | undefined
   /** With `team`: it asks for its earlier files, which are held only to the platform's guarantees. */
@@ -146,7 +148,7 @@ export class FileSource extends Value<Compiled> {
   }
 
   #request(
-    { file, contents, revision, isSent, team, isRollback, skipsGuarantees, keepsKeys }: Inputs,
+    { file, contents, revision, isSent, toleratesMistakes, team, isRollback, skipsGuarantees, keepsKeys }: Inputs,
     hosts: readonly string[],
   ): ConfigurationFiles {
     const { kept, geography } = this.current
@@ -156,6 +158,7 @@ export class FileSource extends Value<Compiled> {
       contents,
       revision,
       isSent,
+      toleratesMistakes,
       team,
       hosts,
       holdsGuarantees: skipsGuarantees !== true,

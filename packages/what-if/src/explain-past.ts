@@ -86,7 +86,7 @@ async function compileThen(
     const [file = ''] = files.keys()
     const compiled: Compiled | CompileRefusal = await compileEverything(
       realMachine,
-      { file, contents: files, added },
+      { file, contents: files, added, toleratesMistakes: true },
       geographies,
     )
     if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases, added), problems }

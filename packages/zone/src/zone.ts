@@ -19,15 +19,8 @@ export interface CompiledZone {
   /** The number of records, without the NSEC chain. */
   readonly records: number
   readonly soaPosition: Position
-  readonly hinted: readonly HintedRecord[]
-}
-
-/** An SVCB or HTTPS record with address hints. Whether they are kept depends on other zones: see `dropHints`. */
-export interface HintedRecord {
-  readonly owner: Name
-  readonly rtype: number
-  readonly target: Name
-  readonly position: Position
+  /** The targets of SVCB and HTTPS records with address hints. Whether the hints are kept depends on other zones: see `dropHints`. */
+  readonly hinted: readonly Name[]
 }
 
 /** A name for which a service answers some types. If its first label is `*`, it is a wildcard (RFC 4592). */

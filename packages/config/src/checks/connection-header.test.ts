@@ -6,9 +6,12 @@ test.each([
   ['type: http, keep_connection: 1m, headers: { Connection: Close }', ['has no effect']],
   ['type: http, keep_connection: 1m, headers: { Connection: Upgrade, X-Door: close }', []],
   ['type: http, headers: { Connection: close }', []],
-])('the check { %s } gets the warnings %j', async (keys, texts) => {
+])('the check { %s } gets the messages %j', async (keys, texts) => {
   const { problems } = await readWritten(`checks: { a: { ${keys} } }\n`)
   expect(problems.filter(({ message }) => message.includes('header'))).toMatchObject(
-    texts.map((text) => ({ severity: 'warning', message: expect.stringContaining(text) })),
+    texts.map((text) => ({
+      severity: text.includes('forbids') ? 'error' : 'warning',
+      message: expect.stringContaining(text),
+    })),
   )
 })

@@ -1,15 +1,21 @@
-import { type Compilation, reportAtKey } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportMistake } from '../compilation.ts'
 import type { CheckSettings } from '../schema/check.ts'
 
-/** Warns of a `Connection` header that conflicts with the rest of its check. A stored revision may have one, so it is no error. */
+/** Reports a `Connection` header that conflicts with the rest of its check. */
 export function warnOfConnectionHeader(compilation: Compilation, name: string, check: CheckSettings): void {
   for (const [header, value] of Object.entries(check.headers ?? {})) {
     if (header.toLowerCase() !== 'connection') continue
+    const path = ['checks', name, 'headers', header]
     const warn = (message: string, hint: string): void =>
-      reportAtKey(compilation, { severity: 'warning', path: ['checks', name, 'headers', header], message, hint })
+      reportAtKey(compilation, { severity: 'warning', path, message, hint })
     // RFC 9113 section 8.2.2.
     if (check.type === 'grpc' || check.version === '2')
-      warn('HTTP/2 forbids this header, so no probe can be sent', 'remove the header, or check over HTTP/1.1')
+      reportMistake(compilation, {
+        path,
+        at: { path, part: 'key' },
+        message: 'HTTP/2 forbids this header, so no probe can be sent',
+        hint: 'remove the header, or check over HTTP/1.1',
+      })
     else if (check.keep_connection !== undefined && CLOSE.test(value))
       warn('this header closes each connection, so "keep_connection" has no effect', 'remove one of the two')
   }

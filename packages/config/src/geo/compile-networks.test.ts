@@ -284,9 +284,9 @@ test('a list of more than 16 MiB is valid, and its last entry gets a warning at 
   })
 })
 
-test('warns of an expired entry, and refuses a time without a zone', async () => {
+test('accepts an expired entry, and refuses a time without a zone', async () => {
   const written = (until: string) =>
     `geo: { networks: [{ prefix: 10.0.0.0/8, sites: [fra], until: ${until} }] }\nsites: { fra: { country: DE } }\n`
-  expect(await listProblems(written('2020-01-01'))).toContain('expired: the entry no longer applies')
+  expect(await listProblems(written('2020-01-01'))).not.toContain('until:')
   expect(await listProblems(written('"2099-01-01T10:00"'))).toContain('add the time zone')
 })

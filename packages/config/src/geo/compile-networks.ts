@@ -154,9 +154,6 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
     const hint = suggest(entry.vantage, () => names, 'give it an entry in "health.vantages"')
     note('error', ['vantage'], `there is no vantage "${entry.vantage}"`, hint)
   }
-  if (entry.until !== undefined && entry.until <= Date.now()) {
-    note('warning', ['until'], 'expired: the entry no longer applies', 'remove the entry')
-  }
   const read = readPrefix(entry.prefix)
   if (read === undefined) {
     note('error', ['prefix'], `"${entry.prefix}" is not a prefix`, 'for example 10.20.0.0/16 or "2001:db8::/32"')

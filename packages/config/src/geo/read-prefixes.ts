@@ -1,5 +1,5 @@
 import { buildPrefixList, type Prefix, type PrefixList, printPrefix, readPrefix } from '@windrose/ip'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, reportError, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
 /** Reads a list of prefixes at `path`. Invalid ones are reported and left out. */
@@ -20,7 +20,7 @@ export function readPrefixAt(compilation: Compilation, path: DocumentPath, text:
     const taken = printPrefix(read.prefix)
     const message = `${text} has bits set beyond its length: taken as ${taken}`
     const hint = `write ${taken}, or ${text.slice(0, text.indexOf('/'))} for one address`
-    report(compilation, { severity: 'warning', path, message, hint })
+    reportMistake(compilation, { path, message, hint })
   }
   return read?.prefix
 }

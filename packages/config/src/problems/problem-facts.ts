@@ -7,6 +7,8 @@ export interface ProblemFacts {
   readonly entry?: { readonly path: DocumentPath; readonly message: string }
   /** The YAML tag that is not known, such as `!include`. */
   readonly unknownTag?: string
+  /** See `asMistake`. */
+  readonly isMistake?: true
 }
 
 /** The facts follow copies of the problem, but reach neither JSON nor other threads. */

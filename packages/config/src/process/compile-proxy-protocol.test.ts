@@ -46,10 +46,10 @@ test('trusting every sender is a warning, unless the listeners are on loopback',
   expect(await listProblems(withProxy('[127.0.0.1:5301]', '[0.0.0.0/0]'))).not.toContain('claim any address')
 })
 
-test('a listener is a warning if no network of "from" has its family', async () => {
+test('a listener is refused if no network of "from" has its family', async () => {
   const both = '[127.0.0.1:5301, "[::1]:5301"]'
-  expect(await listProblems(withProxy(both))).toMatch(/warning: .*listen\[1\]: \[::1\]:5301 drops .* no IPv6 network/)
-  expect(await listProblems(withProxy(both, '["::1"]'))).toMatch(/warning: .*listen\[0\]: .* no IPv4 network/)
+  expect(await listProblems(withProxy(both))).toMatch(/\d: server.*listen\[1\]: \[::1\]:5301 drops .* no IPv6 network/)
+  expect(await listProblems(withProxy(both, '["::1"]'))).toMatch(/\d: server.*listen\[0\]: .* no IPv4 network/)
   expect(await listProblems(withProxy(both, '[127.0.0.1, "::1"]'))).not.toContain('drops every query')
 })
 

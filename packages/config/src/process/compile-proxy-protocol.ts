@@ -1,5 +1,5 @@
 import { isWildcard } from '@windrose/ip'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, report, reportError, reportMistake } from '../compilation.ts'
 import type { ProxyProtocol } from '../configuration.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
 import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
@@ -46,7 +46,7 @@ export function compileProxyProtocol(
     if (from.some(({ address }) => (address.length === 4 ? 4 : 6) === listener.family)) continue
     const message = `${printSocketAddress(listener)} drops every query: "from" has no IPv${listener.family} network`
     const hint = 'add the address of your proxy to "from", or remove this listener'
-    report(compilation, { severity: 'warning', path: [...PATH, 'listen', i], message, hint })
+    reportMistake(compilation, { path: [...PATH, 'listen', i], message, hint })
   }
   return { listen, from }
 }

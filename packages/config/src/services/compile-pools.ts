@@ -11,7 +11,7 @@ import { suggest } from '../problems/hint.ts'
 import type { CheckRuleSettings } from '../schema/check-rule.ts'
 import type { EndpointSettings, NestedSettings, ServiceSettings } from '../schema/service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { warnOfHostSlip } from '../warnings/names.ts'
+import { refuseHostSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
 import { groupSites } from './group-sites.ts'
@@ -168,7 +168,7 @@ function compileEndpoint(
   if (named !== undefined) {
     const isAlias = settings.alias !== undefined
     const name = readName(asciiName(named.endsWith('.') ? named : `${named}.`))
-    warnOfHostSlip(compilation, [...path, isAlias ? 'alias' : 'cname'], named)
+    refuseHostSlip(compilation, [...path, isAlias ? 'alias' : 'cname'], named)
     if (!('problem' in name)) return { kind: 'name', target: name, text: printName(name), isAlias }
     reportError(compilation, [...path, isAlias ? 'alias' : 'cname'], `"${named}" is not a name: ${name.problem}`)
     return undefined

@@ -78,12 +78,6 @@ export function compileServices(
       policies.push(policy)
       const whenDown = service.on_all_down
       const isWord = whenDown === 'serve_all' || whenDown === 'nodata' || whenDown === 'servfail'
-      if (isWord && whenDown !== 'serve_all') {
-        const answer = whenDown === 'nodata' ? 'an empty answer' : 'SERVFAIL'
-        const message = `when every endpoint is down, or appears to be, clients get ${answer}`
-        const hint = 'serve_all fails open instead'
-        report(compilation, { severity: 'warning', path: [...path, 'on_all_down'], message, hint })
-      }
       const answers = countAnswers(compilation, name, service, policy)
       if (policy.manualFailback) markManualFailback(compilation, path, inventory, pools)
       return {

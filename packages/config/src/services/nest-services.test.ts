@@ -52,13 +52,13 @@ test('refuses an unknown service, and a circular reference once for each service
   ])
 })
 
-test('warns of each pool that stands for itself, directly or through other pools', async () => {
+test('refuses each pool that stands for itself, directly or through other pools', async () => {
   const { configuration, problems } = await readWritten(`${SITES}services:
   web: { policy: failover, pools: { fra: [192.0.2.1], sin: { service: web/sin }, iad: { service: web/fra } } }
   a: { policy: failover, pools: { fra: [192.0.2.2], iad: { service: b/iad }, sin: { service: b/iad } } }
   b: { policy: failover, on_all_down: b/fra, pools: { fra: [192.0.2.3], iad: { service: a/iad } } }
 `)
-  expect(configuration).toBeDefined()
+  expect(configuration).toBeUndefined()
   expect(problems.map(({ message }) => message).filter((message) => message.includes('circular'))).toEqual([
     'services.web.pools.sin.service: circular reference: web/sin -> web/sin; this pool is never answered',
     'services.a.pools.iad.service: circular reference: a/iad -> b/iad -> a/iad; this pool is never answered',

@@ -1,5 +1,5 @@
 import type { Pool, Service } from '@windrose/steering'
-import { type Compilation, isLeftOut, report, reportError } from '../compilation.ts'
+import { type Compilation, isLeftOut, reportError, reportMistake } from '../compilation.ts'
 import type { ConfiguredEndpoint } from '../configuration.ts'
 import { withTablesFrom } from '../geo/compile-map-spec.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
@@ -36,7 +36,7 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
         return []
       }
       if (chain.length === 1 && !pool.isLastResort)
-        warnOfPoolCircle(compilation, byName, path, `${chain[0]}/${pool.siteName}`)
+        refusePoolCircle(compilation, byName, path, `${chain[0]}/${pool.siteName}`)
       if (chain.includes(service)) {
         const circle = [...chain.slice(chain.indexOf(service)), service].join(' -> ')
         // Reported only if the chain closes at its first service: otherwise every service that leads into the circle would
@@ -58,11 +58,8 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
   return drafts.map((draft) => nest(draft, [draft.name.includes('/') ? '' : draft.name], { next: 0, nested: 0 }))
 }
 
-/**
- * Warns if references to single pools lead from the pool `start` back to it. It then has no endpoints. This is not an error, because
- * the other pools answer, and such files are in use.
- */
-function warnOfPoolCircle(
+/** Refuses references to single pools that lead from the pool `start` back to it. It then has no endpoints. */
+function refusePoolCircle(
   compilation: Compilation,
   byName: ReadonlyMap<string, DraftService>,
   path: DocumentPath,
@@ -76,12 +73,7 @@ function warnOfPoolCircle(
   }
   if (next !== start) return
   const message = `circular reference: ${[...seen, start].join(' -> ')}; this pool is never answered`
-  report(compilation, {
-    severity: 'warning',
-    path,
-    message,
-    hint: 'give it endpoints, name another pool, or remove it',
-  })
+  reportMistake(compilation, { path, message, hint: 'give it endpoints, name another pool, or remove it' })
 }
 
 /** Counters of one outermost service: the number of its next area table, and how many services are nested in it so far. */

@@ -47,7 +47,7 @@ export function addHosts(compiled: Compiled, names: readonly string[], cache: Bu
     zones: dropHints(
       filled.map(({ zone, steered }) => withSteered(zone, steered, cache)),
       cache,
-    ).zones,
+    ),
   }
 }
 

@@ -38,6 +38,8 @@ interface WrittenTeams {
   readonly teams: TeamsFiles
   /** The team whose files are new. */
   readonly sentBy?: string
+  /** The files of the platform are new. */
+  readonly isSent?: boolean
   readonly cache?: BuildCache
 }
 
@@ -48,6 +50,7 @@ export async function readWithTeams({
   files,
   teams,
   sentBy,
+  isSent,
   cache = new BuildCache(),
 }: WrittenTeams): Promise<ReadConfiguration> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-teams-'))
@@ -66,6 +69,7 @@ export async function readWithTeams({
     return await readConfiguration(file, {
       revision,
       cache,
+      isSent,
       ...(sentBy !== undefined && { isSent: true, team: sentBy }),
     })
   } finally {

@@ -1,6 +1,6 @@
 import { lacksFinalDot, type Name, printName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
-import { type Compilation, report } from '../compilation.ts'
+import { type Compilation, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import type { DocumentFinding } from '../yaml/source-document.ts'
 
@@ -11,14 +11,14 @@ interface WrittenName {
   readonly apex: Name
 }
 
-/** Warns of a name that repeats its zone, is several names, or is a URL. */
-export function warnOfNameSlip(
+/** Refuses a name that repeats its zone, is several names, or is a URL. */
+export function refuseNameSlip(
   compilation: Compilation,
   at: Pick<DocumentFinding, 'path' | 'at'>,
   name: WrittenName,
 ): void {
-  const warning = findNameSlip(name)
-  if (warning !== undefined) report(compilation, { severity: 'warning', ...at, ...warning })
+  const slip = findNameSlip(name)
+  if (slip !== undefined) reportMistake(compilation, { ...at, ...slip })
 }
 
 export function findNameSlip({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
@@ -32,15 +32,14 @@ export function findNameSlip({ text, name, apex }: WrittenName): { message: stri
   return { message: `"${text}" is relative and becomes ${printName(name)}`, hint: `write "${relative}" or "${text}."` }
 }
 
-/** Warns of a `cname` or `alias` that is a legal name, but no host has it. */
-export function warnOfHostSlip(compilation: Compilation, path: DocumentPath, text: string): void {
-  const warn = (message: string, hint: string): void =>
-    report(compilation, { severity: 'warning', path, message, hint })
+/** Refuses a `cname` or `alias` that is a legal name, but no host has it. */
+export function refuseHostSlip(compilation: Compilation, path: DocumentPath, text: string): void {
+  const refuse = (message: string, hint: string): void => reportMistake(compilation, { path, message, hint })
   const host = /^(?:\w+:\/\/)?([^/:,; ]*)/.exec(text)![1]!
   if (readAddress(text.replace(/\.$/, '')) !== undefined)
-    warn(`"${text}" is an address, but is read as a name`, `write { address: ${text} }`)
+    refuse(`"${text}" is an address, but is read as a name`, `write { address: ${text} }`)
   else if (host !== text)
-    warn(
+    refuse(
       `"${text}" is more than a host name`,
       `write ${host}: DNS has no scheme, port or path, and each name is an endpoint of its own`,
     )

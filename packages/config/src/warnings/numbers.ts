@@ -1,6 +1,6 @@
 import type { Check, ProbeTarget } from '@windrose/health'
 import { printDuration } from '@windrose/text'
-import { type Compilation, report } from '../compilation.ts'
+import { type Compilation, report, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { scalarSource } from '../yaml/source-document.ts'
 
@@ -25,8 +25,8 @@ function round(value: number): string {
   return String(Number(value.toPrecision(3)))
 }
 
-/** Warns of `4.000`, which is four thousand in much of the world, and four in YAML. */
-export function warnOfGroupedDigits(compilation: Compilation): void {
+/** Refuses `4.000`, which is four thousand in much of the world, and four in YAML. */
+export function refuseGroupedDigits(compilation: Compilation): void {
   const capacities = Object.keys(compilation.settings.sites).flatMap((site) => [
     ['sites', site, 'capacity'],
     ['sites', site, 'capacity', 'value'],
@@ -35,8 +35,7 @@ export function warnOfGroupedDigits(compilation: Compilation): void {
     const text = scalarSource(compilation.document, path)
     if (text === undefined || !/^[1-9]\d{0,2}\.\d{3}$/.test(text)) continue
     const hint = `write ${text.replace('.', '')} without a separator, or ${Number(text)} if you mean that`
-    if (`${Number(text)}` !== text)
-      report(compilation, { severity: 'warning', path, message: `${text} is ${Number(text)}`, hint })
+    if (`${Number(text)}` !== text) reportMistake(compilation, { path, message: `${text} is ${Number(text)}`, hint })
   }
 }
 

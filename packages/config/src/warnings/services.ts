@@ -1,6 +1,6 @@
 import { allSteps, type Pool, type Service } from '@windrose/steering'
 import { printPlainCount } from '@windrose/text'
-import { type Compilation, reportAtKey } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportMistake } from '../compilation.ts'
 import { hasFamily } from '../services/implied-settings.ts'
 import { valueAt } from '../yaml/source-document.ts'
 
@@ -38,7 +38,7 @@ function hasIpv6Address({ endpoints, nested }: Pool): boolean {
   return endpoints.some(({ kind }) => kind === 'ipv6') || nested?.service.pools.some(hasIpv6Address) === true
 }
 
-/** A pool that is another service is answered by that service alone. Warns of keys that would have to reach into it. */
+/** A pool that is another service is answered by that service alone. Reports keys that would have to reach into it. */
 export function warnOfNestedKeys(compilation: Compilation, services: readonly Service[]): void {
   for (const { name, pools, steps } of services) {
     const settings = compilation.settings.services[name]
@@ -58,8 +58,10 @@ export function warnOfNestedKeys(compilation: Compilation, services: readonly Se
         warn(key, 'an answer never joins a service in a pool with other pools', 'list the endpoints in this service')
     }
     for (const key of nested === own.length ? ['checks', 'panic'] : []) {
-      if (valueAt(compilation.document, ['services', name, key]) === undefined) continue
-      warn(key, 'has no effect: all pools are other services', 'move it to those services')
+      const path = ['services', name, key]
+      if (valueAt(compilation.document, path) === undefined) continue
+      const message = 'has no effect: all pools are other services'
+      reportMistake(compilation, { path, at: { path, part: 'key' }, message, hint: 'move it to those services' })
     }
   }
 }

@@ -20,16 +20,23 @@ test.each([
   [['50.11, 8.68', '8.68, 50.11'], 'did you mean [50.11, 8.68]'],
   [['-77.45', '77.45'], 'did you mean [38.95, -77.45]'],
   [['country: DE', 'country: AU'], 'from the middle of AU'],
+  [['policy: failover', 'policy: { geo: { areas: { 10.0.0.0/8: nodata, default: [fra, iad] } } }'], 'RFC 7871'],
+])('%j in the configuration gets one warning', async ([from, to], text) => {
+  const messages = messagesOf(await read(YAML.replace(from, to)))
+  expect(messages).toEqual([expect.stringMatching(/^warning/)])
+  expect(messages[0]).toContain(text)
+})
+
+test.each([
   [cname('https://cdn.example.net/'), 'write cdn.example.net'],
   [cname('cdn.example.net:443'), 'write cdn.example.net'],
   [cname('192.0.2.10'), 'write { address: 192.0.2.10 }'],
   [['www: web', '"www, shop": web'], 'give each name an entry of its own'],
   [['www: web', '"https://www": web'], 'is a URL'],
   [['country: DE', 'country: DE, capacity: 4.000'], '4.000 is 4 (write 4000'],
-  [['policy: failover', 'policy: { geo: { areas: { 10.0.0.0/8: nodata, default: [fra, iad] } } }'], 'RFC 7871'],
-])('%j in the configuration gets one warning', async ([from, to], text) => {
+])('%j in the configuration gets one error', async ([from, to], text) => {
   const messages = messagesOf(await read(YAML.replace(from, to)))
-  expect(messages).toEqual([expect.stringMatching(/^warning/)])
+  expect(messages).toEqual([expect.stringMatching(/^error/)])
   expect(messages[0]).toContain(text)
 })
 
@@ -52,12 +59,13 @@ test('UK is refused with the code that is meant', async () => {
 })
 
 test.each(['policy: all', 'min_answers: 2', 'answers: 2', 'distinct_by: site', 'checks: []', 'panic: 0.2'])(
-  '%s above services in pools gets a warning',
+  '%s above services in pools is reported, as an error if it has no effect at all',
   async (setting) => {
     const policy = setting.startsWith('policy') ? '' : 'policy: failover, '
     const outer = `  outer: { ${policy}${setting}, pools: { fra: { service: web/fra }, iad: { service: web/iad } } }\nzones`
     const messages = messagesOf(await read(YAML.replace('zones', outer).replace('www: web', 'www: outer')))
-    expect(messages).toEqual([expect.stringContaining(`warning: services.outer.${setting.split(':')[0]}: `)])
+    const severity = /^(checks|panic)/.test(setting) ? 'error' : 'warning'
+    expect(messages).toEqual([expect.stringContaining(`${severity}: services.outer.${setting.split(':')[0]}: `)])
   },
 )
 

@@ -1,35 +1,9 @@
 import { listProblems, readWritten, type WrittenFiles, ZONE_FILE } from '../testing/written-configuration.ts'
 
 /** Each configuration with the exact output. */
-const WARNINGS: readonly (readonly [mistake: string, files: WrittenFiles, listing: string])[] = [
-  [
-    'an empty answer when all is down',
-    {
-      'windrose.yaml': `sites:
-  fra: { at: [50.11, 8.68] }
-  iad: { at: [38.95, -77.45] }
-services:
-  web:
-    policy: failover
-    on_all_down: nodata
-    pools: { fra: [192.0.2.1], iad: [192.0.2.2] }
-  api: { policy: failover, on_all_down: servfail, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
-zones:
-  example.org:
-    records: org.zone
-    steer: { www: web, api: api }
-`,
-      'org.zone': ZONE_FILE,
-    },
-    `windrose.yaml:7:18: warning: services.web.on_all_down: when every endpoint is down, or appears to be, clients get an empty answer
-    on_all_down: nodata
-                 ^^^^^^
-    serve_all fails open instead
-windrose.yaml:9:41: warning: services.api.on_all_down: when every endpoint is down, or appears to be, clients get SERVFAIL
-    api: { policy: failover, on_all_down: servfail, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
-                                          ^^^^^^^^
-    serve_all fails open instead`,
-  ],
+type Listed = readonly (readonly [mistake: string, files: WrittenFiles, listing: string])[]
+
+const WARNINGS: Listed = [
   [
     'sites that differ in their address families, unless each family is decided alone',
     {
@@ -142,6 +116,9 @@ zones:
     ^^^
     round_robin instead of all, and answers: 40`,
   ],
+]
+
+const ERRORS: Listed = [
   [
     'full names without a final dot',
     {
@@ -155,15 +132,15 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:6:14: warning: zones["example.org"].steer["www.example.org"]: "www.example.org" is relative and becomes www.example.org.example.org.
+    `windrose.yaml:6:14: zones["example.org"].steer["www.example.org"]: "www.example.org" is relative and becomes www.example.org.example.org.
     steer: { www.example.org: web, example.org: web, shop: web, api.example.org.: web }
              ^^^^^^^^^^^^^^^
     write "www" or "www.example.org."
-windrose.yaml:6:36: warning: zones["example.org"].steer["example.org"]: "example.org" is relative and becomes example.org.example.org.
+windrose.yaml:6:36: zones["example.org"].steer["example.org"]: "example.org" is relative and becomes example.org.example.org.
     steer: { www.example.org: web, example.org: web, shop: web, api.example.org.: web }
                                    ^^^^^^^^^^^
     write "@" or "example.org."
-windrose.yaml:7:12: warning: zones["example.org"].acme[0]: "*.Example.org" is relative and becomes _acme-challenge.Example.org.example.org.
+windrose.yaml:7:12: zones["example.org"].acme[0]: "*.Example.org" is relative and becomes _acme-challenge.Example.org.example.org.
     acme: ["*.Example.org"]
            ^^^^^^^^^^^^^^^
     write "*" or "*.Example.org."`,
@@ -179,11 +156,11 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:1:22: warning: control.readers[0]: 10.1.2.3/8 has bits set beyond its length: taken as 10.0.0.0/8
+    `windrose.yaml:1:22: control.readers[0]: 10.1.2.3/8 has bits set beyond its length: taken as 10.0.0.0/8
     control: { readers: [10.1.2.3/8, 10.0.0.0/8, 192.0.2.1] }
                          ^^^^^^^^^^
     write 10.0.0.0/8, or 10.1.2.3 for one address
-windrose.yaml:5:28: warning: zones["example.org"].secondaries.allow[0]: 2001:db8::53/32 has bits set beyond its length: taken as 2001:db8::/32
+windrose.yaml:5:28: zones["example.org"].secondaries.allow[0]: 2001:db8::53/32 has bits set beyond its length: taken as 2001:db8::/32
     secondaries: { allow: ["2001:db8::53/32"] }
                            ^^^^^^^^^^^^^^^^^
     write 2001:db8::/32, or 2001:db8::53 for one address`,
@@ -193,6 +170,19 @@ windrose.yaml:5:28: warning: zones["example.org"].secondaries.allow[0]: 2001:db8
 describe('a configuration', () => {
   test.each(WARNINGS)('a configuration is served with a warning of %s', async (_mistake, files, listing) => {
     expect(await listProblems(files)).toBe(listing)
+  })
+
+  test.each(ERRORS)('a configuration is refused for %s', async (_mistake, files, listing) => {
+    expect(await listProblems(files)).toBe(listing)
+    expect((await readWritten(files)).configuration).toBeUndefined()
+  })
+
+  test.each(['nodata', 'servfail'])('on_all_down: %s is a choice, and gets no warning', async (word) => {
+    const yaml = `sites: { fra: {} }
+services: { web: { policy: failover, on_all_down: ${word}, pools: { fra: [192.0.2.1] } } }
+zones: { example.org: { records: org.zone, steer: { www: web } } }
+`
+    expect(await listProblems({ 'windrose.yaml': yaml, 'org.zone': ZONE_FILE })).toBe('')
   })
 
   test.each(WARNINGS)('%s does not prevent a configuration', async (_mistake, files) => {

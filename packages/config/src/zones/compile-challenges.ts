@@ -4,7 +4,7 @@ import type { SteeredName } from '@windrose/zone'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { warnOfNameSlip } from '../warnings/names.ts'
+import { refuseNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
 
@@ -19,7 +19,7 @@ export function compileChallenges(
     const owner = readChallengeName(text, apex)
     if ('problem' in owner) reportError(compilation, at, `not a name: ${owner.problem}`)
     else {
-      warnOfNameSlip(compilation, { path: at }, { text, name: owner, apex })
+      refuseNameSlip(compilation, { path: at }, { text, name: owner, apex })
       const position = positionOf(compilation.document, at, 'value')
       names.set(nameKey(owner), { owner, service: ACME_SERVICE, answers: [Rtype.TXT], position })
     }

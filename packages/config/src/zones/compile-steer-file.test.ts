@@ -38,7 +38,7 @@ test.each([
   ['a  apo\n', 'names:1:4: there is no service "apo"'],
   ['a api/iad\n', 'names:1:3: "api" has no pool at "iad"'],
   ['a..b api\n', 'names:1:1: not a name'],
-  ['a.example.org api\n', 'names:1:1: warning: "a.example.org" is relative'],
+  ['a.example.org api\n', 'names:1:1: "a.example.org" is relative'],
   ['a api\nwww api\n', 'names:2:1: '],
   ['a\n'.repeat(200), 'steer_file: stopped reading after 100 errors'],
   ['', 'names:1:1: warning: the file has no names'],

@@ -6,6 +6,7 @@ import type { SteerFile } from '../configuration.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { hintFields } from '../problems/hint.ts'
+import { asMistake } from '../problems/mistakes.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { findNameSlip } from '../warnings/names.ts'
@@ -61,7 +62,7 @@ export function compileSteerFile(
         ...hintFields(problem.hint),
       })
     const slip = findNameSlip({ text: entry.name, name: owner, apex })
-    if (slip !== undefined) report({ severity: 'warning', position, ...slip })
+    if (slip !== undefined) report(asMistake({ severity: 'warning', position, ...slip }))
     steered.push({ owner, ...steering, position, path })
   }
   // No error: a server must start with it. The reloader refuses it if names would be lost.

@@ -6,7 +6,7 @@ import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compil
 import type { ZoneSettings } from '../schema/zone.ts'
 import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { warnOfNameSlip } from '../warnings/names.ts'
+import { refuseNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder, positionOf } from '../yaml/source-document.ts'
 
@@ -32,7 +32,7 @@ export function compileSteeredNames(
       return []
     }
     const at = { path: namePath, at: { path: namePath, part: 'key' } } as const
-    warnOfNameSlip(compilation, at, { text, name: owner, apex })
+    refuseNameSlip(compilation, at, { text, name: owner, apex })
     return [{ owner, ...steering, position: positionOf(compilation.document, namePath, 'key'), path: namePath }]
   })
 }

@@ -208,23 +208,13 @@ describe('a zone', () => {
   })
 
   test.each([
-    [
-      'the zone file loses them with a warning',
-      'org.zone',
-      'org.zone',
-      /^org\.zone:8:1: warning: .* hints are left out/,
-    ],
-    [
-      'a primary loses them, and the zone is served',
-      '{ primaries: [192.0.2.10] }',
-      'state/zones/example.org.zone',
-      /^$/,
-    ],
-  ])('an HTTPS record with address hints for a steered name in %s', async (_what, records, file, listing) => {
+    ['the zone file', 'org.zone', 'org.zone'],
+    ['a primary', '{ primaries: [192.0.2.10] }', 'state/zones/example.org.zone'],
+  ])('an HTTPS record for a steered name from %s loses its address hints', async (_what, records, file) => {
     const text = `example.org. 60 IN SOA ns1 h 1 2 3 4 5\n${ZONE_FILE.replace(/.*SOA.*\n/, '')}www HTTPS 1 . ipv4hint=192.0.2.9\n`
     const yaml = `state_dir: state\n${ONE_SERVICE}zones:\n  example.org: { records: ${records}, steer: { www: web } }\n`
     const files = { 'windrose.yaml': yaml, [file]: text }
-    expect(await listProblems(files)).toMatch(listing)
+    expect(await listProblems(files)).toBe('')
     const { zones } = await readWritten(files)
     expect(printRr([...zoneRecords(zones[0]!)].at(-1)!)).toBe('www.example.org. 3600 IN HTTPS 1 .')
   })

@@ -43,11 +43,7 @@ export function compileZones(
   )
   // Checked only if all zones were built: a missing zone would cause false findings in the others.
   if (zones.length === listed.length) for (const problem of checkZones(zones)) problems.push(problem)
-  const unhinted = dropHints(zones, cache)
-  // Those of a primary are left out without a warning, like its addresses: other servers may need them.
-  const copies = new Set(transfers.map((transfer) => transfer?.file))
-  for (const problem of unhinted.problems) if (!copies.has(problem.position.file)) problems.push(problem)
-  return { zones: unhinted.zones, transfers: transfers.filter((transfer) => transfer !== undefined), updates }
+  return { zones: dropHints(zones, cache), transfers: transfers.filter((transfer) => transfer !== undefined), updates }
 }
 
 interface ListedZone {

@@ -181,10 +181,10 @@ describe('RRsets', () => {
     expect(problems).toHaveLength(3)
   })
 
-  test('drops duplicates with a warning, and ignores the case of names', () => {
+  test('drops duplicates, and ignores the case of names', () => {
     const { records, problems } = read('a 9 MX 1 m\nA 9 MX 1 M\na 9 TXT m\na 9 TXT M')
     expect(records).toHaveLength(3)
-    expect(problems).toEqual(['zone:2:1 warning: this MX record of A.example.org. is a duplicate and is dropped'])
+    expect(problems).toEqual([])
   })
 
   test('signatures of different types are different RRsets', () => {

@@ -6,8 +6,8 @@ import type { FileRr } from '../rr.ts'
 import { printRtype, Rtype } from '../rtype.ts'
 
 /**
- * Drops duplicate records (RFC 2181 section 5), and gives all records of an RRset its lowest TTL (RFC 2181 section 5.2), each
- * with a warning. The order of the records is kept.
+ * Drops duplicate records (RFC 2181 section 5), and gives all records of an RRset its lowest TTL (RFC 2181 section 5.2) with
+ * a warning. The order of the records is kept.
  */
 export function settleRrsets(records: readonly FileRr[]): { records: FileRr[]; problems: Problem[] } {
   const rrsets = new Map<string, Rrset>()
@@ -18,7 +18,9 @@ export function settleRrsets(records: readonly FileRr[]): { records: FileRr[]; p
     if (rrset === undefined) rrsets.set(key, { ttl: rr.ttl, first: rr, rdata: undefined })
     else addToRrset(rrset, rr, problems)
   }
-  if (problems.length === 0) return { records: [...records], problems }
+  let kept = 0
+  for (const { rdata } of rrsets.values()) kept += rdata?.size ?? 1
+  if (problems.length === 0 && kept === records.length) return { records: [...records], problems }
   const settled: FileRr[] = []
   for (const rr of records) {
     const rrset = rrsets.get(rrsetKey(rr))!
@@ -38,10 +40,7 @@ interface Rrset {
 function addToRrset(rrset: Rrset, rr: FileRr, problems: Problem[]): void {
   rrset.rdata ??= new Map([[rdataKey(rrset.first), rrset.first]])
   const rdata = rdataKey(rr)
-  if (rrset.rdata.has(rdata)) {
-    problems.push(warn(rr, `this ${describe(rr)} is a duplicate and is dropped`))
-    return
-  }
+  if (rrset.rdata.has(rdata)) return
   rrset.rdata.set(rdata, rr)
   if (rr.ttl === rrset.ttl) return
   const least = Math.min(rr.ttl, rrset.ttl)

@@ -68,6 +68,7 @@ export async function compileEverything(
     allowsFleetFile,
     revision: known.revision,
     isSent: known.isSent,
+    toleratesMistakes: known.toleratesMistakes ?? known.isBaseline,
     team: known.team,
     teams: known.teams,
   })

@@ -122,6 +122,8 @@ export interface ConfigurationFiles {
   readonly inForce?: ProvenFiles | undefined
   /** The configuration is only what another one is compared with, so no test queries are tried on it. */
   readonly isBaseline?: boolean
+  /** Mistakes are only warnings, as in a stored revision: the files are those of the past, or a revision is served in their place. */
+  readonly toleratesMistakes?: boolean | undefined
   /** For the copies that secondaries get. */
   readonly runTime?: RunTimeRecords
   /** For these copies too. Default: those in the state directory. */

@@ -24,12 +24,12 @@ export async function* exportZone(
   readAdded: (stateDir: string) => readonly AddedEndpoint[] = () => [],
   readRevision: (stateDir: string) => RevisionFiles | undefined = () => undefined,
 ): AsyncGenerator<string, undefined> {
-  const own = await readConfiguration(file)
+  const own = await readConfiguration(file, { toleratesMistakes: true })
   const revision = own.configuration?.takesRevisions ? readRevision(own.configuration.stateDir) : undefined
   const first = revision === undefined ? own : await readConfiguration(file, { revision })
   const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
   const hasHosts = added.length > 0 && first.configuration!.templates.length > 0
-  const options = { contents: first.contents, hosts: added.map(({ service }) => service) }
+  const options = { contents: first.contents, toleratesMistakes: true, hosts: added.map(({ service }) => service) }
   const { configuration, zones, problems } = hasHosts ? await readConfiguration(file, options) : first
   if (configuration === undefined) throw new ConfigurationRefused(problems)
   const { services, stateDir } = configuration

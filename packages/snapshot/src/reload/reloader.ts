@@ -195,7 +195,8 @@ export class Reloader {
   }
 
   #prepareOwnFile(): Promise<Prepared | CompileRefusal> {
-    return this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true })
+    const toleratesMistakes = this.applied !== undefined
+    return this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true, toleratesMistakes })
   }
 
   async #readOwnFile(): Promise<OwnFile | undefined> {

@@ -284,7 +284,6 @@ test.each([3, 40])('drops duplicates and gives an RRset of %i records its lowest
   scanMasterFile({ file: 'zone', text, origin: apex }, (record) => builder.add(record))
   const { zone, problems } = builder.build()
   expect(problems.map(({ position, message }) => `${position.line}: ${message}`)).toEqual([
-    '7: this MX record of x.example. is a duplicate and is dropped',
     '8: this MX record of x.example. has the TTL 300, but one before it has 400: all get 300',
   ])
   const records = Array.from(zoneRecords(zone!), printRr)

@@ -134,12 +134,14 @@ export function buildZone(source: ZoneSource & { readonly records: Iterable<File
 function settleTree(tree: ZoneTree): Problem[] {
   const { table, rows } = tree
   const problems: Problem[] = []
+  let hasDropped = false
   for (let first = 0, end = 0; first < rows.length; first = end) {
     end = tree.rrsetEnd(first)
     if (isSettled(tree, first, end)) continue
     const rrset = [...rows.subarray(first, end)]
     const records = rrset.map((row) => tree.record(row))
     const settled = settleRrsets(records)
+    hasDropped ||= settled.records.length < records.length
     // Each record has a position object of its own.
     const ttls = new Map(settled.records.map(({ position, ttl }) => [position, ttl]))
     for (const [i, row] of rrset.entries()) {
@@ -149,7 +151,7 @@ function settleTree(tree: ZoneTree): Problem[] {
     }
     for (const problem of settled.problems) problems.push(problem)
   }
-  if (problems.length > 0) tree.sort()
+  if (hasDropped || problems.length > 0) tree.sort()
   return problems
 }
 

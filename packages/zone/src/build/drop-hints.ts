@@ -1,10 +1,10 @@
-import { type Name, nameKey, type Problem, Rtype } from '@windrose/dns'
+import { type Name, nameKey, Rtype } from '@windrose/dns'
 import { Found, lookupName } from '../lookup/lookup.ts'
 import { isChallenge, type Zone } from '../zone.ts'
 import { linkZones } from '../zone-set.ts'
 import { BuildCache } from './build-cache.ts'
 import { rebuildZone, zoneRecords } from './edit-zone.ts'
-import { warnOfHints, withoutHintsTo } from './hints.ts'
+import { withoutHintsTo } from './hints.ts'
 
 /**
  * Leaves the address hints out of SVCB and HTTPS records that lead to a steered name, also in another zone: clients would connect
@@ -13,17 +13,16 @@ import { warnOfHints, withoutHintsTo } from './hints.ts'
 export function dropHints<Each extends Zone>(
   zones: readonly Each[],
   cache: BuildCache = new BuildCache(),
-): { readonly zones: readonly Each[]; readonly problems: readonly Problem[] } {
-  if (zones.every(({ hinted }) => hinted.length === 0)) return { zones, problems: [] }
+): readonly Each[] {
+  if (zones.every(({ hinted }) => hinted.length === 0)) return zones
   const set = linkZones(zones)
   const challenges = new Set(zones.flatMap(({ steered }) => steered.filter(isChallenge).map(({ service }) => service)))
   const isSteered = (name: Name): boolean => {
     const { kind, service } = lookupName(set, name, Rtype.A)
     return kind === Found.steered && !challenges.has(service)
   }
-  const hinted = zones.map((zone) => zone.hinted.filter(({ target }) => isSteered(target)))
-  const dropped = zones.map((zone, i) => {
-    const targets = new Set(hinted[i]!.map(({ target }) => nameKey(target)))
+  return zones.map((zone) => {
+    const targets = new Set(zone.hinted.filter(isSteered).map(nameKey))
     if (targets.size === 0) return zone
     const key = `${zone.key} without hints to ${[...targets].join('')}`
     const { image, records } = cache.take(key, () => {
@@ -32,5 +31,4 @@ export function dropHints<Each extends Zone>(
     })
     return { ...zone, key, image, records }
   })
-  return { zones: dropped, problems: hinted.flat().map(warnOfHints) }
 }

@@ -1,29 +1,12 @@
-import {
-  type Name,
-  nameKey,
-  nameLength,
-  type Problem,
-  printName,
-  printRtype,
-  type Rr,
-  Rtype,
-  SvcParamKey,
-} from '@windrose/dns'
-import { warn } from '../checks/zone-problem.ts'
-import type { HintedRecord } from '../zone.ts'
+import { type Name, nameKey, nameLength, type Rr, Rtype, SvcParamKey } from '@windrose/dns'
 import type { ZoneTree } from './zone-tree.ts'
 
-/** The SVCB and HTTPS records of a zone that have address hints. */
-export function listHinted(tree: ZoneTree): readonly HintedRecord[] {
+/** The targets of the SVCB and HTTPS records of a zone that have address hints. */
+export function listHinted(tree: ZoneTree): readonly Name[] {
   return [Rtype.SVCB, Rtype.HTTPS]
     .flatMap((rtype) => tree.nodesWith(rtype).flatMap((node) => tree.recordsOfType(node, rtype)))
     .filter(({ rdata }) => withoutHints(rdata).length < rdata.length)
-    .map(({ owner, rtype, rdata, position }) => ({ owner, rtype, target: targetOf(owner, rdata), position }))
-}
-
-export function warnOfHints({ owner, rtype, target, position }: HintedRecord): Problem {
-  const message = `the ${printRtype(rtype)} record of ${printName(owner)} leads to ${printName(target)}, which is steered; its address hints are left out`
-  return warn(position, { message, hint: 'remove them: clients get the addresses from the service' })
+    .map(({ owner, rdata }) => targetOf(owner, rdata))
 }
 
 /** Leaves the address hints out of SVCB and HTTPS records that lead to one of the targets, which are nameKeys. */

@@ -127,6 +127,21 @@ test.each([
   expect(compiled.start.refused.refusal).toContain('the saved revision is not usable')
 })
 
+test('a mistake in the own file refuses a start, unless a saved revision is served in its place', async () => {
+  const mistaken = (text) => text.replace('192.0.2.3', '{ cname: "cdn.example.net:443" }')
+  server.writeConfig(mistaken(OWN))
+  const found = (severity) => expect.objectContaining({ severity, message: expect.stringContaining('host name') })
+  await expect(start()).rejects.toMatchObject({ problems: expect.arrayContaining([found('error')]) })
+  await saveRevision({
+    ...revision,
+    files: { ...revision.files, 'windrose.yaml': mistaken(CONFIG), 'gslb.zone': ZONE },
+  })
+  const { compiled, reloaded } = await restart()
+  expect(compiled.start.refused).toBeUndefined()
+  expect(compiled.warnings).toContainEqual(found('warning'))
+  expect(reloaded).toBe(true)
+})
+
 /** Starts the features as a new process would, and returns what its API and its history have of that start. */
 async function restart() {
   await server.history.flush()
