@@ -235,7 +235,7 @@ function describePool(
         awaitsReason: false,
       }
     },
-    reach: reachOf(service, siteIndex, endpointIndex, endpointIndex.table.health),
+    reach: reachOf(service, siteIndex, endpointIndex, endpointIndex.table.health, hasFailed && failure === 'partial'),
     get usualReach() {
       return reachOf(service, siteIndex, endpointIndex, repaired(siteIndex))
     },

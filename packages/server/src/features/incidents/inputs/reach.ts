@@ -1,22 +1,29 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { FAMILIES, kindsOf } from '@windrose/guarantees'
-import { decide, type HealthTable, type Service } from '@windrose/steering'
+import { decide, type HealthTable, type Service, type Variant } from '@windrose/steering'
 
 /**
  * The share of the kinds of client that can still get a site, from 0 to 1. Each kind is asked for
  * both families, as if the site were its nearest, which saves a decision for every order of the sites.
+ *
+ * With `countsShares`, a kind counts only with the share of its answers that name the site: a pool below `panic` keeps some clients.
  */
 export function reachOf(
   service: Service,
   site: number,
   { configuration, maps }: EndpointIndex,
   health: HealthTable,
+  countsShares = false,
 ): number {
   const answers = kindsOf(service, maps)
     .flatMap((kind) => FAMILIES.map((family) => decide(service, family, { ...kind, sites: [site] }, health)))
     .filter(({ variants }) => variants.length > 0)
-  const naming = answers.filter(({ variants }) =>
-    variants.some(({ endpoints }) => endpoints.some(({ index }) => configuration.endpoints[index]?.site === site)),
-  )
-  return naming.length / Math.max(1, answers.length)
+  const names = ({ endpoints }: Variant): boolean =>
+    endpoints.some(({ index }) => configuration.endpoints[index]?.site === site)
+  const reach = answers
+    .filter(({ variants }) => variants.some(names))
+    .map(({ variants }) =>
+      countsShares ? variants.reduce((left, one) => (names(one) ? left : left - one.share), 1) : 1,
+    )
+  return reach.reduce((sum, one) => sum + one, 0) / Math.max(1, answers.length)
 }
