@@ -132,10 +132,8 @@ test('a mistake in the own file refuses a start, unless a saved revision is serv
   server.writeConfig(mistaken(OWN))
   const found = (severity) => expect.objectContaining({ severity, message: expect.stringContaining('host name') })
   await expect(start()).rejects.toMatchObject({ problems: expect.arrayContaining([found('error')]) })
-  await saveRevision({
-    ...revision,
-    files: { ...revision.files, 'windrose.yaml': mistaken(CONFIG), 'gslb.zone': ZONE },
-  })
+  const fleetFile = revision.files['windrose.yaml'].replace('192.0.2.33', '192.0.2.3')
+  await saveRevision({ ...revision, files: { ...revision.files, 'windrose.yaml': mistaken(fleetFile) } })
   const { compiled, reloaded } = await restart()
   expect(compiled.start.refused).toBeUndefined()
   expect(compiled.warnings).toContainEqual(found('warning'))

@@ -41,11 +41,11 @@ test('only an administrator runs the checks of a candidate', async () => {
 })
 
 test('the warnings of a plan and of a reload have no line of the file, which may have a secret', async () => {
-  const text = CONFIG.replace('    ttl: 60s', '    on_all_down: nodata # hunter2')
+  const text = CONFIG.replace('services:', '$&\n  idle: { policy: all, pools: { fra: [192.0.2.99] } } # hunter2')
   server.writeConfig(text)
   const plan = await api.post('/api/v1/plan', { config: 'new.yaml', files: { 'new.yaml': text } })
   for (const reply of [plan, await api.post('/api/v1/reload')]) {
-    expect(JSON.stringify(reply.json().warnings)).toContain('empty answer')
+    expect(JSON.stringify(reply.json().warnings)).toContain('services.idle: no name is steered')
     expect(reply.body).not.toContain('hunter2')
   }
 })
