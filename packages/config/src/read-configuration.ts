@@ -20,7 +20,7 @@ import {
 import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
-import { refuseMistakes } from './problems/mistakes.ts'
+import { factsOf } from './problems/problem-facts.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
@@ -33,7 +33,7 @@ import { nsidSchema } from './schema/server.ts'
 import type { Settings } from './schema/settings.ts'
 import { compileWithTeams } from './teams/compile-with-teams.ts'
 import { storeTeamTexts } from './teams/pack-team.ts'
-import { filesOfTeam, type TeamsFiles, withTeamHashes } from './teams/team-files.ts'
+import { filesOfTeam, readTeamFileName, type TeamsFiles, withTeamHashes } from './teams/team-files.ts'
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
 import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
@@ -236,6 +236,15 @@ function chooseRevision(
   const { sourceLine: _, ...problem } = problemAt(document, finding)
   problems.push(problem)
   return undefined
+}
+
+/** Makes errors of the mistakes in the files of one team, or with undefined in all files that belong to no team. */
+function refuseMistakes(problems: readonly Problem[], team: string | undefined): readonly Problem[] {
+  return problems.map((problem) =>
+    factsOf(problem).isMistake && readTeamFileName(problem.position.file)?.team === team
+      ? { ...problem, severity: 'error' }
+      : problem,
+  )
 }
 
 function showProblems(problems: readonly Problem[], reader: FileReader, file: string): readonly Problem[] {

@@ -20,4 +20,12 @@ export function factsOf(problem: Problem & { readonly [FACTS]?: ProblemFacts }):
   return problem[FACTS] ?? {}
 }
 
+/**
+ * Marks a warning as a mistake: something that cannot be right, although the rest of the configuration works. It refuses files that
+ * somebody hands in. What a server has stored must stay usable, so there it remains a warning.
+ */
+export function asMistake(problem: Problem): Problem {
+  return withFacts(problem, { ...factsOf(problem), isMistake: true })
+}
+
 const FACTS: unique symbol = Symbol('facts')

@@ -1,4 +1,4 @@
-import { PLATFORM, readWithTeams, SHOP } from '../testing/teams.ts'
+import { PLATFORM, readWithTeams, SHOP } from './testing/teams.ts'
 
 const withMistake = (text: string): string => text.replace(/iad: \[[\d.]+\]/, 'iad: [{ cname: "cdn.example.net:443" }]')
 const shop = (text: string) => ({ shop: { files: { 'team.yaml': text } } })
