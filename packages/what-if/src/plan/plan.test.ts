@@ -7,6 +7,7 @@ import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
 import { compileEverything, Geographies } from '@windrose/snapshot'
+import { UNREACHED } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
@@ -15,6 +16,7 @@ import { planFromFile } from '../from-file.ts'
 import { runReplay } from '../replay/run-replay.ts'
 import { runClients } from '../simulate/run-clients.ts'
 import { runSimulation } from '../simulate/run-simulation.ts'
+import { allUp } from '../verdict-tables.ts'
 import { type ComputedPlan, runPlan } from './run-plan.ts'
 
 const COUNTRIES = ['DE', 'US', 'SG', 'BR']
@@ -371,6 +373,14 @@ test('an endpoint that fails a changed check counts as down, and its clients mov
 test('a check that only becomes more patient is not probed, and moves nobody', async () => {
   const plan = await planOf(BASE.replace('path: /healthz', 'path: /healthz, fall: 9'), {}, () => 'failure')
   expect(plan).toMatchObject({ changed: true, failingChecks: 0, checks: [], moves: [] })
+})
+
+test('an address that most vantages have never reached gets its clients back by "vantages: reached", not by a probe', async () => {
+  const { health } = allUp((await presentOf(BASE)).compiled.configuration)
+  health.cells[0] |= UNREACHED
+  expect((await planOf(TYPO, { health })).moves).toEqual([])
+  const reached = BASE.replace('path: /healthz', 'path: /healthz, vantages: reached')
+  expect((await planOf(reached, { health })).moves).toMatchObject([{ moves: [{ to: 'fra' }] }])
 })
 
 test('a server does not try a check that names only other vantages', async () => {
