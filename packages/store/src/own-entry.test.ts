@@ -236,6 +236,17 @@ describe.each([ORD, PROBE])('a takeover, as %s reads it', (key) => {
     expect(onOwnPart).toHaveBeenLastCalledWith('overrides', { drained: 'fra' })
   })
 
+  test('a part of the new process never has the number that the old one has left', async () => {
+    old.replicator.publishPart('checks', { of: 'old' })
+    next.replicator.publishPart('checks', { of: 'next' })
+    await world.beats(2, old, reader)
+    const before = reader.entryOf(AMS).parts.get('checks')
+    owner = 'next'
+    await world.beats(2, next, reader)
+    const after = reader.entryOf(AMS).parts.get('checks')
+    expect([before.body, after.body, after.part === before.part]).toEqual([{ of: 'old' }, { of: 'next' }, false])
+  })
+
   test('the old process writes nothing after it has handed over', async () => {
     owner = 'next'
     await world.beats(1, next, old)

@@ -170,7 +170,9 @@ export class StoreSession {
     if (values === undefined) return false
     for (const [i, name] of names.entries()) {
       const part = own.openPart(name, values[i])
-      if (part !== undefined) onOwnPart(name, part.body)
+      if (part === undefined) continue
+      own.renumberPart(name, part.part)
+      onOwnPart(name, part.body)
     }
     return true
   }

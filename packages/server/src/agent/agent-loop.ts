@@ -99,7 +99,7 @@ export class AgentLoop {
     const { replicator, prober, control, clock, onLists } = this.#options
     const servers = serversWithChecks(replicator.received.values(), clock.monotonicMs())
     const versions = servers
-      .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
+      .map(({ key, parts }) => `${key} ${parts.get('checks')!.incarnation} ${parts.get('checks')!.part}`)
       .join()
     if (servers.length === 0) return
     this.#doubts.followTurns(servers, clock.monotonicMs())
