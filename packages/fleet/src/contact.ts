@@ -32,6 +32,8 @@ export interface Contact {
    * without votes would turn one broken path elsewhere into a tie.
    */
   readonly awaitsOwnVotes: boolean
+  /** Its verdicts are from a process that has just run, so they stay until its own votes and those of all living peers can be here. */
+  readonly keepsVerdicts: boolean
   /** Its own results count in its verdicts. */
   readonly trustsOwnResults: boolean
   /** Since when it hears another place, although everybody fails the connectivity test. NO_END otherwise. */
@@ -82,10 +84,12 @@ const OWN_VOTES_MS = 1500
 /** The contact of a server before its first step. `currentAt` is that of its saved state, in epoch milliseconds. */
 export function firstContact(at: Moment, currentAt: number = Number.NEGATIVE_INFINITY): Contact {
   const lastCut = { from: LONG_AGO, to: LONG_AGO }
+  const hasJustRun = Math.abs(at.timeMs - currentAt) < SILENCE_MS
   return {
     phase: 'starting',
     awaitsPeers: true,
-    awaitsOwnVotes: Math.abs(at.timeMs - currentAt) < SILENCE_MS,
+    awaitsOwnVotes: hasJustRun,
+    keepsVerdicts: hasJustRun,
     trustsOwnResults: true,
     allFailSince: NO_END,
     steadySince: at,
@@ -123,10 +127,12 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
     facts.hasStores &&
     now < OWN_VOTES_MS &&
     (!facts.hasReadStores || facts.targets.some(lacksVote))
+  const awaitsPeers = phase === 'starting' && (awaitsOwnVotes || !facts.hasReadStores || peers.some(isUnheard))
   return {
     phase,
-    awaitsPeers: phase === 'starting' && (awaitsOwnVotes || !facts.hasReadStores || peers.some(isUnheard)),
+    awaitsPeers,
     awaitsOwnVotes,
+    keepsVerdicts: before.keepsVerdicts && awaitsPeers && now < LATE_MS,
     trustsOwnResults,
     allFailSince,
     steadySince: hasContact && !hasPaused ? before.steadySince : at,

@@ -118,6 +118,7 @@ export class Fleet {
       this.#pushSharing.publish(this.#endpointIndex, true)
       this.step()
     })
+    const isTakeover = options.mayWrite?.() === false
     this.#replicator = new Replicator({
       self: { kind: 'server', ...self },
       namespace,
@@ -127,7 +128,7 @@ export class Fleet {
       clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,
-      mayWrite: () => !this.#contact.awaitsOwnVotes && options.mayWrite?.() !== false,
+      mayWrite: isTakeover ? options.mayWrite : () => !this.#contact.awaitsOwnVotes && options.mayWrite?.() !== false,
       onReceived: stepSoon,
       onOwnPart: (part, body) => (part === 'checks' ? this.#peers.recall(body) : this.#parts.recall(part, body)),
       onProblem: (problem) => {
@@ -358,9 +359,9 @@ export class Fleet {
     return this.#contact.awaitsPeers && this.#voteCounter.expectsDissent(this.#endpointIndex)
   }
 
-  /** Number of targets without any result, which this server has not probed yet either. Targets that push are not counted. */
-  countUnseen(): number {
-    return countTargets(this.#endpointIndex, this.votes.global, this.details()).unseen
+  /** Number of targets without a state in this row, which this server has not probed yet either. Targets that push are not counted. */
+  countUnseen(states: Uint8Array = this.votes.global): number {
+    return countTargets(this.#endpointIndex, states, this.details()).unseen
   }
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {

@@ -103,6 +103,11 @@ test('a new timing on all servers at once moves nobody, although one path is bro
   )
 })
 
+test('a server that restarts keeps its verdicts, although its probes fail before it has heard the others', async () => {
+  const steps = [deaf('ns3', WARM_MS), change('restart', 'ns3', { timeout: '50ms', down_after: '100ms' }, 30_000)]
+  expect(await watch(historyOf(THREE, DEFAULTS, 45_000), steps)).toMatchObject(stays(AMS))
+})
+
 test('an agent that restarts moves nobody, although one path is broken', async () => {
   const restart = faultStep({ kind: 'stopped', at: 'agent1' }, 30_000, 1000)
   expect(await watch(historyOf(WITH_AGENT, DEFAULTS, 45_000), [deaf('ns2', WARM_MS), restart])).toMatchObject(

@@ -249,7 +249,7 @@ export class Verdicts {
       before === undefined ||
       before.contact.phase !== situation.contact.phase ||
       before.overrides !== situation.overrides ||
-      before.contact.awaitsOwnVotes !== situation.contact.awaitsOwnVotes ||
+      before.contact.keepsVerdicts !== situation.contact.keepsVerdicts ||
       before.contact.awaitsPeers !== situation.contact.awaitsPeers
     if (isOther) return endpoints
     const due = new Set<IndexedEndpoint>()
@@ -284,7 +284,7 @@ export class Verdicts {
         state !== TargetState.none &&
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
-      if (contact.awaitsPeers && isChange && (contact.awaitsOwnVotes || isUpState(stateOn(endpoint, seenUp))))
+      if (contact.awaitsPeers && isChange && (contact.keepsVerdicts || isUpState(stateOn(endpoint, seenUp))))
         return memory
       const staleAt = (): LivedTime => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
       const next = remember(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))

@@ -134,6 +134,7 @@ export class VoteCounter {
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) =>
         contact.trustsOwnResults &&
+        !contact.keepsVerdicts &&
         detailOf(position)?.hasFailed === true &&
         mayVote(this.#self.vantage, targets[position]!.check),
       failureOf: this.#findFailures(voters, targets, global, detailOf),

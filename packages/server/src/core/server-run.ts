@@ -33,7 +33,7 @@ export class ServerRun {
   async answer(): Promise<Answering | undefined> {
     const { host, lifecycle, served, readiness, log } = this.server
     // After a takeover the verdicts of the previous process are used, so there is no wait for them.
-    const verdicts = lifecycle.ownsState.current && firstVerdicts(this.server, () => this.#isStopping)
+    const verdicts = (lifecycle.ownsState.current ? firstVerdicts : firstVotes)(this.server, () => this.#isStopping)
     await Promise.all([verdicts, lifecycle.prepareFirstAnswer()])
     await served.joined()
     if (this.#isStopping) return undefined
@@ -94,6 +94,8 @@ export class ServerRun {
   }
 }
 
+/** Enough for a busy machine. A probe that takes longer will hardly pass. */
+const FIRST_VOTES_MS = 5000
 /** Short enough not to delay the first answer. */
 const POLL_MS = 10
 const BEAT_POLLS = 10
@@ -109,6 +111,20 @@ function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): numbe
     FIRST_ANSWER_WAIT_MS,
     probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),
   )
+}
+
+/**
+ * Resolves when this process has probed every target and read the lists of the others, after a time limit, or when `isOver`
+ * returns true. Until then the previous process goes on voting, so the other servers never miss this vantage.
+ */
+async function firstVotes({ fleet, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
+  const end = clock.monotonicMs() + FIRST_VOTES_MS
+  const isWaiting = (): boolean =>
+    !fleet.replicator.hasReadStores || fleet.countUnseen(fleet.prober.states(fleet.endpointIndex.list)) > 0
+  for (let i = 1; fleet.hasStores && clock.monotonicMs() < end && isWaiting() && !isOver(); i++) {
+    if (i % BEAT_POLLS === 0 && !fleet.replicator.hasReadStores) void fleet.beat()
+    await clock.sleep(POLL_MS)
+  }
 }
 
 /**
