@@ -1,6 +1,11 @@
-/* A fleet of the last release is upgraded one machine at a time, under queries. The tests are its phases, and run in order. */
-import { createServer } from 'node:http'
+/*
+ * A fleet of the last release is upgraded one machine at a time, under queries. No check has a key of tuning, so each has the default
+ * timing of the release that reads it. Each server has a broken path to one endpoint all the time. The tests are its phases, and run in order.
+ */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTcpServer, type Server } from 'node:net'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
@@ -18,18 +23,29 @@ import { ZONE } from '../support/zone.ts'
 jest.setTimeout(900_000)
 
 const [FRA, IAD, DEAD, APPLIED] = ['127.0.8.1', '127.0.8.2', '127.0.8.3', '127.0.8.4']
+/** The primary of `first` is out of reach for the server that is upgraded first, and that of `last` for the other one. */
+const CUT_OFF = ['first', 'last']
 /** What each name must be answered with at every moment. */
-const ANSWERS = { front: FRA, db: IAD, cache: FRA, drained: IAD, held: IAD, failed: IAD, applied: APPLIED }
+const ANSWERS = {
+  front: FRA,
+  db: IAD,
+  cache: FRA,
+  drained: IAD,
+  held: IAD,
+  failed: IAD,
+  applied: APPLIED,
+  ...Object.fromEntries(CUT_OFF.map((name) => [name, FRA])),
+}
 
 /** The tests change only the service `free`. */
-const settings = ([plain, proxied, role, cache]: readonly number[], applied: string): string => `
+const settings = ([plain, proxied, role, cache, paths]: readonly number[], applied: string): string => `
 sites: { fra: { country: DE }, iad: { country: US }, sin: { country: SG } }
-check_defaults: { inherit: per_key, interval: 2s, timeout: 1900ms, fall: 5, rise: 2, vantages: all }
 checks:
   plain: { type: http, port: ${plain} }
   proxied: { type: http, port: ${proxied}, proxy_protocol: v1 }
   role: { type: http, port: ${role}, passive_when: { status: [503] } }
   cache: { type: tcp, port: ${cache}, expect_text: "role:master", passive_when: { body: "role:slave" } }
+${CUT_OFF.map((name) => `  ${name}: { type: http, port: ${paths}, path: /${name}, auth: { token: prober } }`).join('\n')}
   heartbeat: { type: push, ttl: 1d }
 services:
   front: { policy: failover, checks: [proxied], pools: { fra: [${FRA}], iad: [${IAD}] } }
@@ -41,6 +57,7 @@ services:
     checks: [heartbeat]
     pools: { fra: [${FRA}], iad: [${IAD}] }
   failed: { policy: failover, checks: [plain], pools: { sin: [${DEAD}], iad: [${IAD}] } }
+${CUT_OFF.map((name) => `  ${name}: { policy: { failover: { failback: manual } }, checks: [${name}], pools: { fra: [${FRA}], iad: [${IAD}] } }`).join('\n')}
   applied: { policy: all, pools: { fra: [${applied}] } }
   free: { policy: failover, pools: { fra: [192.0.2.1], iad: [192.0.2.2], sin: [192.0.2.3] } }
 zones:
@@ -61,6 +78,9 @@ let ns1: TestServer
 let ns2: TestServer
 const servers: TestServer[] = []
 let probesWithoutHeader = 0
+let arePathsBroken = false
+/** Each process has a folder here with its token, by which the origins know it. */
+let secrets: string
 /** When the fleet was ready for its upgrade, in ISO 8601. */
 let since: string
 let before: { readonly pages: number; readonly overrides: string[]; readonly transitions: unknown[] }
@@ -85,6 +105,18 @@ async function openFront(address: string, port: number): Promise<Server> {
   })
   await new Promise<void>((resolve) => front.listen(port, address, resolve))
   return front
+}
+
+/** Leaves the probes of one server unanswered. */
+const answerOnPaths: RequestListener = ({ url, headers }, response) => {
+  const lost = { '/first': 'Bearer fra', '/last': 'Bearer iad' }[url!]
+  if (!arePathsBroken || headers.authorization !== lost) response.end()
+}
+
+function localDirOf(vantage: string): string {
+  mkdirSync(join(secrets, vantage), { recursive: true })
+  writeFileSync(join(secrets, vantage, 'prober'), vantage, { mode: 0o600 })
+  return join(secrets, vantage)
 }
 
 async function push(address: string, status: string): Promise<void> {
@@ -146,6 +178,12 @@ async function untilAllVote(notUpgraded: number): Promise<void> {
           endpoints.every(({ verdict, seen }) => seen.filter((one) => one.verdict === verdict).length === 3),
       )
     }
+    for (const service of CUT_OFF) {
+      await eventually(
+        async () => (await get(server, `services/${service}`)).endpoints[0].seen,
+        (seen) => `${seen.map(({ verdict }) => verdict).sort()}` === (arePathsBroken ? 'down,up,up' : 'up,up,up'),
+      )
+    }
     expect(await metric(server, 'windrose_store_entries_refused_total')).toBe(0)
   }
 }
@@ -180,21 +218,23 @@ async function apply(program: string, server: TestServer, text: string): Promise
 // The first run installs and builds the release.
 beforeAll(async () => {
   earlier = programIn(buildRelease(LAST_RELEASE))
-  ports = [await freePort(), await freePort(), await freePort(), await freePort()]
-  const [plain, proxied, role, cache] = ports as [number, number, number, number]
+  ports = [await freePort(), await freePort(), await freePort(), await freePort(), await freePort()]
+  const [plain, proxied, role, cache, paths] = ports as [number, number, number, number, number]
+  secrets = mkdtempSync(join(tmpdir(), 'windrose-secrets-'))
   dead = Origin.http(DEAD, plain)
   origins = [
     ...[dead, Origin.http(FRA, plain), Origin.http(IAD, plain)],
     ...[Object.assign(Origin.http(FRA, role), { status: 503 }), Origin.http(IAD, role)],
+    ...[Origin.http(FRA, paths, answerOnPaths), Origin.http(IAD, paths)],
     ...[Origin.tcp(FRA, cache, 'role:master\n'), Origin.tcp(IAD, cache, 'role:slave\n')],
   ]
   await Promise.all(origins.map((origin) => origin.open()))
   fronts = [await openFront(FRA, proxied), await openFront(IAD, proxied)]
   pager = await Pager.open()
   fleet = await TestFleet.start({ servers: ['fra', 'iad'], agents: ['sin'], stores: 2 })
-  agent = fleet.startAgent('sin', fleet.stores, earlier)
+  agent = fleet.startAgent('sin', fleet.stores, earlier, '--local-dir', localDirOf('sin'))
   for (const vantage of ['fra', 'iad']) {
-    const own = `revisions: on\nserver: { udp_threads: 1, stop_delay: 0s }\n${pager.notify}\n${fleet.health(vantage)}\n`
+    const own = `revisions: on\nserver: { udp_threads: 1, stop_delay: 0s }\n${pager.notify}\n${fleet.health(vantage, { local_dir: localDirOf(vantage) })}\n`
     const files = { 'windrose.yaml': own + settings(ports, FRA), zone: ZONE }
     servers.push(await startServer(files, { program: earlier, early: true, warmUp: true }))
   }
@@ -211,9 +251,10 @@ afterAll(async () => {
   await Promise.all([agent.stop(), pager.close(), ...origins.map((origin) => origin.close())])
   for (const front of fronts) front.close()
   await fleet.stop()
+  rmSync(secrets, { recursive: true })
 })
 
-test('the fleet of the last release gets a revision, a drain, a manual hold and an open page', async () => {
+test('the fleet of the last release gets a revision, a drain, a manual hold, an open page and two broken paths', async () => {
   for (const address of [FRA, IAD]) await push(address, 'ok')
   await untilAllVote(3)
   await apply(earlier, ns1, settings(ports, APPLIED))
@@ -225,6 +266,7 @@ test('the fleet of the last release gets a revision, a drain, a manual hold and 
   )
   await pager.until('down', 'fra')
   await push(FRA, 'ok')
+  arePathsBroken = true
   await dead.close()
   await pager.until('down', 'sin')
   await untilAnswered(ANSWERS)
@@ -281,7 +323,7 @@ test('the agent of the last release votes on every check after all servers are u
 
 test('the upgrade of the agent changes no verdict or override, and pages nobody', async () => {
   await agent.stop()
-  agent = fleet.startAgent('sin')
+  agent = fleet.startAgent('sin', fleet.stores, WINDROSE, '--local-dir', localDirOf('sin'))
   await expectNoChange(0)
 })
 

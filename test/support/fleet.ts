@@ -39,23 +39,29 @@ export class TestFleet {
     return fleet
   }
 
-  /** The key `health` of a server's configuration. */
-  health(vantage: string): string {
+  /** The key `health` of a server's configuration, with `more` keys. */
+  health(vantage: string, more: object = {}): string {
     const writer = server(vantage)
     const login = { username: userOf(writer), password_file: this.#fileOf(writer, 'password') }
     const stores = this.stores.map(({ url }) => ({ url, ...login }))
     const keys = { keys: join(this.#folder, 'fleet.yaml'), signing_key: this.#fileOf(writer, 'key') }
-    return `health: ${JSON.stringify({ vantage, name: writer.name, stores, ...keys, control: [] })}`
+    return `health: ${JSON.stringify({ vantage, name: writer.name, stores, ...keys, control: [], ...more })}`
   }
 
   /** Starts an agent. The caller stops it. */
-  startAgent(vantage: string, stores: readonly RedisServer[] = this.stores, program: string = WINDROSE): Running {
+  startAgent(
+    vantage: string,
+    stores: readonly RedisServer[] = this.stores,
+    program: string = WINDROSE,
+    ...more: readonly string[]
+  ): Running {
     const writer = agent(vantage)
     return new Running(process.execPath, [
       ...[program, 'agent', '--vantage', vantage, '--name', writer.name, '--state-dir', this.#fileOf(writer, 'state')],
       ...stores.flatMap(({ url }) => ['--store', url]),
       ...['--username', userOf(writer), '--password-file', this.#fileOf(writer, 'password')],
       ...['--keys', join(this.#folder, 'fleet.yaml'), '--signing-key', this.#fileOf(writer, 'key')],
+      ...more,
     ])
   }
 
