@@ -7,7 +7,7 @@ import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
 type Voter = ReturnType<Fleet['voters']>[number]
 
-/** A target that one vantage finds unreliable. */
+/** A target whose samples fail at one vantage. */
 interface Path {
   readonly vantage: string
   readonly target: string
@@ -20,7 +20,7 @@ interface Path {
  * Finds the targets that half of the vantages find unreliable, while the other half see no probe fail (C8). Two servers are in this state
  * when the uplink of one loses packets. Each then blames the site of the other, so no client moves, and only a person can find out more.
  *
- * The scores of a fault that all have seen decay at different times, which looks the same for a while. So the failures must go on.
+ * The scores of a fault that all have seen decay at different times, which looks the same for a while. So some samples must fail during the tie.
  */
 export class UnreliablePaths {
   #paths: ReadonlyMap<string, Path> = new Map()
@@ -52,7 +52,7 @@ export class UnreliablePaths {
     const ties = new Ties(fleet, voters)
     for (const voter of voters) {
       const { vantage, key = '', sampled } = voter
-      for (const target of ties.verdictsOf(voter)) {
+      for (const target of ties.suspectsOf(voter)) {
         const name = `${target} ${key}`
         const [before, failures] = [this.#paths.get(name), sampled?.[target]?.[1]]
         if (before?.isProven || (before !== undefined && !hearsAll)) next.set(name, before)
@@ -79,10 +79,10 @@ class Ties {
     this.#confirmed = new Map(voters.map((one) => [one, new Set(one.unreliable())]))
   }
 
-  /** The ids of the targets that a voter finds unreliable, by regular probes or by quick samples. */
-  verdictsOf(voter: Voter): ReadonlySet<string> {
-    const { early = {} } = voter
-    return new Set([...this.#confirmed.get(voter)!, ...Object.keys(early).filter((id) => early[id]! > 0)])
+  /** The ids of the targets that have failed a voter's samples lately. */
+  suspectsOf(voter: Voter): ReadonlySet<string> {
+    const counted = Object.keys(voter.sampled ?? {}).filter((id) => hasFailures(voter, id))
+    return new Set([...this.#confirmed.get(voter)!, ...counted])
   }
 
   isConfirmedBy(voter: Voter, target: string): boolean {
@@ -95,16 +95,20 @@ class Ties {
     const voting = this.#vantages
       .map((voters) => voters.filter(({ states }) => states[position] !== TargetState.none))
       .filter(({ length }) => length > 0)
-    const hasVerdict = (one: Voter): boolean => this.isConfirmedBy(one, target) || (one.early?.[target] ?? 0) > 0
+    const suspects = (one: Voter): boolean => this.isConfirmedBy(one, target) || hasFailures(one, target)
     // Details arrive later than the counts in the beat.
-    const isClean = ({ key, states, sampled }: Voter): boolean =>
-      isUpState(states[position]!) &&
-      !sampled?.[target]?.[1] &&
-      this.#fleet.details(key)(position)?.failedPercent === undefined
+    const isClean = (one: Voter): boolean =>
+      isUpState(one.states[position]!) &&
+      !hasFailures(one, target) &&
+      this.#fleet.details(one.key)(position)?.failedPercent === undefined
     const isHalf = (holds: (voters: readonly Voter[]) => boolean): boolean =>
       2 * voting.filter(holds).length === voting.length
-    return voting.length > 0 && isHalf((voters) => voters.some(hasVerdict)) && isHalf((voters) => voters.every(isClean))
+    return voting.length > 0 && isHalf((voters) => voters.some(suspects)) && isHalf((voters) => voters.every(isClean))
   }
+}
+
+function hasFailures({ sampled }: Voter, target: string): boolean {
+  return (sampled?.[target]?.[1] ?? 0) > 0
 }
 
 /** An endpoint is dormant if something else tells of it, or an operator's work explains its failures. */
