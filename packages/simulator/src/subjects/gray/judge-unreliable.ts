@@ -35,6 +35,8 @@ export class UnreliableJudge {
 
   /** The servers that have sent the clients of the first pool elsewhere. */
   readonly #movers = new Set<string>()
+  /** When a status last had one of its endpoints as down. */
+  #downAt = Number.NEGATIVE_INFINITY
 
   constructor(service: GrayService) {
     this.#service = service
@@ -130,8 +132,10 @@ export class UnreliableJudge {
     const { name, avoids } = this.#service
     const pool = `${name}/${world.layout.sites[0]}`
     const says = `${pool} is ${isUnreliable ? 'unreliable' : 'reliable'}, but the status of ${server.name} has`
-    // A pool that has just fallen is reported as down.
-    const isDown = status.endpoints.some(({ service, verdict }) => service === name && verdict === 'down')
+    // A pool that has just fallen is reported as down. When it is up again, its problem returns only a beat later.
+    const { now } = world.timeline
+    if (status.endpoints.some(({ service, verdict }) => service === name && verdict === 'down')) this.#downAt = now
+    const isDown = now - this.#downAt <= STATUS_MS
     const hasProblem = status.problems.some(({ kind, subject }) => kind === 'pool_unreliable' && subject === pool)
     const hasNote = status.notes?.some(({ kind, service }) => kind === 'unreliable' && service === name)
     if (!isUnreliable || !avoids) world.rule('C8 status', brokenBy(hasProblem && `${says} a problem`))
