@@ -15,6 +15,7 @@ files:
     services:
       web:
         policy: nearest
+        answers: all
         ttl: { max: 40s, min: 10s }
         pools:
           fra: [192.0.2.10, { address: 192.0.2.11, weight: 3 }, 192.0.2.12]

@@ -15,6 +15,7 @@ files:
     services:
       web:
         policy: nearest
+        answers: all
         ttl: { max: 40s, min: 10s }
         pools:
           fra: [192.0.2.10, { address: 192.0.2.11, weight: 3 }, 192.0.2.12]
@@ -480,7 +481,7 @@ files:
       share: { type: command, command: [probe], quick_samples: off }
       quick: { type: command, command: [third], interval: 5s, timeout: 4s, fast_interval: 1s, fall: 10 }
       role: { type: http, port: {{origin}}, expect: { status: [204] }, passive_when: { status: [200], body: ok } }
-      own: { type: http, port: {{origin}}, rise: 1, keep_connection: off, vantages: reached }
+      own: { type: http, port: {{origin}}, interval: 10s, fall: 3, rise: 1, keep_connection: off, vantages: reached }
     services:
       pair: { policy: all, ttl: 1s, checks: [share], pools: { fra: [192.0.2.50, 192.0.2.51] } }
       sampled: { policy: failover, ttl: 1s, checks: [quick], pools: { fra: [192.0.2.60], iad: [198.51.100.60] } }
@@ -1199,7 +1200,7 @@ scenes:
       - { call: GET /api/v1/availability/days?services=pair, count: ["services[].days"] }
       - { call: GET /api/v1/availability/minutes?service=pair, until: '\d\]', count: [failedShares] }
       - { call: GET /api/v1/explain?name=city.meter.example&client=5.0.0.0/24, keep: *decision }
-      # One check inherits its timing. The other has a timing key, so it inherits none.
+      # One check inherits its timing. The other has its own.
       - call: GET /api/v1/services/replica
         until: '"isPassive":true'
         keep: { "checks[]": &timing [name, intervalSeconds, fall, rise], "endpoints[]": [id, verdict, isPassive] }

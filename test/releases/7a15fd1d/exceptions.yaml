@@ -34,3 +34,6 @@
   facts:
     - "log events: readiness_not_sent"
     - "log events: server_lacks_endpoints"
+- reason: Browsers keep an address beyond its TTL, so a deploy now waits for them by default.
+  facts:
+    - 'configuration: services.*.linger: default "0s"'

@@ -16,6 +16,7 @@ files:
     services:
       web:
         policy: nearest
+        answers: all
         capacity: on
         pools:
           fra: [192.0.2.10, { address: 192.0.2.11, weight: 3 }, 192.0.2.12]

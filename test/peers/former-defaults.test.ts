@@ -1,0 +1,102 @@
+/* The last release and today's program compile the same files. What they make of them may differ only where the changelog says so. */
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parse, stringify } from 'yaml'
+import { ROOT } from '../source-files.ts'
+import { buildRelease, LAST_RELEASE, programIn } from '../support/release-build.ts'
+
+jest.setTimeout(600_000)
+
+let [earlier, folder] = []
+beforeAll(() => {
+  earlier = buildRelease(LAST_RELEASE)
+})
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'windrose-defaults-'))
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+/** What decides how a server probes, answers and pages, as the program in a source tree compiles it. */
+function behaviourOf(tree, file) {
+  const script = `const { readConfiguration } = await import(process.argv[1])
+const { configuration, problems } = await readConfiguration(process.argv[2])
+console.log(JSON.stringify(configuration ?? { problems }, (key, value) => (key === 'settings' ? undefined : value)))`
+  const args = ['--input-type=module', '-e', script, join(tree, 'packages/config/dist/index.js'), file]
+  const { problems, revision, probeTargets, services, notify, server } = JSON.parse(
+    execFileSync(process.execPath, args),
+  )
+  expect(problems).toBeUndefined()
+  return {
+    revision,
+    probes: probeTargets.map(({ id, check }) => [id, check.keepConnectionMs, check.whenUnreliable]),
+    answers: services.map(({ answers, missingFamily, lingerMs, ttl }) => ({ answers, missingFamily, lingerMs, ttl })),
+    movesAllBelowPanic: services.map((one) => tree === earlier || one.movesAllBelowPanic === true),
+    receivers: notify.map(({ pageAfterMs = 0, problems = 'off' }) => [pageAfterMs, problems]),
+    watches: [server.checkDelegationMs, server.checkDsMs, server.checksNameServers === true],
+  }
+}
+
+const PLAIN = {
+  listen: ['192.0.2.53:53'],
+  sites: { fra: { country: 'DE' }, iad: { country: 'US' } },
+  checks: {
+    plain: { type: 'https', host: 'www.example.com' },
+    slow: { type: 'http', timeout: '6s' },
+    counting: { type: 'tcp', port: 80, fall: 2 },
+    quick: { type: 'tcp', port: 81, interval: '2s', down_after: '3s' },
+  },
+  services: {
+    web: {
+      policy: 'nearest',
+      checks: ['plain', 'slow', 'counting', 'quick'],
+      pools: { fra: ['192.0.2.1', { address: '192.0.2.2', weight: 9 }], iad: ['198.51.100.1'] },
+    },
+  },
+  notify: [{ url: 'https://hooks.example.com/oncall', format: 'slack' }],
+}
+
+test('the block of the changelog keeps the behaviour of a file without tuning keys', () => {
+  const [, text] = /# Keep the former defaults\n.*?```yaml\n(.*?)```/s.exec(
+    readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'),
+  )
+  const compile = (tree, block = {}) => {
+    const services = { web: { ...PLAIN.services.web, ...block.services?.web } }
+    writeFileSync(join(folder, 'windrose.yaml'), stringify({ ...PLAIN, ...block, services }))
+    const { revision: _, ...behaviour } = behaviourOf(tree, join(folder, 'windrose.yaml'))
+    return behaviour
+  }
+  const [former, today] = [compile(earlier), compile(ROOT)]
+  expect(compile(ROOT, parse(text))).toEqual(former)
+  expect(compile(earlier, parse(text.replaceAll(/^.*# after the upgrade\n/gm, '')))).toEqual(former)
+  for (const key of Object.keys(former)) expect(today[key]).not.toEqual(former[key])
+})
+
+test.each([
+  ['one server', [], 'windrose.yaml'],
+  [
+    'a fleet',
+    ['--servers', 'fra=192.0.2.53,iad=198.51.100.53', '--notify', 'json=https://hooks.example.com/'],
+    'ns1/windrose/windrose.yaml',
+  ],
+])('the files that its init wrote for %s behave as before', (_, more, file) => {
+  const sites = ['--site', 'fra=192.0.2.10', '--site', 'iad=198.51.100.10']
+  const args = [
+    'init',
+    '--dir',
+    folder,
+    '--zone',
+    'gslb.example',
+    ...sites,
+    '--check',
+    'https://www.example.com/',
+    ...more,
+  ]
+  execFileSync(process.execPath, [programIn(earlier), ...args], { stdio: 'pipe' })
+  const [former, today] = [earlier, ROOT].map((tree) => {
+    const { movesAllBelowPanic: _, ...behaviour } = behaviourOf(tree, join(folder, file))
+    return behaviour
+  })
+  expect(today).toEqual(former)
+})
