@@ -1,6 +1,6 @@
 /* The last release and today's program compile the same files. What they make of them may differ only where the changelog says so. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parse, stringify } from 'yaml'
@@ -20,10 +20,11 @@ afterEach(() => rmSync(folder, { recursive: true }))
 
 /** What decides how a server probes, answers and pages, as the program in a source tree compiles it. */
 function behaviourOf(tree, file) {
-  const script = `const { readConfiguration } = await import(process.argv[1])
+  const script = `const { bundleProgram } = await import(process.argv[1])
+const { readConfiguration } = await import(await bundleProgram('packages/config', 'src/index.ts'))
 const { configuration, problems } = await readConfiguration(process.argv[2])
 console.log(JSON.stringify(configuration ?? { problems }, (key, value) => (key === 'settings' ? undefined : value)))`
-  const args = ['--input-type=module', '-e', script, join(tree, 'packages/config/dist/index.js'), file]
+  const args = ['--input-type=module', '-e', script, join(tree, 'scripts/bundle-program.mjs'), file]
   const { problems, revision, probeTargets, services, notify, server } = JSON.parse(
     execFileSync(process.execPath, args),
   )
@@ -38,7 +39,11 @@ console.log(JSON.stringify(configuration ?? { problems }, (key, value) => (key =
   }
 }
 
+/** A bundle in another place does not find the included database. */
+const GEO = { databases: [join(ROOT, 'geo-data/test.mmdb')] }
+
 const PLAIN = {
+  geo: GEO,
   listen: ['192.0.2.53:53'],
   sites: { fra: { country: 'DE' }, iad: { country: 'US' } },
   checks: {
@@ -94,6 +99,7 @@ test.each([
     ...more,
   ]
   execFileSync(process.execPath, [programIn(earlier), ...args], { stdio: 'pipe' })
+  appendFileSync(join(folder, file.replace('/windrose.yaml', '/gslb.yaml')), stringify({ geo: GEO }))
   const [former, today] = [earlier, ROOT].map((tree) => {
     const { movesAllBelowPanic: _, ...behaviour } = behaviourOf(tree, join(folder, file))
     return behaviour

@@ -5,7 +5,9 @@ import { openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 const [FRA, IAD, NEW] = ['192.0.2.1', '192.0.2.2', '198.51.100.1']
-const BASE = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
+/** Without extra probes, the times of the check are those that the tests count with. */
+const REGULAR = CONFIG.replace('timeout: 2s', 'timeout: 2s, fall: 3, when_unreliable: note')
+const BASE = `${REGULAR.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
 const FED = BASE.replace(`fra: [${FRA}]`, 'fra: []')
 let clock: TestClock
 let server: ServerFixture

@@ -9,13 +9,20 @@ const NEEDS_BOTH = `{ endpoints: [${A}, ${B}], min_healthy: 2 }`
 let [fleet, server, api, notices, faults, seen] = []
 
 /** `faults` has a function for each bad address, which gets the vantage and tells whether a probe fails now. */
-async function open({ pool = `[${A}, ${B}]`, check = '', service = '', before = {}, edit = (text) => text } = {}) {
+async function open({
+  pool = `[${A}, ${B}]`,
+  check = ', when_unreliable: note',
+  service = '',
+  before = {},
+  edit = (text) => text,
+} = {}) {
   fleet = new ProbingFleet()
   faults = { ...before }
   notices = []
   fleet.resultOf = (name, { address }) => (faults[address]?.(name) ? { outcome: 'failure', reason: 'status 503' } : {})
   const config = CONFIG.replace(`[${A}, "2001:db8::1"]`, pool)
-    .replace('timeout: 2s', `timeout: 2s${check}`)
+    // Extra probes would use up the pattern of failures that a test makes up.
+    .replace('timeout: 2s', `timeout: 2s, fall: 3${check}`)
     .replace('    checks: [tcp]', `    checks: [tcp]\n    ${service}`)
   const host = { sendNotice: async (_, notice) => void notices.push(notice) }
   server = await fleet.start('ns1', edit(`${config}notify: [{ url: "http://127.0.0.1:1" }]\n`), host)
