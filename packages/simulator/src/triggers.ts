@@ -149,8 +149,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     ...addGray(initFleet(1, 130_000, ['ams', 'ord']), { plot: 'bad pool' }),
     endMs: 220_000,
   }),
-  'unreliable-by-default': () => ({
-    ...addGray(initFleet(1, 80_000, ['ams', 'ord']), { plot: 'bad pool', avoids: false }),
+  'unreliable-with-note': () => ({
+    ...addGray(initFleet(1, 80_000), { plot: 'bad pool', avoids: false }),
     endMs: 90_000,
   }),
   'unreliable-with-manual-failback': () => ({
