@@ -9,6 +9,7 @@ const targetOf = ({ address = '192.0.2.1', connectTo, ...keys }) =>
 test.each([
   [{ downAfterMs: 2000 }, { downAfterMs: 30_000 }],
   [{}, { downAfterMs: 30_000 }],
+  [{ downAfterMs: 2000 }, { fall: 9 }],
   [{}, { fall: 4, rise: 1 }],
   [{}, { timeoutMs: 3000, intervalMs: 20_000 }],
   [{ tolerant: 3, fastIntervalMs: 1000 }, {}],

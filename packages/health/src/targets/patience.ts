@@ -34,6 +34,8 @@ export function isAsPatient(check: Check, earlier: Check): boolean {
     fall >= earlier.fall &&
     tolerant <= (earlier.tolerant ?? 1) &&
     // A new `down_after` also brings probes forward, so a short one makes a check less patient.
-    (downAfterMs === undefined ? earlier.downAfterMs === undefined : downAfterMs >= upForMs(earlier))
+    (downAfterMs === undefined
+      ? (fall - 1) * fastIntervalMs >= (earlier.downAfterMs ?? 0)
+      : downAfterMs >= upForMs(earlier))
   )
 }
