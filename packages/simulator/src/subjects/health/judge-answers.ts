@@ -13,6 +13,7 @@ import {
   episodesWithin,
   INTERMITTENT,
   isAsked,
+  isUnreached,
   knowsBetter,
   mayFlap,
   membersOf,
@@ -236,6 +237,7 @@ async function whyLeftOut(look: Look, address: string, mayBeOutvoted: boolean): 
   const wasBlind = (state: Network): boolean => state.probe(server.member, address) === 'inconclusive'
   const [before, ...later] = world.network.statesSince(world.timeline.now - ROUND_MS)
   if (later.length > 0 && wasBlind(before!) && !wasBlind(world.network)) return 'EH1'
+  if (isUnreached(world, address) && look.answer.some((other) => !isUnreached(world, other))) return 'EH6'
   if (mayBeOutvoted && isDoubted) {
     if (states.some((state) => tally(world, members, address, state) !== 'up')) return 'EH6'
     if (world.machines.some(({ process }) => world.timeline.now - process!.startedAt < STARTING_MS)) return 'EH3'

@@ -143,6 +143,13 @@ export function tally(
   return isMost(votes) ? 'up' : votes.includes(true) ? 'disputed' : 'down'
 }
 
+/** Whether most places have never reached an address. A tie is not enough (C9). */
+export function isUnreached(world: World, address: string): boolean {
+  const members = membersOf(world)
+  const reached = placesOf(members.filter((one) => hasSeenUp(world, one, address)))
+  return 2 * reached.length < placesOf(members).length
+}
+
 function isMost(votes: readonly boolean[]): boolean {
   return 2 * votes.filter(Boolean).length > votes.length
 }
