@@ -14,7 +14,7 @@ import {
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import { printDuration } from '@windrose/text'
-import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, report, reportAtKey, reportError, reportMistake } from '../compilation.ts'
 import { localDirOf, localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
@@ -52,6 +52,10 @@ function usableDefaults(compilation: Compilation): CheckDefaults {
     settings: { check_defaults: defaults = {} },
     problems,
   } = compilation
+  if (defaults.inherit === 'all_or_none') {
+    const message = 'a check always inherits each key that it does not set'
+    reportMistake(compilation, { path: ['check_defaults', 'inherit'], message, hint: 'remove this key' })
+  }
   const { length } = problems
   refuseShortKeeping(compilation, ['check_defaults'], defaults)
   compileCommon(compilation, ['check_defaults'], { ...defaults, ...deriveTiming(defaults) })

@@ -78,6 +78,7 @@ test.each([
   ['keep_connection: 5', 'check_defaults.keep_connection: expected a duration'],
   ['keep_connection: 2h', 'check_defaults.keep_connection: must be at most 1h'],
   ['vantages: [fro]', 'there is no vantage "fro"'],
+  ['inherit: all_or_none', 'check_defaults.inherit: a check always inherits'],
   ['inherit: on', 'check_defaults.inherit: '],
   ['down_after: 2', 'check_defaults.down_after: expected a duration or "off"'],
   ['port: 80', 'unknown key'],

@@ -44,6 +44,24 @@ test.each([
   },
 )
 
+test('a new revision without a linger differs from one with a linger of 0, and a stored one does not', async () => {
+  const zero = { 'windrose.yaml': MAIN.replace('failover,', 'failover, linger: 0s,') }
+  const all = [await read({}), await read(zero), await read(zero, { filesFormat: FILES_FORMAT })]
+  expect(
+    all.map(({ configuration }) => [configuration.revision === '124bf742c45b', configuration.services[0].lingerMs]),
+  ).toEqual([
+    [true, 70_000],
+    [true, 70_000],
+    [false, undefined],
+  ])
+})
+
+test('a stored revision whose checks inherited all or none keeps its hash and stays usable', async () => {
+  const checks = 'check_defaults: { inherit: all_or_none }\n'
+  const { configuration } = await read({ 'windrose.yaml': MAIN + checks })
+  expect(configuration.revision).toBe('662194500003')
+})
+
 test("a stored revision keeps working with characters that new files must escape, also in a team's file", async () => {
   const check = (name, text) => `checks: { ${name}: { type: http, expect: { body: ${text} } } }\n`
   const service = 'services: { shop: { policy: failover, checks: [own], pools: { fra: [192.0.2.2] } } }'

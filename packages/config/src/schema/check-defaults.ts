@@ -15,7 +15,9 @@ export const checkDefaultsSchema = z
     inherit: z
       .enum(['per_key', 'all_or_none'])
       .optional()
-      .describe('Changes nothing, because a check always inherits each key that it does not set. Default: `per_key`.'),
+      .describe(
+        'A check always inherits each key that it does not set. `per_key` changes nothing, and only a stored revision may have `all_or_none`. Default: `per_key`.',
+      ),
     interval: defaultOf('interval'),
     timeout: defaultOf('timeout'),
     jitter: defaultOf('jitter'),
