@@ -129,7 +129,8 @@ export function configure({ layout, settings, addresses, preparations }: History
   settings.checks[check] = { ...CHECKS[check].keys, ...(service.hasGrayKeys && check !== 'pushed' && GRAY_KEYS) }
   settings.services[name] = {
     policy: areas ? [{ geo: { areas } }, step] : step,
-    ...common,
+    // A service without endpoints of its own may have neither `checks` nor `panic`.
+    ...(pools.some(({ owner }) => owner === name) ? common : { missing_family: missingFamily }),
     pools: Object.fromEntries(written),
   }
   settings.zone.steer[name] = name
