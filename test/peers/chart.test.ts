@@ -195,7 +195,6 @@ test('before an upgrade, a restricted pod checks the new files with the variable
 test('replicas without a store keep their controller in an upgrade, and get no Redis', async () => {
   const manifests = await template({ controller: ALL.controller }, '--is-upgrade')
   expect(manifests).toContain('replicas: 2')
-  expect(manifests).toContain('preStop')
   expect(manifests).not.toContain('redis')
   expect(await template({ controller: ALL.controller, allowReplicasWithoutStore: true })).toBe(manifests)
 })
@@ -216,11 +215,12 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
     expect(await render()).toBe(manifests)
     expect(manifests).toContain(`--site=${site}`)
     // A pod that only sleeps before it stops stays ready, and loses the queries of known UDP flows when it ends.
-    const [, delay] = /stop_delay: (\d+)s/.exec(manifests)
+    const [, delay] = /WINDROSE_STOP_DELAY, value: (\d+)s/.exec(manifests)
     const [, period, failures] = /readyz.*periodSeconds: (\d+).*failureThreshold: (\d+)/.exec(manifests)
     expect(Number(delay)).toBeGreaterThan(period * failures + 5)
     expect(Number(delay)).toBeLessThan(Number(/terminationGracePeriodSeconds: (\d+)/.exec(manifests)[1]))
     expect(manifests).not.toContain('preStop')
+    expect(manifests).toMatch(/WINDROSE_UDP_THREADS.*requests.cpu/)
     const secret = readFileSync(join(dir, site, 'secret.yaml'), 'utf8')
     const { items } = await dryRun(`${secret}${manifests}`)
     const names = items.flatMap(({ kind, metadata }) => (kind === 'Service' ? metadata.name : []))
@@ -233,7 +233,12 @@ test.each([
   ['5s', true],
   ['20s', false],
 ])('a pod with the stop_delay %s also sleeps before it stops: %s', async (delay, sleeps) => {
-  expect((await template({ configuration: `server: { stop_delay: ${delay} }` })).includes('preStop')).toBe(sleeps)
+  const manifests = await template({
+    configuration: `server: { stop_delay: ${delay}, udp_threads: 3 }`,
+    resources: ALL.resources,
+  })
+  expect(manifests.includes('preStop')).toBe(sleeps)
+  expect(manifests).not.toMatch(/WINDROSE_(STOP_DELAY|UDP_THREADS)/)
 })
 
 test("an install is refused if the cluster has another cluster's Secret", async () => {

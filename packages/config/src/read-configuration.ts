@@ -3,7 +3,6 @@ import type { Problem } from '@windrose/dns'
 import { FILES_FORMAT } from '@windrose/migrations'
 import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
-import type * as z from 'zod'
 import { keepSettings } from './compare/keep-settings.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
@@ -21,16 +20,13 @@ import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
 import { factsOf } from './problems/problem-facts.ts'
+import { withMachineSettings } from './process/environment.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareDigestsOf, bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
-import { textsOf } from './schema/findings.ts'
-import { nameSchema, textSchema } from './schema/name.ts'
-import { nsidSchema } from './schema/server.ts'
-import type { Settings } from './schema/settings.ts'
 import { compileWithTeams } from './teams/compile-with-teams.ts'
 import { storeTeamTexts } from './teams/pack-team.ts'
 import { filesOfTeam, readTeamFileName, type TeamsFiles, withTeamHashes } from './teams/team-files.ts'
@@ -279,46 +275,4 @@ function sortProblems(problems: readonly Problem[], reader: FileReader): Problem
     ({ position: a }, { position: b }) =>
       ranks.get(a.file)! - ranks.get(b.file)! || a.line - b.line || a.column - b.column,
   )
-}
-
-type Environment = Readonly<Record<string, string | undefined>>
-
-interface Variable {
-  readonly schema: z.ZodType<string>
-  readonly apply: (settings: Settings, value: string) => Settings
-}
-
-/** Settings that differ by machine while all machines share one configuration. `compileListen` reads the variable of `listen`. */
-const VARIABLES: Readonly<Record<string, Variable>> = {
-  WINDROSE_STATE_DIR: { schema: textSchema, apply: (settings, value) => ({ ...settings, state_dir: value }) },
-  WINDROSE_VANTAGE: {
-    schema: nameSchema,
-    apply: (settings, value) => ({ ...settings, health: { ...settings.health, vantage: value } }),
-  },
-  WINDROSE_NAME: {
-    schema: nameSchema,
-    apply: (settings, value) => ({ ...settings, health: { ...settings.health, name: value } }),
-  },
-  WINDROSE_NSID: {
-    schema: nsidSchema,
-    apply: (settings, value) => ({ ...settings, server: { ...settings.server, nsid: value } }),
-  },
-  WINDROSE_METRICS: {
-    schema: textSchema,
-    apply: (settings, value) => ({ ...settings, control: { ...settings.control, metrics: value } }),
-  },
-}
-
-/** Replaces settings of the file by those of the environment. An empty variable is ignored. */
-function withMachineSettings(settings: Settings, env: Environment, problems: Problem[]): Settings {
-  return Object.entries(VARIABLES).reduce((before, [name, { schema, apply }]) => {
-    const text = env[name]?.trim() ?? ''
-    if (text === '') return before
-    const read = schema.safeParse(text)
-    if (read.success) return apply(before, read.data)
-    const { message, hint } = textsOf(read.error.issues[0]!)
-    const position = { file: name, line: 1, column: 1 }
-    problems.push({ severity: 'error', position, message, ...(hint === undefined ? {} : { hint }), sourceLine: text })
-    return before
-  }, settings)
 }

@@ -18,6 +18,15 @@ env:
   - { name: WINDROSE_STATE_DIR, value: /var/lib/windrose/state }
   - { name: WINDROSE_TOKEN_FILE, value: /var/lib/windrose/state/token }
   - { name: WINDROSE_METRICS, value: {{ .Values.metrics | quote }} }
+  {{- $server := include "windrose.section" (list . "server") | fromJson }}
+  {{- if not (hasKey $server "stop_delay") }}
+  # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s.
+  - { name: WINDROSE_STOP_DELAY, value: 20s }
+  {{- end }}
+  {{- if and (not (hasKey $server "udp_threads")) (dig "requests" "cpu" "" .Values.resources) }}
+  # Otherwise a small pod would start a thread for each core of its node.
+  - { name: WINDROSE_UDP_THREADS, valueFrom: { resourceFieldRef: { containerName: windrose, resource: requests.cpu } } }
+  {{- end }}
   {{- range .Values.env }}
   - {{ toJson . }}
   {{- end }}

@@ -63,7 +63,7 @@ spec:
           startupProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 300 }
           readinessProbe: { httpGet: { path: /readyz, port: metrics }, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 6 }
           livenessProbe: { httpGet: { path: /livez, port: metrics }, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 12 }
-          {{- if not (regexMatch "^(1[5-9]|2[0-9])s$" (toString (include "windrose.section" (list . "server") | fromJson).stop_delay)) }}
+          {{- if not (regexMatch "^(1[5-9]|2[0-9])s$" (toString (dig "stop_delay" "20s" (include "windrose.section" (list . "server") | fromJson)))) }}
           # It answers on while Kubernetes takes its address out of the service. A server.stop_delay that outlasts the readiness probe is better.
           lifecycle: { preStop: { sleep: { seconds: 10 } } }
           {{- end }}

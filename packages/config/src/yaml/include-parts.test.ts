@@ -127,22 +127,28 @@ test('reads settings of the machine from the environment, and reports invalid on
     WINDROSE_LISTEN: '127.0.0.1:5301 [::1]:5301',
     WINDROSE_STATE_DIR: '/srv/windrose',
     WINDROSE_VANTAGE: 'fra',
+    WINDROSE_STOP_DELAY: '20s',
+    WINDROSE_UDP_THREADS: '3',
     WINDROSE_METRICS: '0.0.0.0:9153',
   }
   const { configuration } = await readConfiguration(file, { env: { ...env, WINDROSE_NAME: 'ns7', WINDROSE_NSID: '' } })
   expect(configuration).toMatchObject({
     listen: [{ address: '127.0.0.1', port: 5301 }, { address: '::1' }],
     stateDir: '/srv/windrose',
+    server: { stopDelayMs: 20_000, udpThreads: 3 },
     health: { vantage: 'fra', name: 'ns7' },
     control: { metrics: { address: '0.0.0.0', port: 9153 } },
   })
-  const wrong = await readConfiguration(file, { env: { WINDROSE_LISTEN: 'port 53', WINDROSE_VANTAGE: 'a b' } })
+  const wrong = await readConfiguration(file, {
+    env: { WINDROSE_LISTEN: 'port 53', WINDROSE_VANTAGE: 'a b', WINDROSE_UDP_THREADS: '0' },
+  })
   expect(
     wrong.problems.flatMap(({ severity, position, message }) =>
       severity === 'error' ? [[position.file, message]] : [],
     ),
   ).toEqual([
     ['WINDROSE_VANTAGE', 'not a name'],
+    ['WINDROSE_UDP_THREADS', expect.stringContaining('1')],
     ['WINDROSE_LISTEN', '"port" is not an address and a port'],
     ['WINDROSE_LISTEN', '"53" is not an address and a port'],
   ])

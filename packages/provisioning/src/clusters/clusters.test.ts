@@ -77,7 +77,7 @@ test("each cluster has its own keys, the others' public ones, and values without
     resources: { requests: { cpu: '250m' } },
     zones: { 'gslb.yaml': read('gslb/gslb.yaml') },
   })
-  expect(ownFileOf('iad')).toMatchObject({ server: { udp_threads: 1 }, notify: [{ url_file: 'notify.url' }] })
+  expect(ownFileOf('iad')).toMatchObject({ notify: [{ url_file: 'notify.url' }] })
   expect(parse(read('gslb/gslb.yaml'))).toMatchObject({
     checks: { app: { type: 'https', expect: { status: '200-499' }, tls: { verify: 'off' } } },
     zones: { 'gslb.example.com': { templates: { '*': 'nearest', '*.failover': 'failover' } } },
@@ -91,7 +91,7 @@ test('sync changes nothing in a new folder, carries later edits to all clusters,
   expect(everything()).toEqual(before)
   const { checksum } = valuesOf('fra').fleet
   edit('fra/values.yaml', 'replicas: 2', 'replicas: 3 # ours')
-  edit('fra/values.yaml', 'udp_threads: 1', 'udp_threads: 2')
+  edit('fra/values.yaml', '  control:', '  server: { udp_threads: 2 }\n  control:')
   appendFileSync(join(dir, 'gslb/gslb.example.com.zone'), '  ; indented\r\nnew IN TXT "ü # x"\r\n')
   put('shared/receivers.yaml', 'notify: [{ url_file: notify.url, format: json }]')
   const tokens = [{ name: 'ci', role: 'read', sha256: 'c'.repeat(64) }]

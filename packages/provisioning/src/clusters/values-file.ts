@@ -41,12 +41,6 @@ configuration: |
   # The settings of this cluster's name servers. Sites, checks, services and zones are in ${FLEET_FOLDER}/${FLEET_FILE}.
   include: ${FLEET_FILE}
 
-  server:
-    # One thread uses the CPU that the pod requests. The default is one for each core of the node.
-    udp_threads: 1
-    # kube-proxy sends known UDP flows to a stopping pod until its readiness probe has failed, which takes 12 s. Keep this from 15 s to 29 s.
-    stop_delay: 20s
-
   control:
     listen: [127.0.0.1:8053, "${any}:8443"]
     cert_file: api.crt
