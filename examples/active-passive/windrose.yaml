@@ -4,15 +4,13 @@ sites:
   iad: { title: Ashburn, country: US }
 
 checks:
-  # A failover is expensive here, so a failure must last for 10 s.
-  app: { type: https, host: app.example.com, path: /healthz, down_after: 10s }
+  app: { type: https, host: app.example.com, path: /healthz }
 
 services:
   app:
     # The database moves with the clients, so a person decides when they return: windrose failback app/fra
     policy: { failover: { tiers: [fra, iad], failback: manual } }
     checks: [app]
-    ttl: 15s
     # Stay in Frankfurt while any endpoint there is up. By default, clients move when less than half are.
     panic: 0
     pools:

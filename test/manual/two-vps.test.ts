@@ -38,7 +38,8 @@ testHowTo(
     lab.nameControlServer('.', false)
     const synced = await page.through('fleet sync')
 
-    // A zone that is not delegated yet stops no sync.
+    // A zone that is not delegated yet is no problem, and stops no sync.
+    await lab.untilShown('ns1', 'windrose status', /^(?!.*is not delegated).*healthy/s)
     await operator.run('echo "# edited" | tee -a ns?/windrose/windrose.yaml && windrose fleet sync --yes')
     expect(internet.read('mails')).toBe('')
 

@@ -25,13 +25,14 @@ const { readConfiguration } = await import(await bundleProgram('packages/config'
 const { configuration, problems } = await readConfiguration(process.argv[2])
 console.log(JSON.stringify(configuration ?? { problems }, (key, value) => (key === 'settings' ? undefined : value)))`
   const args = ['--input-type=module', '-e', script, join(tree, 'scripts/bundle-program.mjs'), file]
-  const { problems, revision, probeTargets, services, notify, server } = JSON.parse(
+  const { problems, revision, probeTargets, checks, services, notify, server } = JSON.parse(
     execFileSync(process.execPath, args),
   )
   expect(problems).toBeUndefined()
   return {
     revision,
     probes: probeTargets.map(({ id, check }) => [id, check.keepConnectionMs, check.whenUnreliable]),
+    keepsRanks: checks.map((one) => tree === earlier || (one.isAnyVantageEnough ?? one.vantages) !== undefined),
     answers: services.map(({ answers, missingFamily, lingerMs, ttl }) => ({ answers, missingFamily, lingerMs, ttl })),
     movesAllBelowPanic: services.map((one) => tree === earlier || one.movesAllBelowPanic === true),
     receivers: notify.map(({ pageAfterMs = 0, problems = 'off' }) => [pageAfterMs, problems]),

@@ -19,6 +19,7 @@ export {
   defaultTimeoutMs,
   EXPIRY_CONCERN_DAYS,
   FOLLOW_UP_MS,
+  findLenientChecks,
   type GrpcCheck,
   type HeaderExpectation,
   HTTP_DEFAULTS,

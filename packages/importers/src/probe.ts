@@ -64,6 +64,7 @@ export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: stri
     tolerant: times(tolerant) === 1 ? undefined : times(tolerant),
     keep_connection: isHttp ? 'off' : undefined,
     when_unreliable: 'note',
+    vantages: 'reached',
     source_address: source,
   })
   const [program] = command ?? []

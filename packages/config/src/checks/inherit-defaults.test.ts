@@ -157,7 +157,7 @@ test.each([
   ['timeout: 4s, rise: 2, fall: 4, jitter: 0', 'interval: 4s', 'interval: 4s, rise: 2, fall: 4, jitter: 0'],
   ['timeout: 4s', 'interval: 5s', 'interval: 5s, timeout: 4s'],
   ['interval: 1m, timeout: 20s', 'keep_connection: 1m', 'interval: 40s, timeout: 20s, keep_connection: 1m'],
-  ['interval: 5s, keep_connection: 8s', 'timeout: 6s', 'interval: 12s, timeout: 6s'],
+  ['interval: 5s, keep_connection: 8s', 'timeout: 6s', 'interval: 12s, timeout: 6s, keep_connection: off'],
 ])('the defaults { %s } and the check { %s } give { %s }', async (defaults, own, all) => {
   const { configuration, problems } = await readWritten(filesOf(defaults, `type: http, ${own}`))
   expect(problems).toEqual([])

@@ -28,7 +28,9 @@ export function inheritDefaults(own: CheckSettings, defaults: CheckDefaults): Ch
     }),
     ...own,
   }
-  return canKeep(check, keep_connection || Infinity) ? { keep_connection, ...check } : check
+  // A time that is too short for the check must not give way to the longer built-in one.
+  const isTooShort = keep_connection !== undefined && !canKeep(check, keep_connection || Infinity)
+  return { keep_connection: isTooShort ? 0 : keep_connection, ...check }
 }
 
 /** Derives the keys that a check has neither set nor inherited, and unsets those that are `off`, which the schema reads as 0. */
@@ -90,7 +92,7 @@ export function checkForAddress(
   const octets = readAddress(address)
   if (octets === undefined || !isPrivateAddress(octets)) return check
   const { vantages: _, ...without } = check
-  if (!WITHOUT_VANTAGES.has(check)) WITHOUT_VANTAGES.set(check, { ...without, isAnyVantageEnough: true })
+  if (!WITHOUT_VANTAGES.has(check)) WITHOUT_VANTAGES.set(check, without)
   return WITHOUT_VANTAGES.get(check)!
 }
 

@@ -26,7 +26,9 @@ export function withInheritedValues(tree: SettingsTree, other: SettingsTree): Se
   for (const [name, own] of Object.entries(parsed.checks)) {
     if (!Object.hasOwn((other.parsed as Settings).checks, name)) continue
     const check = inheritDefaults(own, parsed.check_defaults)
-    const keys = KEYS.filter((key) => (own[key] ?? check[key]) !== undefined)
+    const isInherited = (key: keyof CheckSettings): boolean =>
+      check[key] !== undefined && check[key] === parsed.check_defaults?.[key as never]
+    const keys = KEYS.filter((key) => own[key] !== undefined || isInherited(key))
     const texts = keys.filter((key) => own[key] === undefined).map((key) => [key, written.check_defaults?.[key]])
     parsedChecks[name] = Object.fromEntries(keys.map((key) => [key, own[key] ?? new Inherited(check[key])]))
     writtenChecks[name] = { ...writtenChecks[name], ...Object.fromEntries(texts) }

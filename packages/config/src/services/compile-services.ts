@@ -92,7 +92,8 @@ export function compileServices(
           answers:
             service.answers === undefined &&
             service.min_answers === 1 &&
-            !allSteps(policy.steps).some(({ kind }) => isDraw(kind)),
+            !policy.steps.some(({ kind }) => kind === 'all') &&
+            !allSteps(policy.steps).some(({ kind }) => isDraw(kind) && kind !== 'all'),
           missingFamily: service.missing_family === 'same_site',
         },
         panic: service.panic,

@@ -16,6 +16,7 @@ test.each([
   ['policy: { failover: [[fra, iad]] }', BY_SITE, 1],
   ['policy: { failover: [[fra, iad]] }, distinct_by: site', BY_SITE, 1],
   ['policy: { geo: { areas: { "country:DE": [fra], default: [] } } }', BY_SITE, 1],
+  ['policy: { geo: { areas: { "country:DE": { sites: [fra], policy: all }, default: [] } } }', CANARY, 1],
   ['policy: nearest', BY_SITE, ALL],
   ['policy: nearest', CANARY.replace('99', '0'), ALL],
   ['policy: nearest', CANARY.replace('weight: 99', 'weight: 99, standby: on'), ALL],

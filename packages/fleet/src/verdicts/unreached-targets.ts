@@ -1,4 +1,13 @@
-import { BEAT_MS, type DetailLookup, evaluateRule, hasFamily, TargetState, unmarked } from '@windrose/health'
+import {
+  BEAT_MS,
+  type CheckLeaf,
+  type DetailLookup,
+  evaluateRule,
+  findLenientChecks,
+  hasFamily,
+  TargetState,
+  unmarked,
+} from '@windrose/health'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 import type { Evidence } from './named-vantages.ts'
@@ -125,7 +134,7 @@ export class UnreachedTargets {
   #findEndpoints(index: EndpointIndex, heard: readonly Process[]): Map<string, readonly string[]> {
     const { endpoints, targets, configuration } = index
     const found = new Map<string, readonly string[]>()
-    const ranks = (i: number): boolean => !targets[i]!.check.isAnyVantageEnough
+    const lenient = findLenientChecks(configuration.checks ?? [])
     const reachAt = (i: number): Reach | undefined => this.#targets.get(targets[i]!.id)
     const isMinor = (i: number): boolean => reachAt(i) !== undefined && isUnreached(reachAt(i)!)
     const places = new Set(heard.map(({ vantage }) => vantage)).size
@@ -147,7 +156,10 @@ export class UnreachedTargets {
     for (const endpoint of probed) {
       const before = this.#endpoints.get(endpoint.id)
       const [isLow, better] = before === undefined ? [isMinor, withMajor] : [mayBeMinor, withOther]
-      if (passes(endpoint, (i) => !(ranks(i) && isLow(i))) || !groupsOf(endpoint).some((one) => better.has(one)))
+      if (
+        passes(endpoint, (i, check) => lenient.has(check) || !isLow(i)) ||
+        !groupsOf(endpoint).some((one) => better.has(one))
+      )
         continue
       const failing = [...new Set(endpoint.counting.filter(isMinor).flatMap((i) => reachAt(i)!.failing))]
       found.set(endpoint.id, before && (failing.length === 0 || before.join() === failing.join()) ? before : failing)
@@ -170,8 +182,8 @@ function vantagesWithState(heard: readonly Process[], position: number): Set<str
 }
 
 /** Whether an endpoint would be up if only the targets at some positions were. */
-function passes({ rule, positions }: IndexedEndpoint, isUp: (position: number) => boolean): boolean {
-  const stateOf = ({ target }: { readonly target: string }): TargetState =>
-    isUp(positions.get(target)!) ? TargetState.up : TargetState.down
+function passes({ rule, positions }: IndexedEndpoint, isUp: (position: number, check: string) => boolean): boolean {
+  const stateOf = ({ target, check }: CheckLeaf): TargetState =>
+    isUp(positions.get(target)!, check) ? TargetState.up : TargetState.down
   return evaluateRule(unmarked(rule), stateOf) === TargetState.up
 }

@@ -61,6 +61,11 @@ export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)
 }
 
+/** The names of the checks that say which vantages count, and so never lower a rank. Checks that differ in this may share a target. */
+export function findLenientChecks(checks: readonly Check[]): ReadonlySet<string> {
+  return new Set(checks.flatMap((one) => (one.isAnyVantageEnough || one.vantages !== undefined ? one.name : [])))
+}
+
 /** Whether a new connection of a check takes a TLS handshake. */
 export function usesTls(check: Check): boolean {
   return check.type === 'https' || check.type === 'tls' || ('tls' in check && check.tls !== undefined)

@@ -58,6 +58,7 @@ checks:
     fall: 3
     keep_connection: off
     when_unreliable: note
+    vantages: reached
 
 services:
   shop:
@@ -273,9 +274,7 @@ test.each<[string, string, string]>([
 ])('a service type of the plugin %s is a check', async (plugin, keys, check) => {
   const config = `service_types => { t => { plugin => ${plugin}, ${keys} } } plugins => { multifo => { r => { service_types => t, a => 192.0.2.1 } } }`
   const { checks, files } = await gdnsd(config)
-  expect(checks['t']).toEqual(
-    parse(`{ ${check.replace('COUNTED', 'when_unreliable: note')} }`),
-  )
+  expect(checks['t']).toEqual(parse(`{ ${check.replace('COUNTED', 'when_unreliable: note, vantages: reached')} }`))
   if (plugin === 'extmon') expect(files['local/t.sh']).toBe('#!/bin/sh\n/bin/check "$WINDROSE_ENDPOINT" || exit 2\n')
 })
 

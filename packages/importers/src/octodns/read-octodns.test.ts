@@ -45,6 +45,7 @@ checks:
     fall: 3
     keep_connection: off
     when_unreliable: note
+    vantages: reached
 
 services:
   # The shop, Frankfurt first.

@@ -33,6 +33,7 @@ checks:
     fall: 1
     keep_connection: off
     when_unreliable: note
+    vantages: reached
 
 services:
   # The web

@@ -234,6 +234,7 @@ describe('health checks', () => {
     fall: 3
     keep_connection: off
     when_unreliable: note
+    vantages: reached
 `)
     expect(services).toMatchObject({ h: { checks: ['https'] } })
   })

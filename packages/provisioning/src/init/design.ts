@@ -71,7 +71,9 @@ export function design(answers: InitAnswers): Design {
   const sites = designSites(answers.site)
   const assumptions = sites.map(({ assumption }) => assumption)
   if (answers.check === undefined)
-    assumptions.push(`an endpoint is healthy if ${DEFAULT_CHECK}; --check takes a URL or tcp:PORT`)
+    assumptions.push(
+      `an endpoint is healthy if ${DEFAULT_CHECK} for www.${zone}; if your proxy does not route that name, give --check a URL`,
+    )
   const servers = designServers(readServers((answers.servers ?? []).join(',')), sites, assumptions)
   const agents = [...new Set(answers.agent?.map((place) => readLabel('agent', place)))]
   limit('agents', agents)

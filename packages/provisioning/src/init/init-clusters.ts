@@ -157,7 +157,9 @@ function printFleetFile(designed: Design): string {
     printSites(sites),
     ...(check === undefined
       ? []
-      : [`checks:\n${check.isLenient ? ANY_ANSWER : ROUTED_HOST}\n  app: ${printCheck(check)}`]),
+      : [
+          `checks:\n${check.type.startsWith('http') ? `${check.isLenient ? ANY_ANSWER : ROUTED_HOST}\n` : ''}  app: ${printCheck(check)}`,
+        ]),
     `# The controllers fill the pools. Failover follows their order.\nservices:\n${template('nearest')}\n${template('failover')}`,
     `zones:
   ${zone}:

@@ -4,6 +4,7 @@ import {
   evaluateRule,
   findPredecessors,
   isUpState,
+  leavesOf,
   mayVote,
   type ProbeResult,
   type ProbeTarget,
@@ -80,10 +81,10 @@ export async function tryChecks(
   }
 
   // A probe from here cannot show that the other vantages reach an address, so only `vantages: reached` gives it its rank back.
-  const lenient = new Set(targetsOf(after).flatMap(({ id, check }) => (check.isAnyVantageEnough ? id : [])))
-  for (const { endpoint, targets } of after.endpoints) {
+  const lenient = new Set(after.checks.flatMap(({ name, isAnyVantageEnough }) => (isAnyVantageEnough ? name : [])))
+  for (const { endpoint, rule } of after.endpoints) {
     if (!isUnreachedCell(carried.health.cells[endpoint.index]!) || verdicts.get(endpoint.id) === Verdict.down) continue
-    if (targets.every((id) => lenient.has(id))) verdicts.set(endpoint.id, Verdict.up)
+    if (leavesOf(rule).every(({ check }) => lenient.has(check))) verdicts.set(endpoint.id, Verdict.up)
     else verdicts.delete(endpoint.id)
   }
 
