@@ -1,6 +1,7 @@
 import type { PeerEntry, Store } from '@windrose/store'
 import { type FleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import * as z from 'zod'
+import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields, TIME } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
@@ -88,11 +89,11 @@ export class Roster {
     return this.#heard.size !== size
   }
 
-  /** `peer` is undefined if the entry is the farewell of an agent. */
+  /** An agent that has said farewell stays a peer for some seconds. */
   #note(entry: PeerEntry, peer: Peer | undefined, now: number, timeMs: number): void {
     if (this.#read.has(entry)) return
     this.#read.add(entry)
-    const [known, left] = [this.#heard.get(entry.key), peer === undefined]
+    const [known, left] = [this.#heard.get(entry.key), fieldsOf(entry.body)['left'] === true]
     // An entry that nobody saw arrive may be old. Only its own time tells, and a farewell has none.
     const writtenAt = Math.min(timeMs, peer?.body.time ?? (known?.left === left ? known.at : timeMs))
     const isSeen = Number.isFinite(entry.receivedAt)
