@@ -17,8 +17,8 @@ export function kindBlocks(): Blocks {
     return markCode(meaning)
   }
   const sent = all.filter(({ message }) => message !== 'none')
-  const pages = sent.filter(({ isOptIn }) => !isOptIn)
-  const tickets = sent.filter(({ isOptIn, isNote }) => isOptIn && !isNote)
+  const pages = sent.filter(({ isTicket }) => !isTicket)
+  const tickets = sent.filter(({ isTicket, isNote }) => isTicket && !isNote)
   const notes = all.filter(({ isNote }) => isNote)
   return {
     pages: printTable(

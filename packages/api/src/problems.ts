@@ -7,7 +7,7 @@ export interface KindRules {
   /** The severity in the Prometheus rules. Both severities are released, so they stay even where they differ. */
   readonly rule: Severity | 'none'
   /** A receiver with `problems: off` does not get it. */
-  readonly isOptIn: boolean
+  readonly isTicket: boolean
   /** For how long `status` must have had it before a message is sent. */
   readonly delayMs: number
   /** One cause may take this long to show everywhere. So a message also names what would be due within this time. */
@@ -23,7 +23,7 @@ export interface KindRules {
 const PAGE: KindRules = {
   message: 'page',
   rule: 'page',
-  isOptIn: false,
+  isTicket: false,
   delayMs: 0,
   groupBy: 'kind',
   isFoundLate: false,
@@ -32,7 +32,7 @@ const PAGE: KindRules = {
 const TICKET: KindRules = {
   message: 'ticket',
   rule: 'ticket',
-  isOptIn: true,
+  isTicket: true,
   delayMs: 60_000,
   groupBy: 'kind',
   isFoundLate: true,

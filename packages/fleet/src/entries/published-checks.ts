@@ -12,8 +12,7 @@ export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { reado
 export function printPublished(list: TargetList, targets: readonly ProbeTarget[]): object {
   const positions = new Map<string, number>()
   const short = targets.map((target) => {
-    // An agent would take a field that it does not know for a part of the probe.
-    const text = JSON.stringify({ ...target.check, sparesManualFailback: undefined })
+    const text = JSON.stringify(target.check)
     if (!positions.has(text)) positions.set(text, positions.size)
     return { ...target, check: positions.get(text)! }
   })

@@ -68,35 +68,45 @@ export class TwinTargets {
   }
 }
 
-/** The checks of their twins, by own check. */
-type Pairs = ReadonlyMap<Check, readonly Check[]>
+/** The checks of their twins, by `keyOf` an own check. */
+type Pairs = ReadonlyMap<string, readonly Check[]>
 
 /** `others` has the checks of each other configuration. */
 function pairChecks(own: readonly Check[], others: readonly (readonly Check[])[]): Pairs {
-  const pairs = new Map<Check, readonly Check[]>()
-  const differing = others.filter((checks) => checks.length > 0 && !hasSameTimings(own, checks))
+  const pairs = new Map<string, readonly Check[]>()
+  const differing = others.filter((checks) => checks.length > 0 && !hasSameTimings(own, checks)).map(distinct)
   const ours = new Set(differing.length === 0 ? [] : own.map(definitionText))
   for (const checks of differing) {
     const [theirs, byProbe] = [new Set(checks.map(definitionText)), groupBy(checks, probeText)]
-    for (const check of own) {
+    for (const check of distinct(own)) {
       const isNamesake = ({ name }: Check): boolean => name === check.name
       // Two checks that both sides have are meant to differ.
       const isTwin = (other: Check): boolean =>
         definitionText(other) !== definitionText(check) &&
         (isNamesake(other) || !theirs.has(definitionText(check)) || !ours.has(definitionText(other)))
-      const all = [...(pairs.get(check) ?? []), ...(byProbe.get(probeText(check)) ?? []).filter(isTwin)]
+      const all = [...(pairs.get(keyOf(check)) ?? []), ...(byProbe.get(probeText(check)) ?? []).filter(isTwin)]
       const ranked = new Map([...all.filter(isNamesake), ...all].map((one) => [definitionText(one), one]))
-      if (ranked.size > 0) pairs.set(check, [...ranked.values()].slice(0, TWINS_MAX))
+      if (ranked.size > 0) pairs.set(keyOf(check), [...ranked.values()].slice(0, TWINS_MAX))
     }
   }
   return pairs
+}
+
+function keyOf(check: Check): string {
+  if (!KEYS.has(check)) KEYS.set(check, JSON.stringify([check.name, definitionText(check)]))
+  return KEYS.get(check)!
+}
+
+/** Each service may have a copy of a check, with the names that lead to it. */
+function distinct(checks: readonly Check[]): readonly Check[] {
+  return [...new Map(checks.map((check) => [keyOf(check), check])).values()]
 }
 
 function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
   const [theirs, ours] = [new Map<string, readonly string[]>(), new Map<string, readonly string[]>()]
   for (const target of targets) {
     const { id, address, family, check, connectTo } = target
-    const checks = pairs.get(check)
+    const checks = pairs.get(keyOf(check))
     if (checks === undefined) continue
     // Sources change the list all the time, and an id costs a hash.
     const ids = TARGET_IDS.of(target, checks, () =>
@@ -115,7 +125,8 @@ function hasSameTimings(some: readonly Check[], others: readonly Check[]): boole
 
 /** The checks of others are only compared and hashed, so they need not be valid. */
 function checksIn(list: unknown): readonly Check[] {
-  return Array.isArray(list) ? list.filter((one) => fieldsOf(one) === one && isShallow(one, DEPTH_MAX)) : []
+  const checks: readonly Check[] = Array.isArray(list) ? list : []
+  return checks.filter((one) => fieldsOf(one) === (one as object) && !one.isAuxiliary && isShallow(one, DEPTH_MAX))
 }
 
 /** Printing a value recurses, so one that is nested without limit would exhaust the stack. */
@@ -125,6 +136,7 @@ function isShallow(value: unknown, depth: number): boolean {
 }
 
 const DEPTH_MAX = 16
+const KEYS = new WeakMap<Check, string>()
 const PAIRS = new LastResult<Pairs>()
 const IDS = new LastResult<TwinIds>()
 const TARGET_IDS = new LastResult<readonly string[]>()

@@ -111,7 +111,7 @@ export interface CheckCommon {
   readonly isAnyVantageEnough?: true
   /** A pool that this check finds unreliable is paged, and loses its clients. Otherwise there is a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
-  /** Nobody has asked for `avoid`, so it moves no clients that could not return by themselves. Only servers know this. */
+  /** Nobody has asked for `avoid`, so it moves no clients that could not return by themselves. */
   readonly sparesManualFailback?: true
   /** Default: a check that avoids unreliable pools takes extra samples at its fast interval while a target is in doubt. */
   readonly quickSamples?: 'off'

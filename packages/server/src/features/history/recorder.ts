@@ -43,7 +43,6 @@ export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | '
   readonly problem?: string
 }
 
-/** The revision that this server answers with, written at every load and once a day. */
 /** A configuration that the server began to answer with. */
 export interface ServedFiles {
   readonly revision: string
@@ -51,6 +50,7 @@ export interface ServedFiles {
   readonly filesFormat?: number
 }
 
+/** Written at every load, and once a day. */
 type ServedLine = HistoryLine & ServedFiles & { readonly kind: 'served' }
 
 /** The shares of clients that full sites keep and take, written when they change. */

@@ -96,7 +96,7 @@ export class Notifier {
     if (this.#isRecalling) return
     const { clock } = this.#server.fleet
     const due = [...findings].flatMap(([name, all]) => (all.some(({ isDue }) => isDue) ? name : []))
-    const paged = due.filter((name) => !KINDS[readTopic(name)!.kind].isOptIn)
+    const paged = due.filter((name) => !KINDS[readTopic(name)!.kind].isTicket)
     for (const channel of this.#channels(({ problems }) => (problems === 'ticket' ? due : paged), false)) {
       const own = this.#choose(channel, findings.get(channel.name) ?? [])
       this.#step(channel, followFindings(channel.about, channel.topic.alert, own, clock.timeMs()))
