@@ -170,6 +170,18 @@ test('a server that publishes garbage under the hash of another list does not ch
   expect(lists).toEqual([listTargets([c.id]), list])
 })
 
+test('of two targets with one id, the one with names to ask for is probed, in any order of the servers', () => {
+  const named = { ...a, check: { ...a.check, impliedHosts: ['www.example.org'] } }
+  const received = (...all: ProbeTarget[]): PeerEntry => {
+    const body = { targets: all.map((one, check) => ({ ...one, check })), checks: all.map(({ check }) => check) }
+    return { parts: new Map([['checks', { part: 1, body }]]) } as unknown as PeerEntry
+  }
+  for (const plain of [received(a), received(a, b)]) {
+    expect(joinCheckLists([plain, received(named)]).targets[0]).toEqual(named)
+    expect(joinCheckLists([received(named), plain]).targets[0]).toEqual(named)
+  }
+})
+
 test('the checks of a server that was silent for ten minutes are dropped, unless all servers are silent', async () => {
   const fleet = new Fleet()
   fleet.wants('one', [a])

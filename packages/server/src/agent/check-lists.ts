@@ -26,11 +26,19 @@ export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   const targets = new Map<string, ProbeTarget>()
   for (const { parts } of servers) {
     const { targets: wanted, list } = readPublished(parts.get('checks')?.body)
-    if (lists.has(list.hash)) continue
-    lists.set(list.hash, list)
-    for (const target of wanted) if (isProbeTarget(target)) targets.set(target.id, target)
+    if (!lists.has(list.hash)) lists.set(list.hash, list)
+    for (const target of wanted) {
+      if (!isProbeTarget(target)) continue
+      const known = targets.get(target.id)
+      if (known === undefined || (!hasNames(known) && hasNames(target))) targets.set(target.id, target)
+    }
   }
   return { targets: [...targets.values()], lists: [...lists.values()] }
+}
+
+/** Of targets with one id, such a one is preferred: the id does not cover the names to ask for, and some servers may publish none. */
+export function hasNames({ check }: ProbeTarget): boolean {
+  return 'impliedHosts' in check
 }
 
 /** Checks the fields that the scheduler needs. If the check itself makes no sense, its probes report that. */

@@ -21,3 +21,22 @@ test('an agent learns the owner of a target, and each change of it', () => {
     expect(targets.read([{ key: 'ns1', start: 1, parts, versions: parts }]).added).toEqual([placed])
   }
 })
+
+test('of two targets with one id, the one with names to ask for is probed, in any order of the servers', () => {
+  const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, timeoutMs: 1000 }
+  const [plain, named] = [check, { ...check, impliedHosts: ['www.example.org'] }].map((one) =>
+    makeProbeTarget('192.0.2.1', 'ipv4', one),
+  )
+  const serverWith = (target, i) => {
+    const parts = new Map()
+    new TargetPublisher({
+      publishPart: (name, body) => void parts.set(name, { body: JSON.parse(JSON.stringify(body)) }),
+    }).change([target], [])
+    return { key: `ns${i}`, start: 1, parts, versions: parts }
+  }
+  for (const order of [
+    [plain, named],
+    [named, plain],
+  ])
+    expect(new SourceTargets().read(order.map(serverWith)).added).toEqual([named])
+})

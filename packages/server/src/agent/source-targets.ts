@@ -1,7 +1,7 @@
 import { TargetSubscriber } from '@windrose/fleet'
 import { type ProbeTarget, renewList, type TargetIds } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { isProbeTarget } from './check-lists.ts'
+import { hasNames, isProbeTarget } from './check-lists.ts'
 
 /** How the targets have changed. */
 export interface TargetChanges {
@@ -34,7 +34,8 @@ export class SourceTargets {
     let isRedefined = false
     for (const id of this.#readChanged(servers)) {
       const known = this.#targets.get(id)
-      const target = [...this.#readers.values()].map((reader) => reader.get(id)).find(isProbeTarget)
+      const wanted = [...this.#readers.values()].map((reader) => reader.get(id)).filter(isProbeTarget)
+      const target = wanted.find(hasNames) ?? wanted[0]
       if (target === undefined) {
         if (this.#targets.delete(id)) gone.push(id)
         continue
