@@ -22,6 +22,8 @@ test.each([
   ['type: https', 'www: outer', ['www.example.org', OWN_HOST]],
   ['type: https', '"*": web, "@": web, _x: web', ['example.org', 'www.example.org', OWN_HOST]],
   ['type: https', 'd: web, c: web, b: web, a: web', ['a.example.org', 'b.example.org', 'c.example.org', OWN_HOST]],
+  ['type: https', 'a: web, b: web, www: web, "@": web', ['example.org', 'www.example.org', 'a.example.org', OWN_HOST]],
+  ['type: https', '"*": web, x: web', ['x.example.org', 'www.example.org', OWN_HOST]],
   ['type: https', 'api: api', undefined],
   ['type: https, host: a.example.net', 'www: web', undefined],
   ['type: https, headers: { Host: a.example.net }', 'www: web', undefined],
@@ -36,7 +38,7 @@ test.each([
 test('a target that two services share asks for its address first', async () => {
   const { probeTargets, checks, joinRules } = await compile('type: https', 'www: web, api: api', '192.0.2.1')
   expect(probeTargets.map(({ check }) => check.impliedHosts)).toEqual([
-    [OWN_HOST, 'api.example.org', 'www.example.org'],
+    [OWN_HOST, 'www.example.org', 'api.example.org'],
   ])
   const ofSource = checkForSource(checks[0], joinRules[0], 'shop.example.com')
   expect([ofSource.impliedHosts, ofSource.isRouted]).toEqual([[OWN_HOST, 'shop.example.com'], undefined])

@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { type Name, printName } from '@windrose/dns'
 import { type Check, type HttpCheck, type HttpsCheck, leavesOf, OWN_HOST } from '@windrose/health'
 import { groupBy } from '@windrose/system'
 import { isChallenge } from '@windrose/zone'
@@ -33,9 +33,14 @@ export function implyHosts(
     zones.flatMap((zone) => zone.steered.filter((name) => !isChallenge(name))),
     ({ service }) => service,
   )
-  const namesOf = (services: readonly number[]): readonly string[] =>
-    firstNames(services.flatMap((one) => steered.get(one) ?? []).map(({ owner }) => printName(owner)))
-  const names = joinRules.map(({ servedBy }) => namesOf(servedBy))
+  const apexes = new Set(zones.map(({ apex }) => hostOf(apex)))
+  const namesOf = (services: readonly number[]): readonly string[] => {
+    const owners = services.flatMap((one) => joinRules[one]!.servedBy).flatMap((one) => steered.get(one) ?? [])
+    return firstNames(
+      owners.map(({ owner }) => hostOf(owner)),
+      apexes,
+    )
+  }
 
   const users = groupBy(
     endpoints.flatMap(({ targets, service }) => targets.map((id) => ({ id, service }))),
@@ -44,8 +49,7 @@ export function implyHosts(
   const lists = new Map<string, readonly string[]>()
   const listFor = (services: readonly number[]): readonly string[] => {
     const key = services.join()
-    if (!lists.has(key))
-      lists.set(key, orderHosts(firstNames(services.flatMap((one) => names[one]!)), services.length > 1))
+    if (!lists.has(key)) lists.set(key, orderHosts(namesOf(services), services.length > 1))
     return lists.get(key)!
   }
   // The addresses of sources are not known yet, so services with a common check may come to share a target.
@@ -61,7 +65,7 @@ export function implyHosts(
     joinRules: joinRules.map((rule, i) => {
       const own = checksOf(rule)
       if (own.length === 0) return rule
-      return { ...rule, implied: { names: names[i]!, isShared: own.some((name) => uses.get(name)!.length > 1) } }
+      return { ...rule, implied: { names: namesOf([i]), isShared: own.some((name) => uses.get(name)!.length > 1) } }
     }),
   }
 }
@@ -87,12 +91,20 @@ export function withHost(check: Check, host: string | undefined): Check {
   return { ...own, host }
 }
 
-/** A wildcard stands for `www`, after all whole names. The order is the same on all servers. */
-function firstNames(all: readonly string[]): readonly string[] {
-  const names = all.map((name) => name.toLowerCase().replace(/\.$/, '')).sort()
+function hostOf(name: Name): string {
+  return printName(name).toLowerCase().replace(/\.$/, '')
+}
+
+/**
+ * The apex and `www` come first, because a certificate is most likely to have them. A wildcard stands for `www`, after all whole names.
+ * The order is the same on all servers.
+ */
+function firstNames(all: readonly string[], apexes: ReadonlySet<string>): readonly string[] {
+  const names = [...all].sort()
+  const main = names.filter((name) => apexes.has(name) || name.startsWith('www.'))
   const below = names.filter((name) => name.startsWith('*.')).map((name) => `www${name.slice(1)}`)
   // Other names, such as those with an escape or an underscore, are in no certificate.
-  return [...new Set([...names, ...below].filter((name) => /^[a-z\d.-]+$/.test(name)))].slice(0, NAMES_MAX)
+  return [...new Set([...main, ...names, ...below].filter((name) => /^[a-z\d.-]+$/.test(name)))].slice(0, NAMES_MAX)
 }
 
 function orderHosts(names: readonly string[], isShared: boolean): readonly string[] {

@@ -84,6 +84,15 @@ test('a comment and a new serial change nothing', async () => {
   expect((await planOf(BASE.replace('records: zone', 'records: serial'))).records).toEqual([])
 })
 
+test('a check without a host is tried if a new name pushes out one that it asks for', async () => {
+  const steering = (names) => BASE.replace('type: http,', 'type: https,').replace('www: web', names)
+  const plan = (names) => planOf(steering(names), {}, () => 'failure', steering('b: web, c: web, shop: web'))
+  const { checks } = await plan('a: web, b: web, c: web, shop: web')
+  expect(checks).toMatchObject([{ check: 'health', passed: 0, failed: 3 }])
+  expect(checks[0].failures[0]).toMatchObject({ endpoint: expect.stringContaining('web/fra'), isDownNow: false })
+  expect((await plan('b: web, c: web, shop: web, z: web')).checks).toEqual([])
+})
+
 const BUILT_IN = BASE.replace('api: api }', 'api: api, me: whoami }, acme: [www]')
 
 test('names of whoami and of challenges are changes only when they come or go, and move no client', async () => {

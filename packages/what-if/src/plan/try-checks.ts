@@ -67,7 +67,8 @@ export async function tryChecks(
   const verdicts = new Map<string, Verdict>()
   const users = new Map<string, { readonly endpoint: string; readonly isDownNow: boolean }>()
   for (const { endpoint, rule, targets } of states === undefined && chosen.size === 0 ? [] : after.endpoints) {
-    if (JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
+    const isTried = targets.some((id) => results.has(id))
+    if (!isTried && JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
     const state = evaluateRule(rule, stateOf)
     if (state !== TargetState.none) verdicts.set(endpoint.id, state === TargetState.down ? Verdict.down : Verdict.up)
     const cell = carried.health.cells[endpoint.index]!
@@ -120,18 +121,28 @@ function printReason(reason: string): string {
   return printableText(reason, 400)
 }
 
-/** The targets that only `after` has, in one list for each check. A changed check has new targets: their ids cover its settings. */
+/**
+ * The targets that only `after` has, in one list for each check. A changed check has new targets: their ids cover its settings. They do
+ * not cover the names that it asks for, so a target that loses one of these counts as new too.
+ */
 export function newTargets(before: Configuration, after: Configuration): readonly (readonly ProbeTarget[])[] {
-  const known = new Set(targetsOf(before).map(({ id }) => id))
+  const known = new Map(targetsOf(before).map((target) => [target.id, target]))
   const groups = new Map<string, ProbeTarget[]>()
   for (const target of targetsOf(after)) {
-    if (known.has(target.id)) continue
-    known.add(target.id)
+    const earlier = known.get(target.id)
+    if (earlier !== undefined && !losesName(earlier, target)) continue
+    known.set(target.id, target)
     const group = groups.get(target.check.name) ?? []
     groups.set(target.check.name, group)
     group.push(target)
   }
   return [...groups.values()]
+}
+
+/** A target without any name left does not count: no client is steered to it. */
+function losesName({ check: before }: ProbeTarget, { check: after }: ProbeTarget): boolean {
+  if (!('impliedHosts' in before && 'impliedHosts' in after)) return false
+  return before.impliedHosts?.some((host) => !after.impliedHosts?.includes(host)) === true
 }
 
 function targetsOf({ probeTargets, endpoints }: Configuration): readonly ProbeTarget[] {
