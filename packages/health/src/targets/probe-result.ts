@@ -37,6 +37,8 @@ export interface ProbeResult {
   readonly isServerError?: true
   /** Of a check with `impliedHosts`: the one that this result is for. */
   readonly host?: string
+  /** Of a success whose `host` is a stopgap: in how many probes the better names are asked again. */
+  readonly searchIn?: number
   /** The target's load, if the check reads it and the probe succeeded. */
   readonly load?: LoadFigure
 }

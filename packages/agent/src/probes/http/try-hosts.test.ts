@@ -24,9 +24,9 @@ async function start(altNames, statuses, more = {}) {
   })
   const port = await servers.listen(server)
   const check = { type: 'https', port, verify: true, caFile: authority.caFile, impliedHosts: [NAME, OWN_HOST], ...more }
-  return async (hooks = {}) => {
+  return async (hooks = {}, change = {}) => {
     asked = []
-    const result = await runProbe(check, ADDRESS, undefined, {}, { earlier, ...hooks })
+    const result = await runProbe({ ...check, ...change }, ADDRESS, undefined, {}, { earlier, ...hooks })
     earlier = addResult(earlier, result, 0, 0)
     return [result.outcome === 'success' ? 'passes' : result.reason, ...asked]
   }
@@ -96,4 +96,68 @@ test('the connection of a rejected name is not kept', async () => {
   expect(await probe({ reuse })).toEqual(['passes', NAME, ADDRESS])
   expect(reuse.left).toBeUndefined()
   await servers.untilNoSockets()
+})
+
+/** The hosts that each of several probes asks for. All must pass. */
+async function askedBy(count, probe) {
+  const all = []
+  for (let i = 0; i < count; i++) {
+    const [outcome, ...asked] = await probe()
+    expect(outcome).toBe('passes')
+    all.push(asked)
+  }
+  return all
+}
+
+test('a prober that starts during an outage asks for the name in every tenth probe, and stays with it once it passes', async () => {
+  const statuses = { [NAME]: 502, [ADDRESS]: 200 }
+  const probe = await start(BOTH, statuses)
+  await probe()
+  const round = [...Array(9).fill([ADDRESS]), [ADDRESS, NAME]]
+  expect(await askedBy(10, probe)).toEqual(round)
+  statuses[NAME] = 200
+  expect(await askedBy(11, probe)).toEqual([...round, [NAME]])
+  statuses[NAME] = 502
+  for (let i = 0; i < 3; i++) expect(await probe()).toEqual([failsWith(502), NAME])
+})
+
+test('a name that was rejected is not asked again', async () => {
+  const probe = await start(BOTH, { [ADDRESS]: 200 })
+  await probe()
+  expect(await askedBy(12, probe)).toEqual(Array(12).fill([ADDRESS]))
+})
+
+test('a name in trouble is asked again only when a kept connection is renewed', async () => {
+  const probe = await start(BOTH, { [NAME]: 502, [ADDRESS]: 200 })
+  await probe()
+  const reuse = { idle: undefined, left: undefined }
+  const onKept = () => probe({ reuse: Object.assign(reuse, { idle: reuse.left, left: undefined }) })
+  expect(await askedBy(12, onKept)).toEqual(Array(12).fill([ADDRESS]))
+  reuse.left.close()
+  reuse.left = undefined
+  expect(await askedBy(2, onKept)).toEqual([[ADDRESS, NAME], [ADDRESS]])
+  reuse.left.close()
+})
+
+const OTHER = 'admin.example.org'
+const WITHOUT_NAME = { impliedHosts: [OTHER, OWN_HOST] }
+
+test('a name that has left the list is kept until a listed name passes', async () => {
+  const statuses = { [NAME]: 200, [OTHER]: 404, [ADDRESS]: 200 }
+  const probe = await start(`${BOTH},DNS:${OTHER}`, statuses)
+  await probe()
+  const later = () => probe({}, WITHOUT_NAME)
+  expect(await askedBy(2, later)).toEqual([[NAME, OTHER], [NAME]])
+  statuses[OTHER] = 200
+  expect((await askedBy(10, later)).slice(-2)).toEqual([[NAME, OTHER], [OTHER]])
+})
+
+test('a name that has left the list and gets 502 gives way to a listed name, but not to a default page', async () => {
+  const statuses = { [NAME]: 200, [OTHER]: 502, [ADDRESS]: 200 }
+  const probe = await start(`${BOTH},DNS:${OTHER}`, statuses)
+  await probe()
+  statuses[NAME] = 502
+  for (let i = 0; i < 2; i++) expect(await probe({}, WITHOUT_NAME)).toEqual([failsWith(502), NAME, OTHER])
+  statuses[OTHER] = 200
+  expect(await probe({}, WITHOUT_NAME)).toEqual(['passes', NAME, OTHER])
 })

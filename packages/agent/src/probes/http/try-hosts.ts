@@ -1,12 +1,18 @@
 import { type HttpRequestCheck, OWN_HOST, type ProbeResult } from '@windrose/health'
 import type { ProbeHooks } from '../probing.ts'
 
+/** A search costs a handshake for each name, and some endpoints only ever pass by their address. */
+const PROBES_PER_SEARCH = 10
+
 /**
  * Asks for the `impliedHosts` of a check until one passes. If none does, the result is that of the first.
  *
  * Later probes ask only for the name that has passed. So they cost no more than those of any check, a second try hides no failure,
  * and a default page cannot stand in for an application that has died. The search begins again when that name is rejected.
  * A routed host is always asked first.
+ *
+ * A host is only a stopgap if it passed while the application of a name before it was in trouble, or if it has left the list.
+ * Then the better names are asked again from time to time.
  */
 export async function tryHosts(
   check: HttpRequestCheck,
@@ -14,27 +20,47 @@ export async function tryHosts(
   run: (hooks: ProbeHooks, host: string) => Promise<ProbeResult>,
 ): Promise<ProbeResult> {
   const { impliedHosts = [], isRouted } = check
-  const lasting = isRouted ? impliedHosts.slice(0, 1) : impliedHosts
-  const passed = lasting.find((host) => host === earlier?.results.success?.host)
+  const success = earlier?.results.success
+  const passed = isRouted && success?.host !== impliedHosts[0] ? undefined : success?.host
   const first = passed ?? impliedHosts[0] ?? OWN_HOST
+  const hasLeft = !impliedHosts.includes(first)
+  const names = impliedHosts.filter((host) => host !== OWN_HOST)
   let isReached = reuse?.idle !== undefined
   const noteConnection = (): void => {
     isReached = true
     onConnect?.()
   }
   const result = { host: first, ...(await run({ reuse, onConnect: noteConnection, onHandshake }, first)) }
-  const isSettled = passed !== undefined && !mayRejectName(earlier!.latest, check)
-  if (result.outcome !== 'failure' || !isReached || isSettled) return result
-  if ((passed !== undefined || isRouted) && !mayRejectName(result, check)) return result
-  for (const host of impliedHosts.filter((one) => one !== first)) {
-    const other = await run({ onHandshake }, host)
-    if (other.outcome !== 'success') continue
-    // That connection was opened for the other name.
-    reuse?.left?.close()
-    if (reuse !== undefined) reuse.left = undefined
-    return { host, ...other }
+
+  const search = async (hosts: readonly string[]): Promise<ProbeResult | undefined> => {
+    let isStopgap = false
+    for (const host of hosts) {
+      const other = host === first ? result : await run({ onHandshake }, host)
+      if (other.outcome === 'success') {
+        // That connection was opened for the other name.
+        reuse?.left?.close()
+        if (reuse !== undefined) reuse.left = undefined
+        return { host, ...other, ...(isStopgap && { searchIn: PROBES_PER_SEARCH }) }
+      }
+      isStopgap ||= !mayRejectName(other, check)
+    }
+    return undefined
   }
-  return result
+
+  if (result.outcome === 'success') {
+    const searchIn = passed === undefined ? undefined : (success?.searchIn ?? (hasLeft ? 1 : undefined))
+    if (searchIn === undefined) return result
+    // The search waits for a new connection, because the scheduler paces only those.
+    if (searchIn > 1 || reuse?.idle !== undefined) return { searchIn: Math.max(1, searchIn - 1), ...result }
+    const better = hasLeft ? names : impliedHosts.slice(0, impliedHosts.indexOf(first))
+    return (await search(better)) ?? { searchIn: PROBES_PER_SEARCH, ...result }
+  }
+  if (result.outcome !== 'failure' || !isReached) return result
+  const isSettled = passed !== undefined && !mayRejectName(earlier!.latest, check)
+  const mayGiveWay = !isSettled && ((passed === undefined && !isRouted) || mayRejectName(result, check))
+  if (mayGiveWay) return (await search(impliedHosts)) ?? result
+  // The application of a name that has left may be gone for good. The address could not tell that from an outage.
+  return (hasLeft ? await search(names) : undefined) ?? result
 }
 
 /** A server error, a rate limit and a timeout come from an application in trouble, and not from a server that lacks the name. */
