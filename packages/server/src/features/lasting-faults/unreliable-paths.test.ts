@@ -26,6 +26,17 @@ test('a path that fails for one of two vantages moves nobody, and is one ticket 
   expect(world.told()).toEqual(['path_unreliable ticket down', 'path_unreliable ticket up'])
 })
 
+test.each([
+  ['its own site', 'iad', IAD, `the path from vantage iad to its own site is unreliable`],
+  ['a site that is named like no vantage', 'probe', IAD, `the path from vantage probe to site iad is unreliable`],
+])('the ticket about the path from a vantage to %s says which end is which', async (_, vantage, lossy, text) => {
+  await open([vantage])
+  world.share = (address, _, from) => (address === lossy && from === vantage ? 0.25 : 0)
+  await world.pass(180)
+  expect(world.told()).toEqual(['path_unreliable ticket down'])
+  expect(world.notices[0].text).toContain(text)
+})
+
 test('a vantage that two others outvote makes no ticket about its path', async () => {
   await open(['iad', 'sin'])
   expect([await world.watch(180), world.told()]).toEqual([[FRA], []])

@@ -29,14 +29,16 @@ export class UnreliablePaths {
   find(fleet: Fleet, isPaged: (fault: EndpointFault) => boolean): readonly FoundNote[] {
     this.#follow(fleet)
     const faults = [...this.#paths.values()].flatMap((path) => (path.isProven ? listFaults(path, fleet, isPaged) : []))
-    return [...groupBy(faults, ({ vantage, site }) => [vantage, site].sort().join(' and '))].map(([subject, all]) => {
+    const vantages = new Set([...fleet.voters(), ...fleet.roster.members].map(({ vantage }) => vantage))
+    const byPlaces = groupBy(faults, ({ vantage, site }) => [...new Set([vantage, site])].sort().join(' and '))
+    return [...byPlaces].map(([subject, all]) => {
       const untold = all.filter(({ isDormant }) => !isDormant)
       const named = (untold.length > 0 ? untold : all).sort((a, b) => (a.name < b.name ? -1 : 1))
       const names = printFirst([...new Set(named.map(({ name }) => name))], NAMED)
       return {
         subject,
         about: { site: named[0]!.site },
-        message: `the path between ${subject} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
+        message: `the path ${printEnds(named[0]!, vantages)} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
         isSymptom: untold.length === 0,
       }
     })
@@ -105,6 +107,14 @@ class Ties {
       2 * voting.filter(holds).length === voting.length
     return voting.length > 0 && isHalf((voters) => voters.some(suspects)) && isHalf((voters) => voters.every(isClean))
   }
+}
+
+/** Only its name tells at which site a vantage stands. Without that, the two directions of a path cannot be joined. */
+function printEnds({ vantage, site }: { vantage: string; site: string }, vantages: ReadonlySet<string>): string {
+  if (vantage === site) return `from vantage ${vantage} to its own site`
+  return vantages.has(site)
+    ? `between ${[vantage, site].sort().join(' and ')}`
+    : `from vantage ${vantage} to site ${site}`
 }
 
 function hasFailures({ sampled }: Voter, target: string): boolean {
