@@ -11,6 +11,8 @@ export class SimulatedAnswering implements Answering {
   readonly addresses: Answering['addresses']
   readonly transport: Answering['transport'] = { name: 'dgram', reason: 'simulated', countsDrops: false }
   readonly runtime: Runtime
+  /** What the server draws from its queries. `respond` adds none, because the queries of judges must not count. */
+  samples: ReturnType<Answering['takeSamples']> = []
   readonly #process: SimulatedProcess
   readonly #onUpdate: Options['onUpdate']
   #isStopped = false
@@ -65,7 +67,7 @@ export class SimulatedAnswering implements Answering {
   readonly questions: Answering['questions'] = () =>
     nameQuestions(this.runtime.snapshot, this.runtime.questions, this.runtime.counters)
   readonly threads: Answering['threads'] = () => []
-  readonly takeSamples: Answering['takeSamples'] = () => []
+  readonly takeSamples: Answering['takeSamples'] = () => this.samples
   readonly takeNotified: Answering['takeNotified'] = () => new Set()
   readonly sockets: Answering['sockets'] = () => []
   yieldCpu(): void {}

@@ -86,7 +86,7 @@ interface Course extends Pick<ProbeResult, 'outcome' | 'reason' | 'kind'> {
 function drawCourse({ chance, network, member }: SimulatedProcess, target: ProbeTarget, isConnected: boolean): Course {
   const { address, family, connectTo, check } = target
   if (check.isAuxiliary) {
-    const server = network.findNameServer(address)
+    const server = network.findNameServer(address, member)
     const isAnswered = server !== undefined && network.reaches(member, server)
     return isAnswered
       ? { ...PASSED, endMs: 2 * network.delayMs(member, server, chance) }

@@ -28,8 +28,8 @@ export class Network {
   renewalsPerSecond = 1
   /** The address that a prober finds for a host name. By default no name leads to a machine. */
   findHost: (name: string, from: Member) => string | undefined = () => undefined
-  /** The server that answers queries at an address now. */
-  findNameServer: (address: string) => Member | undefined = () => undefined
+  /** The server that answers a prober's queries at an address now. */
+  findNameServer: (address: string, from: Member) => Member | undefined = () => undefined
   readonly #layout: Layout
   readonly #timeline: Timeline
   #faults: readonly Fault[] = []

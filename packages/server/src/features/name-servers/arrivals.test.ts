@@ -7,15 +7,17 @@ beforeEach(async () => {
 })
 afterEach(() => server.close())
 
-function after(queries, gapS, pauseS) {
+function receive(queries, gapS, pauseS) {
   const arrivals = new Arrivals(server)
   for (let i = 0; i < queries; i++) {
     arrivals.step(gapS * 1000)
     arrivals.add()
   }
   arrivals.step(pauseS * 1000)
-  return arrivals.haveStopped
+  return arrivals
 }
+
+const after = (queries, gapS, pauseS) => receive(queries, gapS, pauseS).haveStopped
 
 test.each([
   [100, 0, 59, false],
@@ -46,3 +48,16 @@ test('queries that come in bursts have stopped only after three of their usual p
   pause(60)
   expect([60, 60, 0, 0].map(pause)).toEqual([false, false, false, true])
 })
+
+test.each([
+  [0, 0, 0, false],
+  [1, 0, 59, true],
+  [1, 0, 60, false],
+  [3, 100, 299, true],
+  [3, 100, 300, false],
+])(
+  'after %i queries that were %i s apart and a pause of %i s, they are coming: %s',
+  (queries, gapS, pauseS, expected) => {
+    expect(receive(queries, gapS, pauseS).areComing).toBe(expected)
+  },
+)

@@ -50,10 +50,20 @@ export class Arrivals {
     return this.#now - (this.#times.at(-1) ?? 0) >= this.#spanMs
   }
 
+  /** Whether a query has come lately. That needs no history, so a server with few queries may have neither this nor `haveStopped`. */
+  get areComing(): boolean {
+    const last = this.#times.at(-1)
+    return last !== undefined && this.#now - last < this.#longPauseMs
+  }
+
+  get #longPauseMs(): number {
+    return maxOf([PAUSE_MIN_MS, ...this.#pausesMs.map((ms) => 3 * ms)])
+  }
+
   get #spanMs(): number {
     const times = this.#times
     if (times.length < QUERIES) return this.#savedMs
-    return maxOf([PAUSE_MIN_MS, times.at(-1)! - times[0]!, ...this.#pausesMs.map((ms) => 3 * ms)])
+    return Math.max(this.#longPauseMs, times.at(-1)! - times[0]!)
   }
 }
 

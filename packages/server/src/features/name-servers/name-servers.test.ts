@@ -171,6 +171,16 @@ test.each([
   expect(await receive(ns1, undefined)).toEqual(expected)
 })
 
+const messagesOf = ({ fleet: { problems } }: ServerFixture): string =>
+  problems.all.flatMap(({ kind, message }) => (kind.startsWith('name_server') ? message : [])).join('\n')
+
+test('A10: queries that still arrive do not outweigh two vantages', async () => {
+  const [ns1] = [await start('ns1'), await start('ns2')]
+  block(() => true)
+  expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST)
+  expect(messagesOf(ns1)).toContain('are unreachable: most vantages get no valid answer')
+})
+
 describe('without the key', () => {
   const startAt = async (name: string, listen = `${ADDRESSES[name]}:53`): Promise<ServerFixture> => {
     const server = await fleet.start(name, `${CONFIG.replace('127.0.0.1:5300', listen)}health: { control: [] }`)
@@ -197,6 +207,32 @@ describe('without the key', () => {
     await fleet.clock.advance(60_000)
     expect([...ns1.lines, ...ns2.lines].filter(({ event }) => /^name_server/.test(event))).toEqual([])
     expect(ns1.fleet.prober.stats().targets).toBe(5)
+  })
+
+  test.each([
+    ['their addresses', undefined, (server, address) => address !== ADDRESSES[server]],
+    ['a wildcard', '0.0.0.0:53', (server) => server === 'ns2'],
+  ])(
+    'A10: one bad path between two servers that listen on %s pages only without queries',
+    async (_, listen, isBlocked) => {
+      const [ns1] = [await startAt('ns1', listen), await startAt('ns2', listen)]
+      await fleet.clock.advance(20_000)
+      block(isBlocked)
+      expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST.slice(1))
+      expect(ns1.lines.filter(({ event }) => /^name_servers_unreachable/.test(event))).toEqual([])
+      expect(ns1.fleet.problems.all.filter(({ isSymptom }) => isSymptom)).toEqual([])
+      expect(await receive(ns1, undefined)).toEqual(ALL_LOST)
+      expect(messagesOf(ns1)).toContain('one vantage for each gets no valid answer')
+      expect(messagesOf(ns1)).not.toContain('most vantages')
+      expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST.slice(1))
+    },
+  )
+
+  test('A10: the queries to a lone hidden primary do not speak for its secondaries', async () => {
+    const ns1 = await startAt('ns1', '10.0.0.5:53')
+    await fleet.clock.advance(20_000)
+    block(() => true)
+    expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST)
   })
 
   test('A10: by default, name servers that were reached and are lost during a restart are a page', async () => {

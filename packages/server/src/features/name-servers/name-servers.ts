@@ -19,10 +19,15 @@ interface Queried {
   readonly target: ProbeTarget
 }
 
+/** Name servers of which none is known to be reachable, and what shows that. */
+interface LostSet extends NameServerSet {
+  readonly evidence: 'most vantages' | 'one vantage' | 'no queries'
+}
+
 /**
  * Unless `server.check_name_servers` is off, has all vantages query the name servers of the zones. Reports `name_server_unreachable` for each
  * address that most cannot reach, and `name_servers_unreachable` for zones that have no other. `reachability.ts` counts the votes.
- * If no other vantage is heard, only the queries of resolvers show that this server can be reached: see `arrivals.ts`.
+ * If no other vantage is heard, or only one speaks against each address, the queries of resolvers decide: see `arrivals.ts`.
  */
 export function startNameServers(server: Server, dashboards: Dashboards, traffic: Traffic): LostServers {
   const { fleet, host, lifecycle, self } = server
@@ -65,8 +70,24 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
 
   /** The addresses of this server for which only its own answer speaks. */
   function listUnproven(all: readonly AddressResults[]): readonly string[] {
-    const isAlone = all.every(({ results }) => [...results.keys()].every((vantage) => vantage === self.vantage))
-    return isAlone && arrivals.haveStopped ? dnsAddresses(server).addresses : []
+    return isAlone(all) && arrivals.haveStopped ? dnsAddresses(server).addresses : []
+  }
+
+  function isAlone(all: readonly AddressResults[]): boolean {
+    return all.every(({ results }) => [...results.keys()].every((vantage) => vantage === self.vantage))
+  }
+
+  /** One bad path between two servers gives the same results as two closed firewalls. */
+  function mayBePath(set: NameServerSet): boolean {
+    return addressesOf(set).every(
+      (address) => reachability.of(address) !== false || reachability.hasOneWitness(address),
+    )
+  }
+
+  /** The queries to a lone server that the NS records do not name, such as a hidden primary, say nothing about the name servers. */
+  function isStillAsked(set: NameServerSet, all: readonly AddressResults[]): boolean {
+    const own = dnsAddresses(server).addresses
+    return arrivals.areComing && (!isAlone(all) || addressesOf(set).some((address) => own.includes(address)))
   }
 
   /** A vantage that has never reached an address may just lack the path: it may be behind NAT, or have port 53 blocked. */
@@ -88,19 +109,23 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     const isUnproven = ({ addresses }: NameServerSet['hosts'][number]): boolean =>
       addresses.some((address) => unproven.includes(address)) &&
       addresses.every((address) => unproven.includes(address) || reachability.of(address) !== true)
-    const lostSets = sets.filter(
-      ({ hosts }) => hosts.some(isLost) && hosts.every((one) => isLost(one) || isUnproven(one)),
-    )
-    const paged = new Set(lostSets.flatMap(({ hosts }) => hosts.flatMap(({ addresses }) => addresses)))
+    const lostSets = sets.flatMap((set): readonly LostSet[] => {
+      const { hosts } = set
+      if (!hosts.some(isLost) || !hosts.every((one) => isLost(one) || isUnproven(one))) return []
+      if (!hosts.every(isLost)) return [{ ...set, evidence: 'no queries' }]
+      if (!mayBePath(set)) return [{ ...set, evidence: 'most vantages' }]
+      return isStillAsked(set, results) ? [] : [{ ...set, evidence: 'one vantage' }]
+    })
+    const paged = new Set(lostSets.flatMap(addressesOf))
     const lostAddresses = queried.filter(({ target }) => reachability.of(target.address) === false)
     fleet.problems.set(
       'name_server_unreachable',
-      lostAddresses.map((one) => ({ ...addressProblem(one), isSymptom: paged.has(one.target.address) })),
+      lostAddresses.map((one) => ({
+        ...addressProblem(one, reachability.hasOneWitness(one.target.address)),
+        isSymptom: paged.has(one.target.address),
+      })),
     )
-    fleet.problems.set(
-      'name_servers_unreachable',
-      lostSets.map((set) => zoneProblem(set, set.hosts.every(isLost))),
-    )
+    fleet.problems.set('name_servers_unreachable', lostSets.map(zoneProblem))
   }
 
   // Before it runs, this server would wait for its own answers.
@@ -133,16 +158,24 @@ function listQueried(sets: readonly NameServerSet[], before: readonly Queried[])
   return [...byAddress.values()]
 }
 
-function addressProblem({ name, zone, target: { address } }: Queried): FoundProblem {
-  const message = `name server ${bare(name)} is unreachable at ${address}: most vantages get no valid answer for ${bare(zone)}`
+function addressesOf({ hosts }: NameServerSet): readonly string[] {
+  return hosts.flatMap(({ addresses }) => addresses)
+}
+
+function addressProblem({ name, zone, target: { address } }: Queried, hasOneWitness: boolean): FoundProblem {
+  const who = hasOneWitness ? 'one vantage gets' : 'most vantages get'
+  const message = `name server ${bare(name)} is unreachable at ${address}: ${who} no valid answer for ${bare(zone)}`
   return { level: 'warn', subject: address, about: { machine: address }, message }
 }
 
-function zoneProblem({ zones, hosts }: NameServerSet, isCertain: boolean): FoundProblem {
+function zoneProblem({ zones, hosts, evidence }: LostSet): FoundProblem {
   const names = hosts.map(({ name }) => bare(name))
-  const message = isCertain
-    ? `all name servers of ${printList(zones.map(bare), 3)} are unreachable: most vantages get no valid answer from ${printList(names, 5)}`
-    : `no name server of ${printList(zones.map(bare), 3)} is known to be reachable: this server gets no more queries, and no answer from the others. It hears no other vantage, so the fault may be its own`
+  const [ofZones, ofHosts] = [printList(zones.map(bare), 3), printList(names, 5)]
+  const message = {
+    'most vantages': `all name servers of ${ofZones} are unreachable: most vantages get no valid answer from ${ofHosts}`,
+    'one vantage': `no name server of ${ofZones} is known to be reachable: this server sees no queries arrive at ${ofHosts}, and one vantage for each gets no valid answer. The fault may be in the path from that vantage`,
+    'no queries': `no name server of ${ofZones} is known to be reachable: this server gets no more queries, and no answer from the others. It hears no other vantage, so the fault may be its own`,
+  }[evidence]
   return { level: 'error', subject: zones[0]!, about: { zones }, message }
 }
 

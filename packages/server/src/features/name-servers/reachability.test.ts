@@ -52,3 +52,14 @@ test('a vantage abstains on a family that it does not seem to have', () => {
   expect(after([{ [V4]: '+--', [V6]: '+++' }]).of(V4)).toBe(true)
   expect(after([{ [V6]: '---', '2001:db8::54': '-+-' }]).of(V6)).toBe(false)
 })
+
+test.each([
+  ['++ +-', true],
+  ['++ +- +.', true],
+  ['++ --', false],
+  ['+++ +--', false],
+  ['+- ++', false],
+])('after %s, an address is unreachable on the word of one vantage: %s', (phases, expected) => {
+  const all = phases.split(' ').map((signs) => ({ [V4]: signs }))
+  expect(after(all, 'a').hasOneWitness(V4)).toBe(expected)
+})

@@ -12,6 +12,8 @@ interface Watched {
   readonly reachedBy: Set<string>
   /** Undefined until the results have agreed for SETTLE_MS. */
   isReachable?: boolean
+  /** How many vantages got no answer when the vote last went against it. */
+  witnesses?: number
   /** What the results say now, and since when. */
   trend?: { readonly isReachable: boolean | undefined; readonly since: number }
 }
@@ -26,6 +28,11 @@ export class Reachability {
   /** Undefined if it is not known. */
   of(address: string): boolean | undefined {
     return this.#watched.get(address)?.isReachable
+  }
+
+  /** Whether an address is unreachable on the word of one vantage. A bad path from there looks the same. */
+  hasOneWitness(address: string): boolean {
+    return this.of(address) === false && this.#watched.get(address)?.witnesses === 1
   }
 
   /** Takes the results of all addresses, and forgets others. `now` is in milliseconds of LivedClock. */
@@ -43,6 +50,8 @@ export class Reachability {
       const hasFamily = (vantage: string): boolean =>
         isIpv6(one.address) ? withIpv6.has(vantage) : withIpv4.has(vantage) || !withIpv6.has(vantage)
       const isReachable = vote(one, watched, hasFamily)
+      const failing = [...one.results].filter(([vantage, hasPassed]) => !hasPassed && hasFamily(vantage))
+      if (isReachable === false && failing.length > 0) watched.witnesses = failing.length
       if (watched.trend === undefined || watched.trend.isReachable !== isReachable)
         watched.trend = { isReachable, since: now }
       if (isReachable !== undefined && now - watched.trend.since >= SETTLE_MS) watched.isReachable = isReachable

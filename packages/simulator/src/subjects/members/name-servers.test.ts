@@ -1,19 +1,37 @@
+import { readName } from '@windrose/dns'
 import { beginHistory, faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
+import { ZONE } from '../../world/configuration.ts'
 import { layoutOf } from '../../world/layout.ts'
 import { noticesOf } from '../notices/notice.ts'
 import { checkNameServers } from '../pipelines/name-servers.ts'
 
-/** Plays two servers whose port 53 is closed from `closedAtMs` on. Returns the kinds of the messages about name servers. */
-async function toldOf(closedAtMs: number): Promise<string[]> {
+const QUERY = { resolver: Uint8Array.of(203, 0, 113, 1), qname: readName(`www.${ZONE}.`), weight: 1, tookMs: 0 }
+
+/**
+ * Plays two servers whose port 53 is closed from `closedAtMs` on. With `isOnlyPath`, that stops only the queries of each to the other.
+ * Returns the kinds of the messages about name servers.
+ */
+async function toldOf(closedAtMs: number, isOnlyPath = false): Promise<string[]> {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: true }), 130_000)
   history.settings.more['notify'] = [{ url: 'http://pager.invalid/' }]
   checkNameServers(history)
   let isClosed = closedAtMs === 0
   history.preparations.push(({ network }) => {
     const find = network.findNameServer
-    network.findNameServer = (address) => (isClosed ? undefined : find(address))
+    network.findNameServer = (address, from) => {
+      const server = find(address, from)
+      return !isClosed || (isOnlyPath && server === from) ? server : undefined
+    }
   })
+  if (isOnlyPath)
+    history.steps.push({
+      atMs: 45_000,
+      text: 'resolvers ask both servers',
+      run: ({ servers }) => {
+        for (const { dns } of servers) dns.samples = [QUERY]
+      },
+    })
   let told: string[] = []
   history.steps.push(
     {
@@ -44,4 +62,8 @@ test('A10: a fleet that has never reached its name servers tells nobody', async 
 
 test('A10: a fleet that restarts behind a new firewall remembers that it reached its name servers, and pages once', async () => {
   expect(await toldOf(30_000)).toEqual(['name_servers_unreachable'])
+})
+
+test('A10: two servers that lose only the queries of each other page nobody while resolvers ask them', async () => {
+  expect(await toldOf(30_000, true)).not.toContain('name_servers_unreachable')
 })
