@@ -50,7 +50,8 @@ export function addGray(history: History, keys: GrayKeys): History {
   const { plot, failure = { effect: 'errors', share: 0.3 }, intervalMs = 1000, avoids = true, isSpared = false } = keys
   const check = {
     interval: `${intervalMs}ms`,
-    fast_interval: `${intervalMs / 5}ms`,
+    // The short interval only saves time. With the `down_after` that follows from it, chance would take the endpoints down.
+    down_after: '2s',
     when_unreliable: avoids ? undefined : 'note',
   }
   const policy = isSpared ? { policy: [{ failover: { failback: 'manual' } }] } : {}
