@@ -18,6 +18,7 @@ import { CountedFailures } from './counted-failures.ts'
 import { CounterRates } from './load/read-load-figure.ts'
 import { type Observation, Observations } from './observations.ts'
 import { OtherSites } from './other-sites.ts'
+import { type HostsMemory, PassedHosts } from './passed-hosts.ts'
 import { openCheckFiles } from './probes/check-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
@@ -73,7 +74,7 @@ export interface Prober {
   early(): EarlyScores | undefined
   /** The running counts of the targets in doubt; undefined if there are none. `onStateChange` announces each failure. */
   sampled(): SampleCounts | undefined
-  /** Grows when the result of `states`, `detail` or `isCut` changes. */
+  /** Grows when the result of `states`, `detail` or `isCut` changes, or the name with which a target passes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
   memory(): ProberMemory | undefined
@@ -84,7 +85,7 @@ export interface Prober {
 
 export type SampleListener = (id: string, hasFailed: boolean) => void
 
-export interface ProberMemory extends ReporterMemory, ScoresMemory {}
+export interface ProberMemory extends ReporterMemory, ScoresMemory, HostsMemory {}
 
 export interface ProberOptions {
   /**
@@ -145,6 +146,7 @@ export function startProber(
   const handshakes = new HandshakeGate()
   const details = new Map<string, DetailState>()
   const scores = new Scores(clock, options.memory)
+  const hosts = new PassedHosts(clock, options.memory)
   const failures = new CountedFailures(clock, (id) => show(targets.get(id)!))
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openCheckFiles(localDir)
@@ -257,7 +259,11 @@ export function startProber(
     probe: async (target, signal, hooks, pace) => {
       const [lostBefore, busyBefore, earlier] = [lost.ms, lost.busyMs, details.get(target.id)]
       const previous = earlier?.latest
-      const result = await host.probe(target, surroundings, signal, { earlier, ...hooks })
+      const result = await host.probe(target, surroundings, signal, {
+        earlier,
+        recalled: hosts.get(target.id),
+        ...hooks,
+      })
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)
       if (pace === 'quick') return counted
       const { downAfterMs, intervalMs } = target.check
@@ -274,6 +280,7 @@ export function startProber(
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
       reporter.take(target, result, clock.monotonicMs())
+      hosts.take(target.id, result)
       details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs(), now()))
       if (reporter.sweeps === sweeps) show(target)
       else showAll()
@@ -302,6 +309,7 @@ export function startProber(
       for (const id of details.keys()) if (!targets.has(id)) forget(id)
       reporter.setTargets(ofEndpoints, control, clock.monotonicMs())
       counters.retain(targets)
+      hosts.setTargets(targets, twins)
       showAll()
       scheduler.setTargets(probed)
       void askControls()
@@ -317,6 +325,7 @@ export function startProber(
       const { sweeps } = reporter
       reporter.changeTargets(added.filter(isOfEndpoint), gone, clock.monotonicMs())
       observations.change(added, gone)
+      hosts.changeTargets(added, gone)
       if (reporter.sweeps !== sweeps) showAll()
       scheduler.changeTargets(added, gone)
     },
@@ -334,7 +343,7 @@ export function startProber(
       return observations.isCut
     },
     get revision() {
-      return observations.revision
+      return observations.revision + hosts.revision
     },
     states: (list) => observations.states(list),
     detail: (id) => observations.get(id)?.detail,
@@ -343,7 +352,7 @@ export function startProber(
     counted: () => observations.counted(),
     early: () => observations.early(),
     sampled: () => observations.sampled(),
-    memory: () => ({ ...reporter.memory(), ...scores.memory(targets) }),
+    memory: () => ({ ...reporter.memory(), ...scores.memory(targets), ...hosts.memory(targets) }),
     stats: () => ({
       ...scheduler.stats,
       isCut: reporter.isCut,

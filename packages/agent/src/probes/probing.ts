@@ -45,6 +45,12 @@ export interface ProbeHooks {
   readonly reuse?: Reuse | undefined
   /** For checks with `impliedHosts`. */
   readonly earlier?: EarlierResults | undefined
+  /** Counts while `earlier` has no success: after a restart, or a change of timing. */
+  readonly recalled?: PassedHost | undefined
+}
+
+export interface PassedHost extends Pick<ProbeResult, 'searchIn'> {
+  readonly host: string
 }
 
 export interface EarlierResults {

@@ -2,7 +2,14 @@ import { readSavedFleet } from './read-saved-fleet.ts'
 
 const WHOLE = {
   verdicts: { '': { 'web/fra/192.0.2.1': [1, 0, 0, 0, 0, 0] } },
-  prober: { seenUp: ['192.0.2.1'], control: [], list: 'abc', words: 'AQ' },
+  prober: {
+    seenUp: ['192.0.2.1'],
+    control: [],
+    list: 'abc',
+    words: 'AQ',
+    hosts: { 'example.org': ['k'] },
+    stopgaps: ['k'],
+  },
   exchange: { start: 1.5, incarnation: 7, entries: { 'server:fra/ns1': 'text' } },
   overrides: { made: [], cleared: [] },
   challenges: { made: [], cleared: [] },

@@ -83,6 +83,8 @@ const SAVED_FLEET = z.object({
       down: TEXTS.optional(),
       scores: goodFields(SCORE).optional(),
       paused: TEXTS.optional(),
+      hosts: goodFields(TEXTS).optional(),
+      stopgaps: TEXTS.optional(),
     })
     .optional()
     .catch(undefined),

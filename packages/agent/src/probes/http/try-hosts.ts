@@ -16,11 +16,11 @@ const PROBES_PER_SEARCH = 10
  */
 export async function tryHosts(
   check: HttpRequestCheck,
-  { earlier, reuse, onConnect, onHandshake }: ProbeHooks,
+  { earlier, recalled, reuse, onConnect, onHandshake }: ProbeHooks,
   run: (hooks: ProbeHooks, host: string) => Promise<ProbeResult>,
 ): Promise<ProbeResult> {
   const { impliedHosts = [], isRouted } = check
-  const success = earlier?.results.success
+  const success = earlier?.results.success ?? recalled
   const passed = isRouted && success?.host !== impliedHosts[0] ? undefined : success?.host
   const first = passed ?? impliedHosts[0] ?? OWN_HOST
   const hasLeft = !impliedHosts.includes(first)
@@ -56,7 +56,7 @@ export async function tryHosts(
     return (await search(better)) ?? { searchIn: PROBES_PER_SEARCH, ...result }
   }
   if (result.outcome !== 'failure' || !isReached) return result
-  const isSettled = passed !== undefined && !mayRejectName(earlier!.latest, check)
+  const isSettled = passed !== undefined && (earlier === undefined || !mayRejectName(earlier.latest, check))
   const mayGiveWay = !isSettled && ((passed === undefined && !isRouted) || mayRejectName(result, check))
   if (mayGiveWay) return (await search(impliedHosts)) ?? result
   // The application of a name that has left may be gone for good. The address could not tell that from an outage.
