@@ -77,6 +77,8 @@ export function writeEndpoint(
   // Passing checks dispute the report of a source, which may be gone. So the endpoint is still preferred to a dead one.
   const probed =
     isUnready(endpoint.rule) && counting.length > 0 ? { ...endpoint, rule: unmarked(endpoint.rule) } : endpoint
+  // The disk may be old: one failed probe outweighs it. But that must not move clients past the wait of a manual failover (H14).
+  const mayContradict = !isCut && !configuration.endpoints[endpoint.index]!.manualFailback
   let isNew = false
   let dueAt = NO_END
   let changesInMs = Number.POSITIVE_INFINITY
@@ -93,8 +95,8 @@ export function writeEndpoint(
     }
     const state = stateOn(endpoint, row)
     const { rampMs } = configuration.health
-    // The disk may be old: one failed probe outweighs it.
-    const isContradicted = memory.isRecalled && !isCut && (memory.isContradicted === true || counting.some(hasFailed))
+    const isContradicted =
+      memory.isRecalled && mayContradict && (memory.isContradicted === true || counting.some(hasFailed))
     const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
     const isSeenUp = !isUpState(state) && isUpState(stateOn(probed, seenUp))
     const written = endpointCell({

@@ -96,3 +96,16 @@ test('clients leave a silent pool for a dead one only when that has not fallen s
   expect(await play(server, 'down up up 2, down down down 12')).toBe('fra')
   expect([await play(server, 'down down down 10'), heldAt(server)]).toEqual(['fra iad', []])
 })
+
+/** `none` is a failed probe without a vote, which is all that a prober has at first. */
+test.each([
+  ['the primary blinks', 'none up up 2, down up up 4', 'fra', []],
+  ['all tiers blink', 'none none none 2, down down down 2, down up up 4', 'fra', []],
+  ['the standby fails probes too', 'none none none 2, down none none 10', 'fra', []],
+  ['the primary stays dead', 'none up up 2, down up up 6', 'fra iad', ['fra']],
+])('after a start, a failover waits as on a running server, if %s', async (_, rounds, sites, held) => {
+  const stopped = await open()
+  await stopped.fleet.save()
+  const server = new TestServer('ns1', [], { ...SETTINGS, saved: stopped.saved })
+  expect([await play(server, `${rounds}, up up up 20`), heldAt(server)]).toEqual([sites, held])
+})

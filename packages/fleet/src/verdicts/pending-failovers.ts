@@ -24,7 +24,7 @@ import {
 } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { Situation } from '../table/write-table.ts'
-import { type EndpointIndex, stateOn } from './endpoint-index.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { answersFor } from './failback-pools.ts'
 import { ejectedUntil } from './records/move.ts'
 import { type FamilyRecord, failureOf, type PendingFailover, UNSCHEDULED } from './records/pool-record.ts'
@@ -144,10 +144,15 @@ export class PendingFailovers {
 
 /** Whether the latest probes contradict the verdicts. */
 function mayTurn(dead: readonly Endpoint[], better: readonly Endpoint[], look: Look): boolean {
-  const [{ endpoints }, { states, failureOf }] = [look.endpointIndex, look.situation]
+  const [{ endpoints }, { states, failureOf, hasFailed }] = [look.endpointIndex, look.situation]
+  // After a start, an endpoint that has failed every probe has no vote yet.
+  const isFailing = (one: IndexedEndpoint): boolean => {
+    const state = stateOn(one, states[0]!)
+    return state === TargetState.failing || (state === TargetState.none && one.counting.some(hasFailed))
+  }
   return (
     dead.some(({ index }) => endpoints[index]!.counting.some((i) => failureOf(i)?.isRecovering)) ||
-    better.some(({ index }) => stateOn(endpoints[index]!, states[0]!) === TargetState.failing)
+    better.some(({ index }) => isFailing(endpoints[index]!))
   )
 }
 
