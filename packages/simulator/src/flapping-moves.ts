@@ -10,7 +10,7 @@ const SIZES: readonly number[] = [1, 3, 12]
 
 /**
  * Counts how often clients change their site while their pool fails for 5 s in each minute, by the size of the pool. Two servers
- * run the check of `init`, and the first is asked.
+ * run the default check, and the first is asked.
  */
 export async function countMoves(seed: number, minutes: number): Promise<ReadonlyMap<number, number>> {
   const layout = { ...layoutOf(['ams', 'ord'], { stores: ['cloud'], isSigned: false }), hasDownAfter: true }

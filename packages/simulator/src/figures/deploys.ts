@@ -8,7 +8,7 @@ interface Scene {
   readonly share: number
   readonly endpoints?: number
   readonly sites?: readonly string[]
-  /** What differs from the check of `init`. */
+  /** What differs from the default check. */
   readonly check?: object
 }
 

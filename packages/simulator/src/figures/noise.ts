@@ -13,7 +13,7 @@ export async function* noiseFigures(seed: number): AsyncGenerator<string> {
 
 const DAYS = 40
 
-/** Three vantages run the check of `init`. Their budgets are left out, so they take more quick samples than real ones. */
+/** Three vantages run the default check. Their budgets are left out, so they take more quick samples than real ones. */
 function countVerdicts(draw: Draw, share: number, isQuick: boolean, days: number): number {
   const vantages = [0, 1, 3].map((phase): Vantage => ({ phase, score: undefined, asked: 0 }))
   const sample = (): 'failed' | 'passed' => (draw.chance(share) ? 'failed' : 'passed')

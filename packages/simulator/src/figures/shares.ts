@@ -50,7 +50,7 @@ async function* pagedFigures(seed: number, maxMs: number): AsyncGenerator<string
   const rowsOf = (share: number, minutes: number) =>
     Object.entries(SHAPES).map(([name, shape]) => ({ name: `${100 * share} %, ${name}`, scene: shape(share), minutes }))
   const rows = [...rowsOf(0.3, 5), { name: 'a crash loop', scene: CRASH_LOOP, minutes: 6 }, ...rowsOf(0.12, 16)]
-  yield `the time to any page with the check of init; to that of A9 without when_unreliable. ${REPEATS} services each:`
+  yield `the time to any page by default; to that of A9 with when_unreliable: note. ${REPEATS} services each:`
   for (const [i, { name, scene, minutes }] of rows.entries()) {
     const forMs = Math.min(maxMs, minutes * 60_000)
     const scenes = (['init', 'noting'] as const).flatMap((check) => Array(REPEATS).fill({ ...scene, check }))

@@ -71,7 +71,7 @@ function onlyNoteLaterPools({ settings, layout }: History, { name, pools }: Gray
     written.pools[layout.sites[i]!] = addresses.map((address) => ({ address, checks: [`${name}-noted`] }))
 }
 
-/** C8 with the check of `init`: three services half work for five minutes, and a server may crash meanwhile. */
+/** C8 with the default check: three services half work for five minutes, and a server may crash meanwhile. */
 export function grayHistory(seed: number): History {
   const draw = new Draw(seed)
   const manual = draw.fork('manual')

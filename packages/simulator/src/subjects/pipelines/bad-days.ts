@@ -7,7 +7,7 @@ import { addInitService, type InitService, initFleet } from '../gray/init-fleet.
 import { checkNameServers } from './name-servers.ts'
 import { type Job, type JobOutcome, release, runJob } from './runner.ts'
 
-/** A fleet of three sites, whose one service has the check of `init`. */
+/** A fleet of three sites, whose one service has the default check. */
 interface Day extends InitService {
   readonly world: World
   readonly draw: Draw
