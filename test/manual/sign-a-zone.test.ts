@@ -40,6 +40,8 @@ testHowTo('sign-a-zone', async (lab, page) => {
 
   await page.through('windrose apply')
   await lab.untilAnswered('gslb.example.com CDS', '0 0 0 00')
+  // The check of the parent reports nothing before it has once succeeded, and each change of the keys puts it off for a minute.
+  await lab.untilShown('ns1', 'cat /var/lib/windrose/delegations.json || true', /sound/)
   await page.upTo('windrose apply')
   await expect(operator.run('windrose apply gslb/gslb.yaml --yes')).rejects.toThrow('--allow-broken-chain')
   await operator.run('windrose apply gslb/gslb.yaml --yes --allow-broken-chain')
