@@ -11,9 +11,9 @@ beforeAll(async () => {
     'windrose.yaml': `health: { control: [] }
 sites: { fra: { country: DE }, iad: { country: US }, sin: { country: SG, capacity: 1 } }
 services:
-  web: { policy: failover, ttl: 1s, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
-  slow: { policy: failover, ttl: 1h, pools: { fra: [192.0.2.3], iad: [192.0.2.4] } }
-  busy: { policy: failover, ttl: 1s, pools: { fra: [192.0.2.5], sin: [192.0.2.6] } }
+  web: { policy: failover, linger: 0s, ttl: 1s, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
+  slow: { policy: failover, linger: 0s, ttl: 1h, pools: { fra: [192.0.2.3], iad: [192.0.2.4] } }
+  busy: { policy: failover, linger: 0s, ttl: 1s, pools: { fra: [192.0.2.5], sin: [192.0.2.6] } }
 zones: { gslb.example: { records: zone, steer: { www: web, slow: slow, busy: busy } } }
 `,
     zone: ZONE,

@@ -45,6 +45,8 @@ interface FixtureOptions {
   readonly name?: string
   /** With a TestClock, periodic work runs as the test lets time pass. By default time is real, and no periodic work runs. */
   readonly clock?: Clock
+  /** The configuration may have mistakes, as a stored revision may. */
+  readonly isStored?: boolean
   /** Other parts of the host. */
   readonly host?: Partial<Host>
 }
@@ -151,7 +153,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   const configFile = join(directory, 'windrose.yaml')
   writeFileSync(configFile, config)
   writeFileSync(join(directory, 'gslb.zone'), ZONE)
-  const compiled = await inlineCompiler.everything({ file: configFile })
+  const compiled = await inlineCompiler.everything({ file: configFile, toleratesMistakes: options.isStored })
   if ('refusal' in compiled) throw new Error(`${compiled.refusal}: ${JSON.stringify(compiled.problems)}`)
   mkdirSync(compiled.configuration.stateDir, { recursive: true })
   const lines: Record<string, unknown>[] = []

@@ -105,10 +105,10 @@ test('announced services may stay, for a time that is longer than the TTL', asyn
   expect(staying.map(({ service }) => service)).toEqual(['tax', 'outer'])
 })
 
-const LINGERING = COMPANY.replace('app: { policy', 'app: { linger: 70s, policy').replace(
-  'db: { policy',
-  'db: { linger: 1500ms, policy',
-)
+/** `app` has the default. */
+const LINGERING = COMPANY.replace('db: {', '$& linger: 1500ms,')
+  .replaceAll(/(tax|outer): \{/g, '$& linger: 0s,')
+  .replaceAll(/^ {4}policy:/gm, '    linger: 0s\n$&')
 const APP_DOWN = '10.0.1.1 down, 10.0.1.2 down, 10.0.1.3 down'
 
 test.each([

@@ -49,7 +49,9 @@ test('a release that fails a share is not proven, also at the second attempt, bu
 
 test('the observation ends before the drain expires, and says so', async () => {
   await open()
-  const made = (await world.api.post('/api/v1/deploys', { target: 'web/fra', reason: 'x', for: '50s' })).json()
+  const made = (
+    await world.api.post('/api/v1/deploys', { target: 'web/fra', reason: 'x', for: '50s', linger: '0s' })
+  ).json()
   await world.pass(35)
   expect(await check(made)).toMatchObject({ isInForce: true, excused: [expect.stringContaining('leaves no time')] })
 })
@@ -107,7 +109,7 @@ test.each([
   const edit = (config) =>
     config
       .replace(/( {2}fra: .*\n)( {2}iad: .*\n)/, '$2$1')
-      .replace(', when_unreliable: avoid', '')
+      .replace('when_unreliable: avoid', 'when_unreliable: note')
       .replace('[1.35, 103.99], country: SG', '[50.11, 8.68], country: DE')
   world = await openSickFleet(`policy: nearest, pools: { iad: [${IAD}], fra: [${FRA}], sin: [10.0.3.1] }`, edit)
   await fail({ [sick]: 0.4 }, 240)

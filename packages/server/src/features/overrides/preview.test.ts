@@ -27,7 +27,9 @@ test('a reader can preview an override: it covers exactly its target, and change
 })
 
 test('a site can be drained although a pool stands for itself', async () => {
-  const server = await openFixture(CONFIG.replace('sin: [192.0.2.4]', 'sin: { service: plain/sin }'))
+  const server = await openFixture(CONFIG.replace('sin: [192.0.2.4]', 'sin: { service: plain/sin }'), {
+    isStored: true,
+  })
   const api = await openApi(server)
   expect((await api.get('/api/v1/overrides/preview?target=fra&action=drain')).json().stranded).toEqual(['plain'])
   await api.close()

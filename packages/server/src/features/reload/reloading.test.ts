@@ -114,8 +114,11 @@ describe('a reload', () => {
   })
 
   test('reports the first hundred problems, errors before warnings, and how many more there are', async () => {
-    const same = 'same IN A 192.0.2.9\n'.repeat(299)
-    writeFileSync(join(server.directory, 'gslb.zone'), `${ZONE}${same}wrong IN A x\n`)
+    // Each of these lacks IPv6 at one site.
+    const pools = '{ fra: [192.0.2.1, "2001:db8::1"], iad: [192.0.2.2] }'
+    const warned = Array.from({ length: 298 }, (_, i) => `  more${i}: { policy: failover, pools: ${pools} }\n`)
+    server.writeConfig(CONFIG.replace('services:\n', `$&${warned.join('')}`))
+    writeFileSync(join(server.directory, 'gslb.zone'), `${ZONE}wrong IN A x\n`)
     const outcome = await server.reloader.reload('api')
     if (outcome.reloaded) throw new Error('reloaded in spite of an error')
     const { message, problems } = outcome.failure

@@ -82,7 +82,8 @@ test('a drill of a passive site may begin, and one of the active site may not', 
 })
 
 test('an active endpoint that half works makes its pool unreliable, and keeps its clients', async () => {
-  await open({ check: ', when_unreliable: avoid' })
+  // With follow-ups, every fourth probe would always be one of the same vantage.
+  await open({ check: ', fall: 3' })
   let probes = 0
   faults = { [A]: () => ++probes % 4 === 0 }
   await pass(300)
