@@ -38,7 +38,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
     `operators, CI -> servers: ${portsOf(control.listen)} TCP`,
     `Prometheus -> servers: ${portsOf([control.metrics])} TCP`,
     `servers, agents -> stores: ${portsOf([...health.stores.map(({ url }) => url), ...agentStores])} TCP`,
-    `servers, agents -> endpoints: ${parse(written('gslb/gslb.yaml')).checks.web.port} TCP`,
+    `servers, agents -> endpoints: ${configuration!.checks[0].port} TCP`,
     `servers, agents -> your name servers: ${portsOf(listen)} UDP, TCP`,
     `servers, agents -> the root name servers: ${portsOf(ROOT_SERVERS)} UDP`,
     "servers, agents -> the machine's resolvers: 53 UDP, TCP",

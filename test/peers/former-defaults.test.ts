@@ -68,7 +68,7 @@ test('the block of the changelog keeps the behaviour of a file without tuning ke
     readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'),
   )
   const compile = (tree, block = {}) => {
-    const services = { web: { ...PLAIN.services.web, ...block.services?.web } }
+    const services = { web: { ...block.services?.web, ...PLAIN.services.web } }
     writeFileSync(join(folder, 'windrose.yaml'), stringify({ ...PLAIN, ...block, services }))
     const { revision: _, ...behaviour } = behaviourOf(tree, join(folder, 'windrose.yaml'))
     return behaviour

@@ -65,7 +65,9 @@ export class Announcer {
     this.#votes.publish(...results.keyed)
     const own = this.#prober.states(list)
     const lists = isCut ? [] : results.lists
-    const states: ServerBody['words'] = Object.assign({}, ...lists.map((one) => packedStates(one, results.states(one))))
+    const states: ServerBody['words'] = Object.fromEntries(
+      lists.flatMap((one) => Object.entries(packedStates(one, results.states(one)))),
+    )
     const { counted, early, sampled }: Findings = isCut ? {} : results.findings()
     const passive = packMarks(lists, results.passive())
     const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early, sumFailures(sampled)])}`

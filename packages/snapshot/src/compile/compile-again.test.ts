@@ -114,8 +114,8 @@ test('files and client maps that have settled are not read again, until a file i
 })
 
 test('the warnings of an unchanged zone are repeated', async () => {
-  write('small.zone', `${HEAD}mail A 192.0.2.1\nmail A 192.0.2.1\n`)
+  write('small.zone', `${HEAD}mail.example.net. A 192.0.2.1\n`)
   const first = await compile()
-  expect(first.warnings).toContainEqual(expect.objectContaining({ sourceLine: 'mail A 192.0.2.1' }))
+  expect(first.warnings).toContainEqual(expect.objectContaining({ sourceLine: 'mail.example.net. A 192.0.2.1' }))
   expect((await compile(first)).warnings).toEqual(first.warnings)
 })
