@@ -3,7 +3,6 @@ image: { repository: registry.example.com/windrose, tag: "1.10", pullPolicy: Alw
 imagePullSecrets: [{ name: registry-login }]
 fullnameOverride: gslb-windrose
 replicas: 3
-allowReplicasWithoutStore: false
 checkBeforeUpgrade: true
 fleet: { secret: "2029", checksum: "1e3" }
 store:
@@ -64,6 +63,7 @@ controller:
   privateCA: true
   namespaces: [default, kube-public]
   resolvers: [192.0.2.53]
+  networks: [192.0.2.0/24]
   resources: { limits: { memory: 256Mi } }
   nodeSelector: { example.com/system: "true" }
   tolerations: [{ key: system, operator: Exists }]

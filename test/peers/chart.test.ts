@@ -192,12 +192,22 @@ test('before an upgrade, a restricted pod checks the new files with the variable
   expect(await hooks({ configuration: 'state_dir: /var/lib/windrose/state\ninclude: a.yaml' })).toContain('kind: Job')
 })
 
-test('replicas without a store keep their controller in an upgrade, and get no Redis', async () => {
-  const manifests = await template({ controller: ALL.controller }, '--is-upgrade')
-  expect(manifests).toContain('replicas: 2')
-  expect(manifests).not.toContain('redis')
-  expect(await template({ controller: ALL.controller, allowReplicasWithoutStore: true })).toBe(manifests)
+test('several replicas without a store are refused, also in an upgrade and without the controller', async () => {
+  for (const more of [[], ['--is-upgrade']])
+    await expect(template({ replicas: 2 }, ...more)).rejects.toThrow(
+      /the 2 replicas have no store.*set "replicas" to 1/,
+    )
+  await expect(template({ allowReplicasWithoutStore: true })).rejects.toThrow('allowReplicasWithoutStore')
 })
+
+/** A pod that only sleeps before it stops stays ready, and loses the queries of known UDP flows when it ends. */
+function expectGentleStop(manifests: string) {
+  const [, delay] = /WINDROSE_STOP_DELAY, value: (\d+)s/.exec(manifests)
+  const [, period, failures] = /readyz.*periodSeconds: (\d+).*failureThreshold: (\d+)/.exec(manifests)
+  expect(Number(delay)).toBeGreaterThan(period * failures + 5)
+  expect(Number(delay)).toBeLessThan(Number(/terminationGracePeriodSeconds: (\d+)/.exec(manifests)[1]))
+  expect(manifests).not.toContain('preStop')
+}
 
 test('the files of init --kubernetes give the same objects twice, which Kubernetes accepts', async () => {
   const dir = join(cluster.folder, 'fleet')
@@ -214,12 +224,7 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
     const manifests = await render()
     expect(await render()).toBe(manifests)
     expect(manifests).toContain(`--site=${site}`)
-    // A pod that only sleeps before it stops stays ready, and loses the queries of known UDP flows when it ends.
-    const [, delay] = /WINDROSE_STOP_DELAY, value: (\d+)s/.exec(manifests)
-    const [, period, failures] = /readyz.*periodSeconds: (\d+).*failureThreshold: (\d+)/.exec(manifests)
-    expect(Number(delay)).toBeGreaterThan(period * failures + 5)
-    expect(Number(delay)).toBeLessThan(Number(/terminationGracePeriodSeconds: (\d+)/.exec(manifests)[1]))
-    expect(manifests).not.toContain('preStop')
+    expectGentleStop(manifests)
     expect(manifests).toMatch(/WINDROSE_UDP_THREADS.*requests.cpu/)
     const secret = readFileSync(join(dir, site, 'secret.yaml'), 'utf8')
     const { items } = await dryRun(`${secret}${manifests}`)
@@ -278,15 +283,21 @@ test('the control API of docs/how-to/install.md gets a Service inside the cluste
 })
 
 test.each([
-  [{}, true],
-  [{ replicas: 1 }, false],
-  [{ configuration: 'health: { stores: [redis://store] }' }, false],
-  [{ servers: { enabled: false }, controller: ALL.controller }, false],
-])('an installation with %j warns of replicas without a store: %s', async (values, isWarned) => {
-  const install = ['install', 'gslb', CHART, '--dry-run=server', '--values=-']
-  const output = await cluster.run('helm', install, JSON.stringify(values))
-  expect(output.includes('WARNING: the 2 replicas have no store')).toBe(isWarned)
-})
+  [{}, 1],
+  [{ controller: ALL.controller }, 1],
+  [{ configuration: 'health: { stores: [redis://store] }' }, 2],
+  [{ configuration: 'health: { stores: [redis://store] }', replicas: 1 }, 1],
+])(
+  'the values %j give %d replicas, which stop one at a time, and only after they have left the Service',
+  async (values, replicas) => {
+    const manifests = await template(values)
+    expectGentleStop(manifests)
+    const { items } = await dryRun(manifests)
+    const specOf = (wanted: string) => items.find(({ kind }) => kind === wanted).spec
+    expect(specOf('StatefulSet')).toMatchObject({ replicas, updateStrategy: { type: 'RollingUpdate' } })
+    expect(specOf('PodDisruptionBudget').maxUnavailable).toBe(1)
+  },
+)
 
 test.each(['ClusterIP', 'NodePort'])('Kubernetes accepts a Service of the type %s, and no geo update', async (type) => {
   const { services, pod } = await apply({ service: { type }, geoUpdate: { enabled: false } })
@@ -301,7 +312,9 @@ test('the chart needs no value that the last release lacks, as after helm upgrad
     today?.constructor === Object && kept?.constructor === Object
       ? Object.fromEntries(Object.keys({ ...today, ...kept }).map((key) => [key, withoutNew(today[key], kept[key])]))
       : (kept ?? null)
-  const { servers } = await apply(withoutNew(DEFAULTS, earlier))
+  // The changelog names the values that went, and replicas need a store.
+  const { allowReplicasWithoutStore: _, ...kept } = { ...earlier, configuration: ALL.configuration }
+  const { servers } = await apply(withoutNew(DEFAULTS, kept))
   expect(servers.spec.replicas).toBe(earlier.replicas)
 })
 
@@ -328,7 +341,6 @@ test('the ConfigMap keeps the lines of a file, however it is indented and saved'
 test.each([
   [{ nodeSelectors: {} }, /nodeSelectors/],
   [{ store: { enabled: true } }, /store\.enabled needs fleet\.secret/],
-  [{ controller: ALL.controller }, /the replicas have no store.*set "replicas" to 1/],
   [{ fullnameOverride: 'GSLB' }, /fullnameOverride/],
   [{ configuration: 'control: { listen: 0.0.0.0 }' }, /control\.listen in configuration: .* has no valid port/],
   [{ replicas: 1, controller: { ...ALL.controller, site: '' } }, /controller\.site is missing/],

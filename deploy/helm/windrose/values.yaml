@@ -33,6 +33,8 @@ controller:
   namespaces: []
   # For load balancers that have only a host name. The pod's resolver, if empty.
   resolvers: []
+  # "windrose fleet sync" limits the controller's token to these networks. Only addresses in them get the secrets of checks.
+  networks: []
   resources: { requests: { cpu: 10m, memory: 128Mi } }
   nodeSelector: {}
   tolerations: []
@@ -57,9 +59,8 @@ store:
     loadBalancerSourceRanges: []
 
 # Run the chart at two sites or more: one cluster may be lost. Several replicas need "health.stores" in the configuration.
-replicas: 2
-# With the controller, a new install refuses them without a store. Argo CD renders every release as a new one.
-allowReplicasWithoutStore: false
+# If empty: 2 with a store, and 1 without.
+replicas: null
 
 # The text of windrose.yaml. A change restarts the pods one after another. The chart sets "listen", "state_dir" and
 # "control.metrics" itself. If "control.listen" has an address beyond loopback, the Service NAME-control leads to it.

@@ -13,10 +13,14 @@
 {{ if .Values.servers.enabled }}true{{ end }}
 {{- end }}
 
-{{/* Empty unless several replicas have no store, and so share nothing. */}}
-{{- define "windrose.lacksStore" -}}
+{{/* The number of name servers. Without a store they share nothing, and would give different answers at one address. */}}
+{{- define "windrose.replicas" -}}
 {{- $health := include "windrose.section" (list . "health") | fromJson }}
-{{- if and (include "windrose.hasServers" .) (gt (int .Values.replicas) 1) (not $health.stores) }}true{{ end }}
+{{- $replicas := .Values.replicas | default (ternary 1 2 (empty $health.stores)) | int }}
+{{- if and (gt $replicas 1) (not $health.stores) }}
+{{- fail (printf "the %d replicas have no store, so a drain or a list of endpoints would reach only one of them: set health.stores in the value \"configuration\", use the values of \"windrose init --kubernetes\", or set \"replicas\" to 1" $replicas) }}
+{{- end }}
+{{- $replicas }}
 {{- end }}
 
 {{/* Empty unless the configuration names a file on the volume of a pod, which no other pod can read. */}}

@@ -4,6 +4,7 @@ kind: PodDisruptionBudget
 metadata:
   name: {{ include "windrose.name" . }}
 spec:
+  # A single replica may be evicted too. Otherwise its node could never be drained.
   maxUnavailable: 1
   selector:
     matchLabels: {{ include "windrose.labels" . }}

@@ -11,16 +11,13 @@
 {{- fail (printf "env: the chart sets %s itself: remove it; the values listen and metrics set the addresses" .name) }}
 {{- end }}
 {{- end }}
-{{- if and .Release.IsInstall .Values.controller.enabled (include "windrose.lacksStore" .) (not .Values.allowReplicasWithoutStore) }}
-{{- fail "the replicas have no store, so the controller's endpoints would reach only one of them, and the others would answer NXDOMAIN: use the values of \"windrose init --kubernetes\", set health.stores in the value \"configuration\", or set \"replicas\" to 1. If this release runs already, as under Argo CD, \"allowReplicasWithoutStore\" lets it stay" }}
-{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ include "windrose.name" . }}
   labels: {{ include "windrose.labels" . }}
 spec:
-  replicas: {{ .Values.replicas }}
+  replicas: {{ include "windrose.replicas" . }}
   serviceName: {{ include "windrose.name" . }}
   podManagementPolicy: Parallel
   selector:
