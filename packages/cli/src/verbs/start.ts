@@ -59,7 +59,7 @@ export const INIT = defineVerb({
       'name servers: fra=192.0.2.53,iad=198.51.100.53; behind NAT, fra=PUBLIC/PRIVATE. Each gets a folder with its keys, Redis configuration and tokens',
     '--kubernetes': {
       help: 'with --servers: each is the load balancer of a cluster, which gets a Secret and the values of the Helm chart',
-      conflicts: ['site', 'store', 'zoneFile'],
+      conflicts: ['site', 'store'],
     },
     '--image <name>': 'with --kubernetes: where the nodes find the image, such as registry.example.com/windrose',
     '--agent <vantage...>': 'with --servers: also write a folder for an agent at this vantage',
@@ -71,6 +71,7 @@ export const INIT = defineVerb({
     '--smtp <url>':
       'with --notify email: the mail server, as smtp://USER@HOST or smtps://USER@HOST; asks for the password',
     '--zone-file <file>': 'the present records of the zone, as exported from its provider; the new zone keeps them',
+    '--new-zone': { help: 'the zone is a whole domain that has no records yet', conflicts: ['zoneFile'] },
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
     ...JSON_OPTION,
   },

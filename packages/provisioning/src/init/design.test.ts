@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
 import { parentRecords } from '../folder/parent-records.ts'
 import { askQuestions } from './ask-questions.ts'
-import { design } from './design.ts'
+import { design, refuseLostRecords } from './design.ts'
 import { printOwnFile, printSingleFile } from './print-configuration.ts'
 
 const BASE = { zone: 'gslb.example.com', site: ['fra=192.0.2.10', 'iad=198.51.100.10'] }
@@ -167,8 +167,12 @@ test('a wrong answer to a question is explained, and the question is asked again
 test('the dialogue asks for the zone file of a whole domain', async () => {
   const asked = []
   const ask = async (question) => asked.push(question) && ''
-  await askQuestions({ ...BASE, zone: 'example.co.uk', servers: ['192.0.2.53'] }, { ask, show: () => {} })
+  const answers = await askQuestions(
+    { ...BASE, zone: 'example.co.uk', servers: ['192.0.2.53'] },
+    { ask, show: () => {} },
+  )
   expect(asked.at(-1)).toMatch(/^Zone file with the present records of example.co.uk/)
+  expect(answers.newZone).toBe(true)
 })
 
 test.each([
@@ -182,10 +186,23 @@ test.each([
   expect(printSingleFile(design({ ...BASE, check }))).toContain(`steer: ${steer}\n`)
 })
 
-test('a whole domain without its zone file gets warnings of lost mail and of its DS record', () => {
-  expect(design({ ...BASE, zone: 'example.com', servers: ['192.0.2.53'] }).warnings.join()).toMatch(
-    /its mail.*--zone-file.*DS record/,
-  )
+test.each([
+  [{ zone: 'example.com' }, true],
+  [{ zone: 'example.co.uk' }, true],
+  [{ zone: 'example.com', newZone: true }, false],
+  [{ zone: 'example.com', servers: ['127.0.0.1:5301'] }, false],
+  [{ zone: 'example.com', servers: [] }, false],
+  [{ zone: 'gslb.example.com' }, false],
+  [{ zone: 'gslb.example' }, false],
+])('without a zone file, init refuses %j: %s', (flags, isRefused) => {
+  const answers = { ...BASE, servers: ['192.0.2.53'], ...flags }
+  const refuse = () => refuseLostRecords(design(answers), answers)
+  if (isRefused) expect(refuse).toThrow(/its mail.*--zone-file.*--new-zone/)
+  else expect(refuse).not.toThrow()
+})
+
+test('a whole domain gets a warning of its DS record', () => {
+  expect(design({ ...BASE, zone: 'example.com', servers: ['192.0.2.53'] }).warnings.join()).toMatch(/DS record/)
   expect(design({ ...BASE, servers: ['192.0.2.53'] }).warnings).toEqual([])
 })
 

@@ -26,6 +26,8 @@ export interface InitAnswers {
   readonly notify?: string | undefined
   readonly smtp?: string | undefined
   readonly zoneFile?: string | undefined
+  /** The domain has no records yet, so there is no zone file. */
+  readonly newZone?: boolean | undefined
   readonly agent?: readonly string[] | undefined
   /** False for `--no-store`. */
   readonly store?: boolean | undefined
@@ -66,7 +68,7 @@ export const STORES_MAX = 3
 export const DEFAULT_CHECK = 'HTTPS port 443 answers with a status below 500'
 
 /** Turns answers into a design. Throws a usage error for the first answer that is wrong. */
-export function design(answers: InitAnswers): Design {
+export function design(answers: InitAnswers, steersWww = true): Design {
   const zone = readZone(answers.zone)
   const sites = designSites(answers.site)
   const assumptions = sites.map(({ assumption }) => assumption)
@@ -92,7 +94,7 @@ export function design(answers: InitAnswers): Design {
   if (answers.smtp !== undefined && answers.notify === undefined) throw usage('--smtp needs --notify email=ADDRESS')
   const check = answers.check === undefined ? guessCheck(zone) : readCheck(answers.check)
   const hosts = nameServers({ zone, servers }).map(({ name }) => `${name}.${zone}`)
-  const steered = chooseSteered(zone, check?.host, hosts)
+  const steered = steersWww ? chooseSteered(zone, check?.host, hosts) : []
   const { zoneFile: file } = answers
   const taken =
     file === undefined ? undefined : takeZoneFile(file, readZoneFile(file), { zone, steered, nameServers: hosts })
@@ -128,13 +130,19 @@ function chooseSteered(zone: string, host: string | undefined, nameServers: read
   return [...new Set([`www.${zone}`, ...(isOwn ? [name] : [])])]
 }
 
+/** Throws a usage error if delegating to the servers would lose the present records of a domain. */
+export function refuseLostRecords({ zone, taken, servers, isTrial }: Design, { newZone }: Partial<InitAnswers>): void {
+  if (newZone || taken !== undefined || servers.length === 0 || isTrial || !isWholeDomain(zone)) return
+  throw usage(
+    `nothing written: ${zone} looks like a whole domain, which would lose its mail and all its other names. Export its records, and add --zone-file FILE. If it has no records, add --new-zone`,
+  )
+}
+
 /** A zone that is in use already loses more than a new one. */
 function warnOfMove(zone: string, taken: TakenZone | undefined): string[] {
   if (taken === undefined && !isWholeDomain(zone)) return []
   return [
-    ...(taken?.warnings ?? [
-      `${zone} looks like a whole domain. Once you delegate it, its mail and all its other names are lost, unless the new zone has them: export its records, and run init again with --zone-file`,
-    ]),
+    ...(taken?.warnings ?? []),
     `if ${zone} has DNSSEC on, remove its DS record at the registrar, and wait two days before you change its name servers. Otherwise it does not resolve`,
   ]
 }

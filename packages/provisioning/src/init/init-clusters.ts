@@ -47,13 +47,16 @@ export function designClusters({ zone, servers, check, ...others }: Partial<Init
   if (image !== undefined && !/^[a-z\d][\w./:-]{0,254}$/i.test(image))
     throw invalid('image', image, 'expected REPOSITORY or REPOSITORY:TAG, such as registry.example.com/windrose')
   const sites = readClusters(servers)
-  const designed = design({
-    ...others,
-    zone,
-    check: check ?? 'https://any/',
-    site: sites.map(({ name, place, addresses }) => `${name}${place === undefined ? '' : `@${place}`}=${addresses}`),
-    servers: sites.map(({ name, addresses }) => `${name}=${addresses}`),
-  })
+  const designed = design(
+    {
+      ...others,
+      zone,
+      check: check ?? 'https://any/',
+      site: sites.map(({ name, place, addresses }) => `${name}${place === undefined ? '' : `@${place}`}=${addresses}`),
+      servers: sites.map(({ name, addresses }) => `${name}=${addresses}`),
+    },
+    false,
+  )
   const { host: _, ...probe } = designed.check ?? { type: '' }
   const assumptions = [
     ...designed.assumptions,

@@ -21,7 +21,7 @@ import { readFolder } from '../folder/read-folder.ts'
 import { writeNewFiles } from '../folder/write-new-files.ts'
 import { printNextCommand } from '../steps/step.ts'
 import { askQuestions } from './ask-questions.ts'
-import { type Design, design, type InitAnswers } from './design.ts'
+import { type Design, design, type InitAnswers, refuseLostRecords } from './design.ts'
 import { designClusters, writeClusters } from './init-clusters.ts'
 import { configurationFiles, machineFiles } from './machine-files.ts'
 import { nextSteps } from './next-steps.ts'
@@ -37,7 +37,9 @@ interface InitInput extends Partial<InitAnswers> {
 /** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
 export async function init({ dir, json = false, kubernetes = false, image, ...flags }: InitInput): Promise<void> {
   if (image !== undefined && !kubernetes) throw new CommandFailure('--image needs --kubernetes', ExitCode.usage)
-  const designed = kubernetes ? designClusters(flags, image) : design(await answersOf(flags))
+  const answers = kubernetes ? undefined : await answersOf(flags)
+  const designed = answers === undefined ? designClusters(flags, image) : design(answers)
+  refuseLostRecords(designed, answers ?? flags)
   const { servers, isTrial, steered, taken } = designed
   const hasMachines = servers.length > 0 && !isTrial && !kubernetes
   const { steps, ...done } = kubernetes

@@ -103,7 +103,8 @@ function namesHost(record: FileRr, host: string): boolean {
   return printRr(record).toLowerCase().endsWith(` ${host}.`)
 }
 
-/** A guess without the list of public suffixes: `example.com` or `example.co.uk`. */
+/** A guess without the list of public suffixes: `example.com` or `example.co.uk`. Nobody has a domain below the names of RFC 2606. */
 export function isWholeDomain(zone: string): boolean {
+  if (/\.(example|invalid|localhost|test)$/.test(zone)) return false
   return /^[^.]+\.([^.]+|(com?|net|org|ac|edu|gov|ne|or|me|ltd)\.[a-z]{2})$/.test(zone)
 }
