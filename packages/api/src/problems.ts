@@ -77,7 +77,7 @@ export const PROBLEMS = {
     remedy: 'Let the source list healthy endpoints before the grace period ends.',
   },
   source_failing: { ...TICKET, remedy: 'Fix the source. Its last list of endpoints is still in use.' },
-  outside_networks: { ...TICKET, remedy: "Use addresses in the team's networks, or ask the platform to grant more." },
+  outside_networks: { ...TICKET, remedy: 'Use addresses in the networks of the team, token or key, or ask for more.' },
   host_left_out: { ...TICKET, remedy: 'Remove the name from the zone, or from the source that lists it.' },
   endpoints_unconfirmed: {
     ...PAGE,

@@ -61,6 +61,7 @@ export {
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { type KnownKeys, readConfiguration } from './read-configuration.ts'
+export { maySendSecret } from './revision/inline-secrets.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
 export { listLocalThings, outlineFile } from './revision/outline-file.ts'

@@ -23,6 +23,8 @@ export interface AddedEndpoint {
   readonly ready?: false
   /** The host name under which the application is served there. */
   readonly routedHost?: string
+  /** No administrator has allowed it to receive the secrets of checks: see `check-secrets.ts`. */
+  readonly isUnapproved?: true
   /** Its source has never reported it as ready, so it is on standby. */
   readonly isStarting?: true
   /** It has just joined its list, and was not merely unknown to this server. */

@@ -14,7 +14,7 @@ export interface MergedEndpoints {
   readonly changed: readonly number[]
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
-  /** What is left out for the sake of the networks of teams. */
+  /** What is left out for the sake of the networks of teams, or of the secrets of checks. */
   readonly unprobed: readonly Unprobed[]
   /** Passes to the next merge, which changes it. */
   readonly placement: Placement

@@ -13,6 +13,7 @@ import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
 import type { CompiledEndpoint } from './alias/expand-alias.ts'
 import { mapLeaves, withRule } from './alias/expand-alias.ts'
+import { findSecretLeak } from './check-secrets.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
 import { findOutsideNetworks, type Unprobed } from './team-networks.ts'
 
@@ -41,7 +42,7 @@ export class AddedPlacer {
     return [...this.#refused.values()].flat()
   }
 
-  /** The endpoints that are ignored because they are outside the networks of their team. */
+  /** The endpoints that are ignored because they are outside the networks of their team, or must not get a secret. */
   get unprobed(): Iterable<Unprobed> {
     return this.#unprobed.values()
   }
@@ -117,7 +118,7 @@ interface Placement {
   readonly key: string
   /** Why it is left out; empty if that is expected, as when the configuration has the same endpoint. */
   readonly problem: string | undefined
-  /** Whether the reason is the networks of its team. */
+  /** Whether the reason is the networks of its team, or the secret of a check. */
   readonly isOutside: boolean
 }
 
@@ -139,8 +140,13 @@ function placementOf(configuration: Configuration, added: AddedEndpoint): Placem
     : 'problem' in found
       ? found.problem
       : (findOtherTeam(configuration, service, added.team) ?? clashOf(found.service, added))
-  const team = problem === undefined ? teamOfService(configuration, service) : undefined
-  const outside = team && findOutsideNetworks(team, address)
+  const team = teamOfService(configuration, service)
+  const outside =
+    problem === undefined
+      ? team
+        ? findOutsideNetworks(team, address)
+        : findSecretLeak(configuration, added)
+      : undefined
   const names = { id: `${service}/${site}/${address}`, key: `${service}/${address}` }
   return { added, ...names, problem: problem ?? outside, isOutside: outside !== undefined }
 }

@@ -124,7 +124,7 @@ export class Served extends Value<Generation> {
     return this.#aliasEndpoints.lastResorts
   }
 
-  /** What is left out for the sake of the networks of teams. */
+  /** What is left out for the sake of the networks of teams, or of the secrets of checks. */
   get unprobed(): MergedEndpoints['unprobed'] {
     return this.#merged.unprobed
   }

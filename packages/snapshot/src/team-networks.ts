@@ -4,7 +4,7 @@ import { printAddress, readAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import { type CompiledEndpoint, type ExpandedAlias, withRule } from './alias/expand-alias.ts'
 
-/** An address or an alias of a team's service that is not probed, because that could leave the team's networks. */
+/** An address or an alias that is not probed, because that could leave the networks of its team, or leak a check's secret. */
 export interface Unprobed {
   readonly service: string
   readonly message: string

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto'
 import { fchmodSync, fstatSync } from 'node:fs'
-import type { TokenLimits } from '@windrose/config'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken } from '@windrose/config'
 import { printTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
 import { replaceFileSync } from '@windrose/system'
@@ -44,7 +43,8 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
     }
     write(file, { tokens: [...tokens, { ...grant, sha256: hashToken(token), ...expiry }], revoked })
     protectOutput()
-    if (role === 'register' && team === undefined) printNote(warnOfChecks(limits))
+    if (role === 'register' && team === undefined && limits.networks === undefined)
+      printNote('without --network, it cannot add addresses to a service whose check may send a secret')
     const next = isOfFleet ? `run ${SYNC} to give it to the servers` : `all other servers need it too, as by ${SYNC}`
     printNote(`added to ${file}; ${next}. The token is not shown again:`)
     print(token)
@@ -69,11 +69,6 @@ function protectOutput(): void {
     }
   }
   printNote('warning: the token goes to a world-readable file; run: chmod o-r FILE')
-}
-
-function warnOfChecks(limits: TokenLimits): string {
-  const warning = "warning: anyone who registers an address receives its check, with the check's secret"
-  return limits.networks === undefined ? `${warning}; limit the addresses with --network` : warning
 }
 
 const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u

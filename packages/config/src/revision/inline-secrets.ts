@@ -1,4 +1,5 @@
 import type { Problem } from '@windrose/dns'
+import type { Check, HttpCheck, TcpCheck } from '@windrose/health'
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
@@ -38,6 +39,20 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
   }
   search(yaml.contents, [])
   return [...problems.values()]
+}
+
+/**
+ * Whether a probe may carry a secret: from a file, in a text that `findInlineSecrets` would report, or by a program, which can read
+ * any. The key of a client certificate never leaves the machine.
+ */
+export function maySendSecret(check: Check): boolean {
+  if (check.type === 'command' || 'auth' in check || 'passwordFile' in check) return true
+  const { headers = {}, path, body, send } = check as Partial<Omit<HttpCheck, 'type'> & Omit<TcpCheck, 'type'>>
+  const sent = typeof send === 'object' ? rate(['send_hex'], send.hex) : rateText(send ?? '')
+  const texts = [path, body].map((text = '') => rateText(text))
+  return [sent, ...texts, ...Object.entries(headers).map(([name, value]) => rate(['headers', name], value))].some(
+    Boolean,
+  )
 }
 
 type Severity = Problem['severity'] | undefined

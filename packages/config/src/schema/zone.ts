@@ -72,7 +72,7 @@ const updateSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'This TSIG key may add only addresses in these networks. Set `networks` if a check sends a secret, such as a password. Otherwise anyone with the TSIG key could add an address of their own, and the probes would send the secret there. Default: any address.',
+      'This TSIG key may add only addresses in these networks. Default: any address, but none in a service whose check may send a secret.',
     ),
 })
 

@@ -1,8 +1,16 @@
 import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
 import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import { type ChainRisk, type ConfigurationFiles, findChainRisks, Geographies } from '@windrose/snapshot'
-import { realMachine } from '@windrose/system'
+import {
+  type AddedEndpoint,
+  type ChainRisk,
+  type ConfigurationFiles,
+  findChainRisks,
+  findSecretLeak,
+  Geographies,
+} from '@windrose/snapshot'
+import { groupBy, realMachine } from '@windrose/system'
+import { printPlainCount } from '@windrose/text'
 import type { Clock } from '../clock.ts'
 import {
   type ComparedStates,
@@ -107,10 +115,29 @@ export async function runPlan(
       failingChecks: checks.flatMap(({ failures }) => failures).filter(({ isDownNow }) => !isDownNow).length,
       warnings: states.warnings,
       chainRisks: findChainRisks(present.compiled, states.compiled),
-      notes: [...doubts, ...uncompared, ...noteRemovedTeams(states.compiled.configuration, configuration, candidate)],
+      notes: [
+        ...doubts,
+        ...uncompared,
+        ...noteSecretLeaks(states.compiled.configuration, present.added ?? []),
+        ...noteRemovedTeams(states.compiled.configuration, configuration, candidate),
+      ],
       seconds: clock.seconds() - startedAt,
     }
   })
+}
+
+/** The endpoints that the servers ignore after the change, because a check would send them a secret. */
+function noteSecretLeaks(after: Configuration, added: readonly AddedEndpoint[]): readonly string[] {
+  const leaks = added.flatMap((one) => {
+    const why = findSecretLeak(after, one)
+    return why === undefined ? [] : { service: one.service, why }
+  })
+  return [...groupBy(leaks, ({ service }) => service)]
+    .slice(0, LISTED_MAX)
+    .map(
+      ([service, all]) =>
+        `${service} would ignore ${printPlainCount(all.length, 'endpoint')} of sources: ${all[0]!.why}`,
+    )
 }
 
 /** `apply` refuses to remove a team that has files, unless it is overruled. */

@@ -68,7 +68,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
 
 const LISTED_MAX = 100
 
-/** One problem for each service of a team that has addresses outside the team's networks, from sources or from aliases. */
+/** One problem for each service with addresses that are outside the networks of its team, or must not get the secret of a check. */
 export function findNetworkProblems({ unprobed }: Served): readonly FoundProblem[] {
   const byService = new Map<string, string[]>()
   for (const { service, message } of unprobed)

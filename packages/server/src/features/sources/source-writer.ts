@@ -1,6 +1,8 @@
 import { templateOf } from '@windrose/config'
+import { findSecretLeak } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import type { Server } from '../../core/server.ts'
+import { approveAddresses } from './approve-addresses.ts'
 import { findOtherOwner, isLeftBehind, isOwnList, listsAtSite } from './list-owners.ts'
 import { type Edit, editsAfter } from './lists/edits.ts'
 import { markHeld } from './lists/grace.ts'
@@ -40,6 +42,8 @@ export interface Listing {
   readonly isAllowed?: () => boolean
   /** The caller, whose part of the shared limits counts. It names the owner of the lists. */
   readonly author: string
+  /** Its caller may list any address, and is no administrator. So its addresses get no secrets of checks. */
+  readonly isUnapproved?: boolean
   /** An administrator removes a list that it has named, even if a team owns it. */
   readonly isOfAnyOwner?: boolean
   /** The file that was read. */
@@ -78,7 +82,7 @@ export interface ListingEffect {
 
 /** Why a listing was refused. It has changed nothing. */
 export interface ListingRefusal {
-  readonly kind: 'invalid' | 'no_pool' | 'limit' | 'foreign'
+  readonly kind: 'invalid' | 'no_pool' | 'limit' | 'foreign' | 'secret'
   readonly problem: string
 }
 
@@ -184,16 +188,27 @@ export class SourceWriter {
     const lists = new Map<string, readonly ListedEndpoint[]>()
     const refused: ListingEffect['refused'][number][] = []
     const admit = admitLists(served, this.registry, author)
+    const isApproved = approveAddresses(configuration, this.registry, listing)
     const readList = (service: string, sent: readonly GivenEndpoint[]): readonly ListedEndpoint[] | ListingRefusal => {
       const key = listKey({ service, site, source })
       // A list can be emptied after its pool has left the configuration.
       const known = isSiteReport(service) ? undefined : this.registry.stateOf(key)
       const pool = sent.length === 0 && known !== undefined ? undefined : admit(service, site)
       if (pool !== undefined) return { kind: 'no_pool', problem: pool.problem }
-      const endpoints = readEndpoints(sent)
-      if ('problem' in endpoints) return { kind: 'invalid', ...endpoints }
+      const valid = readEndpoints(sent)
+      if ('problem' in valid) return { kind: 'invalid', ...valid }
+      const endpoints = valid.map((one) =>
+        isApproved(service, one.address) ? one : { ...one, isUnapproved: true as const },
+      )
       const foreign = listing.isOfAnyOwner ? undefined : findOtherOwner(configuration, known, author, endpoints)
       if (foreign !== undefined) return { kind: 'foreign', problem: foreign }
+      // An edit must be able to remove one address, even if those that stay are ignored.
+      const named = listing.edits?.get(service)?.named
+      const leak = endpoints
+        .filter(({ address, isUnapproved }) => isUnapproved && (named?.includes(address) ?? true))
+        .map((one) => findSecretLeak(configuration, { ...one, service, source }))
+        .find(Boolean)
+      if (leak !== undefined) return { kind: 'secret', problem: leak }
       const growth = listing.isDeclared ? 0 : endpoints.length - this.registry.endpointsOf(key).length
       const problem = this.registry.usage.findPoolOveruse({ service, site, author }, growth)
       return problem === undefined ? endpoints : { kind: 'limit', problem }

@@ -102,6 +102,8 @@ export class EndpointRecords implements KeyRecords {
       // Terraform gives up after 2 s, and a host may have to wait for a compilation anyway.
       isHurried: changes.every(({ owner }) => grantedHost(rule, owner) === this.listOf(owner)),
       author: rule.source,
+      // The writer finds the networks of the key in the configuration.
+      isUnapproved: true,
       forced: this.#findForced(changes, edits),
     })
     for (const service of services) this.#replays.noteOwn(this.#version(service))

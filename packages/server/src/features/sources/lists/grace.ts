@@ -1,7 +1,7 @@
 import type { HealthView } from './health-view.ts'
 import { answeredOf, type Grace, type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
 import type { ListTerms } from './list-terms.ts'
-import { familyOf, hasMissed, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
+import { familyOf, hasMissed, type ListedEndpoint, remainsOf, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
 
 /*
  * A healthy endpoint that its source drops stays for a grace period, unless it is removed by name or with `force`. `graceOf`
@@ -70,12 +70,12 @@ export function markHeld(
     const families = new Set(endpoints.map(({ address }) => familyOf(address)))
     const wanted = new Set(endpoints.map(({ address }) => address))
     const held = present[i]!.flatMap((one): ListedEndpoint[] => {
-      const { address, weight } = one
+      const { address } = one
       if (wanted.has(address)) return []
       const isHealthy = health.isHealthy(before!.list, address)
       const isLast = isBridged && !families.has(familyOf(address))
       if (!isLast && graceOf(one, isHealthy, shrinkage) !== 'sudden') return []
-      if ('hold' in one) return [{ address, ...(weight !== undefined && { weight }), heldUntil: one.until + offsetMs }]
+      if ('hold' in one) return [{ ...remainsOf(one), heldUntil: one.until + offsetMs }]
       const forMs = Math.max(isHealthy ? graceMs : 0, isLast ? BRIDGE_MS : 0)
       return forMs > 0 ? [{ ...one, heldUntil: wallMs + forMs }] : []
     })
@@ -102,12 +102,13 @@ export function holdDropped(
     before && [...before.listed, ...answeredOf(before)].map((one) => [one.address, one]),
   )
   const held = new Map<string, HeldEndpoint>()
-  const keep = ({ address, weight, standby }: ListedEndpoint, hold: Grace, forMs: number): void => {
+  const keep = (one: ListedEndpoint, hold: Grace, forMs: number): void => {
+    const { address, standby } = one
     const known = present.get(address)
     const earlier = known && 'hold' in known ? known : undefined
     // A broken source repeats itself, which must not extend the grace period.
     const until = Math.min(health.now + forMs, earlier?.until ?? Number.POSITIVE_INFINITY)
-    const endpoint = { address, ...(weight !== undefined && { weight }), ...(standby && { standby }) }
+    const endpoint = { ...remainsOf(one), ...(standby && { standby }) }
     if (until > health.now) held.set(address, { ...endpoint, hold, until, failedAt: earlier?.failedAt })
   }
   for (const one of list.endpoints) {

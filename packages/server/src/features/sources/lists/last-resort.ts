@@ -1,7 +1,7 @@
 import { findOverflow } from '@windrose/system'
 import type { HealthView } from './health-view.ts'
 import { type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
-import { DAY_MS, SOURCE_LIMITS, type SourceList } from './source-list.ts'
+import { DAY_MS, remainsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
 /*
  * The healthy endpoints of a lapsed list are remembered for a day, in case only the renewals have failed.
@@ -20,7 +20,7 @@ export function reserveHealthy({ list, listed }: ListState, endedAt: number, hea
   const until = endedAt + LAST_RESORT_MS
   return listed
     .filter(({ address }) => health.hasChecks(list, address) && health.isHealthy(list, address))
-    .map(({ address, weight }) => ({ address, ...(weight !== undefined && { weight }), hold: 'reserve', until }))
+    .map((one) => ({ ...remainsOf(one), hold: 'reserve', until }))
 }
 
 /** The reserve of a list that had lapsed before this server first saw it. Only the time of day can tell how long ago. */

@@ -25,7 +25,8 @@ export type Lease =
   | { readonly phase: 'lapsed' }
 
 /** An endpoint that its source no longer lists, but that was healthy when it left. */
-export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby' | 'ready'> {
+export interface HeldEndpoint
+  extends Pick<ListedEndpoint, 'address' | 'weight' | 'standby' | 'ready' | 'isUnapproved'> {
   readonly hold: Grace | Lapsed
   /** It goes at this time at the latest. */
   readonly until: number
@@ -103,7 +104,7 @@ export function endpointsOf(
   const before = new Map(known.map((one) => [one.address, one]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
   const endpoints = [...listed, ...answeredOf(state)].map((one): AddedEndpoint => {
-    const { address, weight = 1 } = one
+    const { address, weight = 1, isUnapproved } = one
     // An application that is still starting has not failed, and no client has left it. So it is on standby, and not down.
     const ready = list.isStarting ? undefined : one.ready
     // A dropped machine that is down was probably shut down on purpose. On standby it does not count against `panic`.
@@ -118,7 +119,8 @@ export function endpointsOf(
     // The check of a held endpoint goes on asking for the same name.
     const routedHost = 'hold' in one ? same?.routedHost : one.routedHost
     const hasSameNames = same?.names?.join(' ') === names?.join(' ') && same?.routedHost === routedHost
-    if (isAlike && same.team === team && same.since === since && hasSameNames) return same
+    const hasSameRights = same?.team === team && same?.isUnapproved === isUnapproved
+    if (isAlike && hasSameRights && same.since === since && hasSameNames) return same
     const isNew = same === undefined ? !list.isInitial && since !== NO_SENIORITY && since >= newFrom : same.isNew
     return {
       service,
@@ -133,6 +135,7 @@ export function endpointsOf(
       ...(standby && { standby }),
       ...(ready === false && { ready }),
       ...(routedHost !== undefined && { routedHost }),
+      ...(isUnapproved && { isUnapproved }),
       ...(list.isStarting && { isStarting: true }),
       ...(isNew && { isNew }),
     }

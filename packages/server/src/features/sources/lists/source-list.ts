@@ -89,6 +89,8 @@ export interface ListedEndpoint {
   readonly ready?: false
   /** The host name under which the application is served there. HTTP checks without a host ask for it. */
   readonly routedHost?: string
+  /** No administrator has allowed it to receive the secrets of checks: see `approve-addresses.ts`. */
+  readonly isUnapproved?: true
   /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
 }
@@ -124,6 +126,11 @@ export function hasMissed(list: SourceList, earlier: SourceList): boolean {
 /** The endpoints that the source wants, without those that stay for a grace period. */
 export function listedIn({ endpoints, standby = [] }: SourceList): readonly ListedEndpoint[] {
   return [...endpoints.filter(({ heldUntil }) => heldUntil === undefined), ...standby]
+}
+
+/** What stays of an endpoint that its source no longer lists. */
+export function remainsOf({ address, weight, isUnapproved }: ListedEndpoint): ListedEndpoint {
+  return { address, ...(weight !== undefined && { weight }), ...(isUnapproved && { isUnapproved }) }
 }
 
 export function withoutStandby<One extends Pick<ListedEndpoint, 'standby'>>(endpoints: readonly One[]): readonly One[] {
@@ -165,6 +172,7 @@ export const LISTED_ENDPOINT: z.ZodType = z.object({
   standby: FLAG,
   ready: z.literal(false).optional(),
   routedHost: z.string().refine(isHostName).optional(),
+  isUnapproved: FLAG,
   heldUntil: TIME.optional(),
 })
 

@@ -65,13 +65,22 @@ export function isOperator(caller: Grant | undefined): boolean {
   return caller?.team === undefined && caller?.role !== 'register'
 }
 
+/** Whether no administrator stands for the addresses of a caller: neither in person, nor by the networks of its token. */
+export function isUnapproved(caller: Grant | undefined): boolean {
+  return caller?.networks === undefined && (caller?.role !== 'administer' || caller.team !== undefined)
+}
+
 /** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
 export async function replaceLists(
   server: WithSources,
   caller: Grant | undefined,
   listing: Listing,
 ): Promise<ListingBody> {
-  const effect = await server.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
+  const effect = await server.sources.replace({
+    ...listing,
+    author: authorOf(caller, listing.author),
+    isUnapproved: isUnapproved(caller),
+  })
   if ('problem' in effect) throw new ApiError(STATUSES[effect.kind], effect.problem)
   const { added, removed, held, refused } = effect
   return {
@@ -92,7 +101,7 @@ export async function replaceLists(
   }
 }
 
-const STATUSES = { invalid: 400, foreign: 403, no_pool: 404, limit: 429 } as const
+const STATUSES = { invalid: 400, foreign: 403, secret: 403, no_pool: 404, limit: 429 } as const
 
 /** Endpoints of a request, where a plain address stands for weight 1. */
 export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): readonly GivenEndpoint[] {

@@ -1,8 +1,11 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
+import { printAddress, readAddress } from '@windrose/ip'
+import { findSecretLeak } from '@windrose/snapshot'
 import { authorOf, printOwner } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
 import { ApiError } from '../../../core/api-error.ts'
+import { approveAddresses } from '../approve-addresses.ts'
 import { isOwnList, listsAtSite } from '../list-owners.ts'
 import { hasEndpoints } from '../lists/list-state.ts'
 import { latestReport, type SiteSource } from '../lists/site-report.ts'
@@ -11,7 +14,7 @@ import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
 import { printSource } from '../source-failures.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
-import { addressesOf, givenEndpoints, isOperator, replaceLists, touchedByList } from './replace-lists.ts'
+import { addressesOf, givenEndpoints, isOperator, isUnapproved, replaceLists, touchedByList } from './replace-lists.ts'
 
 type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
 type Entry = SiteRequest['lists'][number]
@@ -33,10 +36,23 @@ export async function replaceSite(
   }
   const lists = new Map<string, readonly GivenEndpoint[]>()
   const leftOut = new Map<string, RefusedAddresses>()
+  const isApproved = approveAddresses(configuration, server.sources.registry, {
+    ...from,
+    isUnapproved: isUnapproved(caller),
+  })
   for (const [service, own] of byService) {
     const excessOf = (listed: readonly string[]): string | undefined =>
       findExcess(configuration, caller, touchedByList(server, caller, { service, site, source }, listed))
-    const { endpoints, refused } = sortOutAddresses(excessOf, own)
+    const leakOf = (text: string): string | undefined => {
+      const octets = readAddress(text)
+      const address = octets && printAddress(octets)
+      if (address === undefined || isApproved(service, address)) return undefined
+      return findSecretLeak(configuration, { service, source, address, isUnapproved: true })
+    }
+    const { endpoints, refused } = sortOutAddresses(
+      (one) => excessOf([one]) ?? findUnconnectable(one) ?? leakOf(one),
+      own,
+    )
     const excess = excessOf(endpoints.map(({ address }) => address))
     if (excess === undefined) {
       lists.set(service, endpoints)
@@ -94,14 +110,14 @@ type RefusedAddresses = NonNullable<ListingBody['refusedAddresses']>
  * would leave none, or the list is too long, it stays whole, so that it is refused and the last one is kept.
  */
 function sortOutAddresses(
-  excessOf: (addresses: readonly string[]) => string | undefined,
+  problemOf: (address: string) => string | undefined,
   entries: readonly Entry[],
 ): { readonly endpoints: readonly GivenEndpoint[]; readonly refused: RefusedAddresses } {
   const whole = { endpoints: entries.flatMap((entry) => givenEndpoints(entry.endpoints)), refused: [] }
   if (whole.endpoints.length <= 1 || whole.endpoints.length > SOURCE_LIMITS.endpoints) return whole
   const refused = entries.flatMap((entry) =>
     givenEndpoints(entry.endpoints).flatMap(({ address }) => {
-      const problem = excessOf([address]) ?? findUnconnectable(address)
+      const problem = problemOf(address)
       return problem === undefined ? [] : { ...nameOf(entry), address, problem }
     }),
   )
