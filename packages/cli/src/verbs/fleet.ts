@@ -37,7 +37,8 @@ export const FLEET_SYNC = defineVerb({
   options: {
     '--package <file>': 'the Debian package or the archive, for machines that have none, or an older one',
     '--allow-downgrade': 'install the package also over a newer version',
-    '--clients-trust-ca': 'confirm that all clients of the APIs have the new operator/ca.crt, and finish the renewal',
+    '--clients-trust-ca':
+      'confirm that all clients of the APIs have the new operator/ca.crt, and go on with the renewal',
     '--send <path...>': "replace a machine's own version of this file by that of the folder",
     '--fetch <path...>': "copy a machine's version of this file into the folder",
     '--remove <path...>': 'delete this file, which the folder no longer has, on its machine or on all servers',

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { readConfiguration } from '@windrose/config'
+import { maySendSecret, readConfiguration } from '@windrose/config'
 import { CommandFailure, reportProblems } from '@windrose/terminal'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import { VALUES_FILE } from './cluster-folder.ts'
@@ -18,7 +18,16 @@ export async function checkCluster(site: string, values: Values, secret: SecretF
     const files = { ...secret, ...values.zones, 'windrose.yaml': values.configuration }
     for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content, { mode: 0o600 })
     const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
-    if (configuration !== undefined) return problems.map(({ message, hint }) => [message, hint ?? []].flat().join('; '))
+    if (configuration !== undefined) {
+      const warnings = problems.map(({ message, hint }) => [message, hint ?? []].flat().join('; '))
+      const guarded = values.controller.networks.length === 0 ? configuration.checks.find(maySendSecret) : undefined
+      if (guarded === undefined) return warnings
+      const remedy = `list the networks of its load balancers as controller.networks in ${site}/${VALUES_FILE}`
+      return [
+        ...warnings,
+        `the check "${guarded.name}" may send a secret, so ${site} can add no new address to its services: ${remedy}`,
+      ]
+    }
     const inFolder = (problem: (typeof problems)[number]): typeof problem => {
       const name = basename(problem.position.file)
       const file = name === 'windrose.yaml' ? `"configuration" in ${site}/${VALUES_FILE}` : `${FLEET_FOLDER}/${name}`

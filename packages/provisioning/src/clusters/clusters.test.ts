@@ -15,6 +15,7 @@ import { PassThrough } from 'node:stream'
 import { CommandFailure, withSurroundings } from '@windrose/terminal'
 import fc from 'fast-check'
 import { parse } from 'yaml'
+import { readCertificates } from '../folder/authorities.ts'
 import { withFolderTokens } from '../folder/derived/folder-tokens.ts'
 import { printTokenList } from '../folder/derived/token-list.ts'
 import { readClusters } from '../init/init-clusters.ts'
@@ -145,15 +146,61 @@ test('a new cluster gets a site, pools and a name server, and only the first thr
   expect(secretOf('fra')['fleet.key']).toBe(key)
 })
 
-test('after a renewal, the old and the new authority verify the old and the new certificates', async () => {
-  const before = secretOf('fra')
+test('a renewal replaces the key of the authority in three rounds, in each of which old and new files verify each other', async () => {
+  const look = () => ['fra', 'iad'].map(secretOf)
+  const verifies = (client, server) =>
+    ['api.crt', 'store.crt'].every((name) =>
+      readCertificates('', client['ca.crt']).some(({ publicKey }) =>
+        new X509Certificate(server[name]).verify(publicKey),
+      ),
+    )
+  const confirm = () => sync({ dir, clientsTrustCa: true })
+  const [first, key] = [look(), read('operator/ca.key')]
+  for (const begin of [() => renew({ dir }), confirm, confirm]) {
+    const before = look()
+    await quietly(() => sync({ dir, clientsTrustCa: true, dryRun: true }))
+    await quietly(begin)
+    const after = look()
+    expect(after[0].checksum).not.toBe(before[0].checksum)
+    for (const client of [...before, ...after])
+      for (const server of [...before, ...after]) expect(verifies(client, server)).toBe(true)
+    // Only a confirmation begins the next round.
+    await quietly(() => sync({ dir }))
+    expect(look()).toEqual(after)
+  }
+  expect(look().map((client) => verifies(client, first[0]))).toEqual([false, false])
+  expect(secretOf('fra')['ca.crt']).toBe(read('operator/ca.crt'))
+  expect(read('operator/ca.key')).not.toBe(key)
+  expect(readdirSync(join(dir, 'operator')).join()).not.toContain('retiring')
+})
+
+test('a renewal needs no old key, changes nothing if the configuration is invalid, and cannot begin twice', async () => {
+  rmSync(join(dir, 'operator/ca.key'))
+  edit('gslb/gslb.yaml', 'policy: nearest', 'policy: nearst')
+  await expect(quietly(() => renew({ dir }))).rejects.toThrow('nothing has changed')
+  expect(existsSync(join(dir, 'operator/retiring.crt'))).toBe(false)
+  edit('gslb/gslb.yaml', 'policy: nearst', 'policy: nearest')
   await quietly(() => renew({ dir }))
-  const after = secretOf('fra')
-  for (const name of ['ca.crt', 'api.crt', 'store.crt']) expect(after[name]).not.toBe(before[name])
-  for (const authority of [before, after].map((one) => new X509Certificate(one['ca.crt'])))
-    for (const leaf of [before, after].map((one) => new X509Certificate(one['store.crt'])))
-      expect([leaf.checkIssued(authority), leaf.verify(authority.publicKey)]).toEqual([true, true])
-  expect(after['ca.crt']).toBe(read('operator/ca.crt'))
+  await expect(quietly(() => renew({ dir }))).rejects.toThrow('a renewal has begun already')
+})
+
+test("a controller's token gets the networks in its values, and sync asks for them if a check has a secret", async () => {
+  edit('gslb/gslb.yaml', 'type: https', 'type: https, auth: { token: api-token }')
+  edit('fra/values.yaml', 'privateCA: true', 'privateCA: true\n  networks: [192.0.2.0/24]')
+  const stderr = new PassThrough()
+  await withSurroundings({ stdout: new PassThrough().resume(), stderr }, () => sync({ dir }))
+  expect(String(stderr.read()).match(/controller\.networks in \w+/g)).toEqual(['controller.networks in iad'])
+  const tokens = parse(secretOf('iad')['tokens.yaml'])
+  expect([tokens['controller-fra'].networks, tokens['controller-iad'].networks]).toEqual([['192.0.2.0/24'], undefined])
+})
+
+test('clusters for a whole domain need its zone file, and keep all its records', async () => {
+  const answers = { ...ANSWERS, zone: 'example.com', dir: join(dir, 'whole') }
+  await expect(quietly(() => init(answers))).rejects.toThrow('--zone-file')
+  expect(existsSync(answers.dir)).toBe(false)
+  put('old.zone', '@ 300 MX 10 mail.example.net.\nwww 300 A 192.0.2.80\n')
+  await quietly(() => init({ ...answers, zoneFile: join(dir, 'old.zone') }))
+  expect(read('whole/gslb/example.com.zone')).toMatch(/MX 10 mail.example.net.*A 192.0.2.80/s)
 })
 
 test.each([
@@ -175,6 +222,11 @@ test.each([
   ['a damaged key', () => edit('iad/secret.yaml', /(?<="fleet.key": ").*(?=")/, 'AAAA'), /is not a private key/],
   ['values that are not YAML', () => put('iad/values.yaml', 'a: ['), /values.yaml: .*Correct it first/],
   ['values without the store', () => edit('iad/values.yaml', /^store:.*/m, ''), /invalid store/],
+  [
+    'an address as a network',
+    () => edit('iad/values.yaml', 'privateCA: true', 'networks: [192.0.2.1/24]'),
+    /invalid controller.networks/,
+  ],
   ['very large values', () => put('iad/values.yaml', '#'.repeat(5_000_000)), /more than 4000 KiB/],
   ['a folder in gslb/', () => put('gslb/more/a.zone', ''), /Kubernetes allows no folders/],
   ['a name that the pods have', () => put('shared/token', 'x'), /another file of this name/],

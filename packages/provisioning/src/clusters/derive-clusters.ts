@@ -8,6 +8,7 @@ import { CommandFailure, readTextFile } from '@windrose/terminal'
 import * as z from 'zod'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { AGENT_FILE, agentOptions, printAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
+import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { idOfReceiver, readReceivers } from '../folder/derived/derive-receivers.ts'
 import { printTokenList, readTokenList } from '../folder/derived/token-list.ts'
@@ -44,11 +45,14 @@ interface ReadCluster extends Cluster {
   readonly values: Values
 }
 
-/** Works out the Secret and the values of each cluster, and the files of each agent. It writes nothing. Throws a CommandFailure. */
+/**
+ * Works out the Secret and the values of each cluster, and the files of each agent. Certificates of the `retiring` authorities are
+ * replaced. It writes nothing. Throws a CommandFailure.
+ */
 export async function deriveClusters(
   fleet: ClusterFleet,
   authority: PrivateAuthority,
-  renewsCertificates = false,
+  retiring: readonly X509Certificate[] = [],
 ): Promise<DerivedFiles> {
   const { dir } = fleet
   const clusters = fleet.clusters.map((one) => readCluster(dir, one))
@@ -66,10 +70,11 @@ export async function deriveClusters(
   const stores = clusters.filter(({ hasStore }) => hasStore)
   const files = fleet.agents.flatMap((vantage) => agentFiles(dir, vantage, stores.map(storeUrlOf), common))
   const warnings = new Set<string>()
+  const issuers = readCertificates(AUTHORITY.cert, authority.cert).filter((one) => !isAmong(one, retiring))
   for (const cluster of clusters) {
     const { vantage: site, hasStore, secret: before } = cluster
     const certify = (stem: string, names: readonly string[]) =>
-      certificateFiles(authority, renewsCertificates ? {} : before, stem, names)
+      certificateFiles(authority, issuers, before, stem, names)
     const secret = {
       ...shared,
       ...asOctets({ ...common, ...(hasStore && { 'redis.conf': redis }) }),
@@ -162,15 +167,16 @@ function publicKeyOf(name: string, pem: string | Buffer): KeyObject {
   }
 }
 
-/** Each controller may only list endpoints at its own site. */
+/** Each controller may only list endpoints at its own site, and in its networks if it has any. */
 function printTokens(dir: string, clusters: readonly ReadCluster[]): string {
   const file = join(dir, SHARED_FOLDER, TOKENS_FILE)
   if (!existsSync(file)) throw missing(file)
   const controllers = clusters.map(
-    ({ vantage, secret }): KeptToken => ({
+    ({ vantage, secret, values: { controller } }): KeptToken => ({
       name: `controller-${vantage}`,
       role: 'register',
       sites: [vantage],
+      ...(controller.networks.length > 0 && { networks: controller.networks }),
       sha256: hashToken(String(secret.token).trim()),
     }),
   )
@@ -189,15 +195,16 @@ function storeUrlOf(cluster: ReadCluster): string {
   return `rediss://${withPort(storeAddressOf(cluster), STORE_PORT)}`
 }
 
-/** Keeps the certificate in `before` if it has these names, and is from this authority. */
+/** Keeps the certificate in `before` if it has these names, and is from one of the `issuers`. */
 async function certificateFiles(
   authority: PrivateAuthority,
+  issuers: readonly X509Certificate[],
   before: SecretFiles,
   stem: string,
   names: readonly string[],
 ): Promise<SecretFiles> {
   const [cert, key] = [`${stem}.crt`, `${stem}.key`]
-  if (before[cert] && before[key] && fits(before[cert], authority, names))
+  if (before[cert] && before[key] && fits(before[cert], issuers, names))
     return { [cert]: before[cert], [key]: before[key] }
   const issued = await authority.issue(
     names.filter((name) => !isIP(name)),
@@ -206,11 +213,11 @@ async function certificateFiles(
   return asOctets({ [cert]: issued.cert, [key]: issued.key })
 }
 
-function fits(pem: Buffer, authority: PrivateAuthority, names: readonly string[]): boolean {
+function fits(pem: Buffer, issuers: readonly X509Certificate[], names: readonly string[]): boolean {
   try {
     const certificate = new X509Certificate(pem)
     const hasNames = names.every((name) => (isIP(name) ? certificate.checkIP(name) : certificate.checkHost(name)))
-    return hasNames && certificate.verify(new X509Certificate(authority.cert).publicKey)
+    return hasNames && issuers.some(({ publicKey }) => certificate.verify(publicKey))
   } catch {
     return false
   }

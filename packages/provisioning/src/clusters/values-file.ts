@@ -1,4 +1,5 @@
 import { isIP } from 'node:net'
+import { readPrefix } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
 import { type Document, parseDocument, Scalar, YAMLMap } from 'yaml'
 import * as z from 'zod'
@@ -55,11 +56,18 @@ configuration: |
 `
 }
 
+const NETWORK = z
+  .string()
+  .refine(
+    (text) => readPrefix(text)?.hostBitsSet === false,
+    'expected a prefix without host bits, such as 192.0.2.0/24',
+  )
+
 const VALUES = z.object({
   configuration: z.string(),
   zones: z.record(z.string(), z.string()).default({}),
   image: z.object({ repository: z.string(), tag: z.string().default('') }).optional(),
-  controller: z.object({ site: z.string() }),
+  controller: z.object({ site: z.string(), networks: z.array(NETWORK).default([]) }),
   store: z.object({ service: z.object({ loadBalancerIP: z.string().refine(isIP, 'expected an IP address') }) }),
 })
 

@@ -28,18 +28,7 @@ const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 export async function createPrivateAuthority(now: Date): Promise<PrivateAuthority> {
   // Clients that have two authorities of one name may try only the first.
-  return certifyAuthority(`${AUTHORITY_NAME} ${now.toISOString()}`, await makeKeys(), now)
-}
-
-/** The same name and key with a new end. The old and the new certificate verify the same servers, so they can be swapped in any order. */
-export async function extendPrivateAuthority({ cert, key }: Certified, now: Date): Promise<PrivateAuthority> {
-  const { subject, publicKey } = new x509.X509Certificate(cert)
-  const der = createPrivateKey(key).export({ format: 'der', type: 'pkcs8' })
-  const privateKey = await webcrypto.subtle.importKey('pkcs8', der, P256, true, ['sign'])
-  return certifyAuthority(subject, { privateKey, publicKey: await publicKey.export(P256, ['verify']) }, now)
-}
-
-async function certifyAuthority(name: string, keys: webcrypto.CryptoKeyPair, now: Date): Promise<PrivateAuthority> {
+  const [name, keys] = [`${AUTHORITY_NAME} ${now.toISOString()}`, await makeKeys()]
   const own = await x509.X509CertificateGenerator.createSelfSigned({
     ...termsOf(now),
     name,

@@ -10,9 +10,10 @@ import {
   VALUES_FILE,
 } from '../clusters/cluster-folder.ts'
 import { type DerivedFiles, deriveClusters } from '../clusters/derive-clusters.ts'
+import { findRound, ROUNDS } from '../clusters/renewal-rounds.ts'
 import { readValues } from '../clusters/values-file.ts'
 import { AUTHORITY, readAuthority } from '../folder/authorities.ts'
-import { extendPrivateAuthority } from '../folder/authority.ts'
+import { openPrivateAuthority } from '../folder/authority.ts'
 import { changeSettings } from '../folder/edits/change-settings.ts'
 import { addItem, scalar } from '../folder/edits/edit-yaml.ts'
 import { Edits, parseSettings } from '../folder/edits/edits.ts'
@@ -36,24 +37,35 @@ interface Input {
   readonly json?: boolean | undefined
 }
 
-/** `windrose fleet sync`. */
-export async function syncClusters(input: Input & { readonly dryRun?: boolean | undefined }): Promise<void> {
-  const fleet = readClusterFolder(input.dir)
-  const derived = await deriveClusters(fleet, await readAuthority(fleet.dir))
-  const changed = input.dryRun
-    ? listChanged(fleet.dir, derived.files).map(({ path }) => path)
-    : writeDerived(fleet.dir, derived.files)
-  const headline = changed.length === 0 ? 'The files are up to date' : input.dryRun ? 'Would change' : 'Changed'
-  report(input, headline, derived, changed, stepsFor(fleet, changed))
+interface SyncInput extends Input {
+  readonly dryRun?: boolean | undefined
+  readonly clientsTrustCa?: boolean | undefined
 }
 
-/** `windrose fleet renew`. The authority keeps its key, so the clusters and agents can get their files in any order. */
-export async function renewClusters(input: Input): Promise<void> {
+/** `windrose fleet sync`. */
+export async function syncClusters(input: SyncInput): Promise<void> {
   const fleet = readClusterFolder(input.dir)
-  const authority = await extendPrivateAuthority(await readAuthority(fleet.dir), new Date())
-  const derived = await deriveClusters(fleet, authority, true)
-  const changed = writeDerived(fleet.dir, [{ path: AUTHORITY.cert, text: authority.cert }, ...derived.files])
-  report(input, 'Renewed all certificates, and changed', derived, changed, stepsFor(fleet, changed))
+  const { dir } = fleet
+  const round = await findRound(fleet, input.clientsTrustCa ?? false)
+  const derived = await deriveClusters(fleet, round.authority, round.retiring)
+  const changed = input.dryRun
+    ? listChanged(dir, derived.files).map(({ path }) => path)
+    : writeDerived(dir, derived.files)
+  if (!input.dryRun) round.finish?.()
+  const headline = changed.length === 0 ? 'The files are up to date' : input.dryRun ? 'Would change' : 'Changed'
+  report(input, headline, derived, changed, [...stepsFor(fleet, changed), ...round.steps])
+}
+
+/** The first round of `windrose fleet renew`. `write` puts the `files` of the new authority into the folder. */
+export async function renewClusters(input: Input, files: readonly NewFile[], write: () => void): Promise<void> {
+  const fleet = readClusterFolder(input.dir)
+  const textOf = (path: string): string => String(files.find((file) => file.path === path)!.text)
+  const authority = await openPrivateAuthority({ cert: textOf(AUTHORITY.cert), key: textOf(AUTHORITY.key) }, new Date())
+  const derived = await deriveClusters(fleet, authority)
+  write()
+  const changed = [...files.map(({ path }) => path), ...writeDerived(fleet.dir, derived.files)]
+  const steps = [...stepsFor(fleet, changed), ROUNDS.certify]
+  report(input, 'Made a new certificate authority, and changed', derived, changed, steps)
 }
 
 interface AddInput extends Input {

@@ -16,10 +16,10 @@ interface RenewInput {
 
 /** `windrose fleet renew`. The certificates of `init` end together with their authority, so a renewal replaces that too. */
 export async function renew({ dir, json }: RenewInput): Promise<void> {
-  if (isClusterFolder(dir)) return renewClusters({ dir, json })
-  const fleet = readFolder(dir)
+  const fleet = isClusterFolder(dir) ? undefined : readFolder(dir)
   const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
-  if (fleet.isTrial) throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
+  if (fleet?.isTrial)
+    throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
   if (existsSync(join(dir, AUTHORITY.retiring)) && existsSync(key))
     throw new CommandFailure('a renewal has begun already: "windrose fleet sync" goes on with it')
   const trusted = readCertificates(cert)
@@ -28,9 +28,13 @@ export async function renew({ dir, json }: RenewInput): Promise<void> {
       `${cert} has no authority that windrose has made: restore it, or renew the certificates with your own authority`,
     )
   const files = await beginRenewal(trusted)
-  if (existsSync(key)) renameSync(key, join(dir, AUTHORITY.retiringKey))
-  for (const { path, text, isSecret } of files)
-    replaceFileSync(join(dir, path), text, { mode: isSecret ? 0o600 : 0o644 })
+  const write = (): void => {
+    if (existsSync(key)) renameSync(key, join(dir, AUTHORITY.retiringKey))
+    for (const { path, text, isSecret } of files)
+      replaceFileSync(join(dir, path), text, { mode: isSecret ? 0o600 : 0o644 })
+  }
+  if (fleet === undefined) return renewClusters({ dir, json }, files, write)
+  write()
   const done = { written: [join(dir, AUTHORITY.retiring)], changed: [cert, key], steps: RENEWAL_STEPS }
   report(fleet, json, { headline: 'Made a new certificate authority', ...done })
 }

@@ -1,0 +1,57 @@
+import type { X509Certificate } from 'node:crypto'
+import { join } from 'node:path'
+import { AUTHORITY, readAuthority, readCertificates, withoutCertificates } from '../folder/authorities.ts'
+import type { PrivateAuthority } from '../folder/authority.ts'
+import { type Step, step } from '../steps/step.ts'
+import { AuthorityChange } from '../sync/renewal.ts'
+import { type ClusterFleet, SECRET_FILE } from './cluster-folder.ts'
+import { readSecret } from './secret-file.ts'
+
+/*
+ * A renewal has the three stages of `sync/renewal.ts`: all trust both authorities, all get new certificates, and all drop the old
+ * authority. Within a round, clusters with the old files and with the new files verify each other. windrose contacts no cluster, so
+ * only the operator can say that a round has reached all of them.
+ */
+
+const CONFIRM = 'windrose fleet sync --clients-trust-ca'
+
+/** The steps that begin the second round and the third. */
+export const ROUNDS: Readonly<Record<'certify' | 'retire', Step>> = {
+  certify: step(
+    'When all clusters and agents run with these files, and all clients of the APIs have the new operator/ca.crt, replace the certificates:',
+    CONFIRM,
+  ),
+  retire: step('When all clusters run with their new certificates, drop the old authority:', CONFIRM),
+}
+
+/** What `fleet sync` does about the certificates. */
+export interface Round {
+  readonly authority: PrivateAuthority
+  /** The certificates of these authorities are replaced. */
+  readonly retiring?: readonly X509Certificate[]
+  /** Ends the renewal, after the files of the clusters are written. */
+  readonly finish?: () => void
+  readonly steps: readonly Step[]
+}
+
+/** Stays in the present round, unless the operator has confirmed it. Throws a CommandFailure. */
+export async function findRound({ dir, clusters }: ClusterFleet, isConfirmed: boolean): Promise<Round> {
+  const [authority, change] = [await readAuthority(dir), AuthorityChange.of(dir)]
+  if (change === undefined) return { authority, steps: [] }
+  const retiring = readCertificates(join(dir, AUTHORITY.retiring))
+  const hasOld = clusters.some(({ vantage }) => {
+    const file = join(dir, vantage, SECRET_FILE)
+    const secret = readSecret(file)
+    const served = readCertificates(file, `${secret['api.crt'] ?? ''}${secret['store.crt'] ?? ''}`)
+    return served.some((one) => retiring.some(({ publicKey }) => one.verify(publicKey)))
+  })
+  if (!isConfirmed) return { authority, steps: [hasOld ? ROUNDS.certify : ROUNDS.retire] }
+  if (hasOld) return { authority, retiring, steps: [ROUNDS.retire] }
+  return {
+    authority: { ...authority, cert: withoutCertificates(authority.cert, retiring) },
+    finish: () => change.finish(false),
+    steps: [
+      step('That ends the renewal. Back up this folder, and let the clients of the APIs drop the old authority.'),
+    ],
+  }
+}
