@@ -118,7 +118,10 @@ export const PROBLEMS = {
     groupBy: 'subject',
     remedy: 'Restart it. If it is gone for good: windrose fleet remove NAME',
   },
-  name_in_use: { ...TICKET, remedy: 'Give each server its own health.name, then restart it.' },
+  name_in_use: {
+    ...TICKET,
+    remedy: 'Give each server its own health.name, and each fleet its own health.namespace. Then restart.',
+  },
   own_key_not_trusted: {
     ...TICKET,
     remedy:

@@ -22,6 +22,8 @@ export interface SavedFleet extends SavedInstructions, SavedRecords {
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
   readonly roster: SavedRoster
+  /** The marks of `FleetZones`. */
+  readonly zones: readonly string[]
   /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt: number | undefined
   /** Only until the server has heard its fleet. */

@@ -33,6 +33,7 @@ import { ExpectedOutages } from './problems/expected-outages.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
+import { FleetZones } from './state/fleet-zones.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { Roster } from './state/roster.ts'
@@ -81,6 +82,7 @@ export class Fleet {
   readonly capacity: LoadSharing
   readonly auxiliary: AuxiliaryTargets
   readonly roster: Roster
+  readonly zones: FleetZones
   #endpointIndex: EndpointIndex
   #contact: Contact
   #hasHeard: boolean
@@ -89,7 +91,7 @@ export class Fleet {
   #refused = 0
 
   constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
-    const { saved, clock, log, self, namespace, stores, sign, trust, onStoreProblem } = options
+    const { saved, clock, log, self, stores, onStoreProblem } = options
     this.clock = startClocks(clock)
     const { now, timeMs } = this.clock
     const timing = { monotonicMs: now, after: clock.after }
@@ -119,14 +121,14 @@ export class Fleet {
       this.step()
     })
     const isTakeover = options.mayWrite?.() === false
+    this.zones = new FleetZones(options, endpointIndex.configuration)
     this.#replicator = new Replicator({
+      ...options,
       self: { kind: 'server', ...self },
-      namespace,
-      stores,
       parts: PARTS,
       upgrades: PART_UPGRADES,
       clock: timing,
-      startedAt: options.startedAt,
+      isOfFleet: (body) => this.zones.admit(body),
       remembered: saved?.exchange,
       mayWrite: isTakeover ? options.mayWrite : () => !this.#contact.awaitsOwnVotes && options.mayWrite?.() !== false,
       onReceived: stepSoon,
@@ -135,8 +137,6 @@ export class Fleet {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
       },
-      sign,
-      trust,
     })
     this.#prober = options.startProber(recallDown(saved?.prober, endpointIndex, this.verdicts), stepSoon)
     this.#announcer = new Announcer(this.#replicator, this.#prober, this.#peers, options)
@@ -166,6 +166,7 @@ export class Fleet {
   adopt(endpointIndex: EndpointIndex, changed?: readonly number[]): void {
     const before = this.#endpointIndex
     this.#endpointIndex = endpointIndex
+    this.zones.adopt(endpointIndex.configuration)
     if (changed === undefined) this.#table.reset(endpointIndex, before)
     else this.#table.replaceRows(endpointIndex, before, changed)
     if (changed !== undefined && endpointIndex.list === before.list) {
@@ -196,7 +197,7 @@ export class Fleet {
     this.#parts.prepareBeat()
     await this.#replicator.beat()
     this.#beats++
-    this.#saver.beat(this.capacity.state)
+    this.#saver.beat(this.capacity.state, this.zones.marks)
     if (this.#hasCaughtUp || !this.#replicator.hasReadFleet) return
     this.step()
     this.#hasCaughtUp = true
@@ -231,7 +232,6 @@ export class Fleet {
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
   step(): void {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
-    const endpointIndex = this.#endpointIndex
     this.#uptimes.measure(this.#replicator.received)
     this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
@@ -246,8 +246,8 @@ export class Fleet {
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
     this.#findServiceProblems()
     const uptime = Math.round(this.#options.clock.monotonicMs())
-    const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact) }
-    this.#moves.step(endpointIndex)
+    const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact), zones: this.zones.marks }
+    this.#moves.step(this.#endpointIndex)
     const moment = { now, timeMs, requests: this.verdicts.requests }
     const body = this.#announcer.publish(this, [...this.votes.vantages.keys()], figures, moment)
     if (awaitsOwnVotes && !contact.awaitsOwnVotes && this.#beats > 0) void this.beat()
@@ -303,7 +303,7 @@ export class Fleet {
   /** Data of other processes. */
   get replicator(): Pick<
     Replicator,
-    'received' | 'hasReadStores' | 'hasReadAllStores' | 'reachesStore' | 'isDisplaced'
+    'received' | 'strangers' | 'hasReadStores' | 'hasReadAllStores' | 'reachesStore' | 'isDisplaced'
   > {
     return this.#replicator
   }

@@ -4,7 +4,7 @@
  * Read `replicator.ts` first. `entry.ts` is the format of an entry, and `redis/` the only folder that speaks to Redis.
  */
 
-export type { PeerEntry, PeerPart } from './peer-entries.ts'
+export type { PeerEntry, PeerPart } from './peer-entry.ts'
 export { changeUser } from './redis/change-user.ts'
 export { openRedis } from './redis/open-redis.ts'
 export { ADMINISTRATOR_ACL, agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis/redis-acl.ts'

@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import {
+  type Beat,
   type BodyUpgrades,
   type EntryPart,
   FORMAT,
@@ -131,6 +132,12 @@ export class OwnEntry {
     return typeof part === 'string' ? undefined : part
   }
 
+  /** Reads a beat that a process of this name wrote. Returns a text if it is missing or invalid. */
+  openBeat(value: ReadValue): Beat | string {
+    const json = value instanceof Uint8Array ? this.#signer.open(this.#key, this.#key, value) : ''
+    return typeof json === 'string' ? json : readBeat(json, [])
+  }
+
   /** The next write gets a new version. */
   renew(): void {
     this.#octets = undefined
@@ -141,8 +148,7 @@ export class OwnEntry {
     const octets = value instanceof Uint8Array ? value : undefined
     place.isNewerFormat = false
     if (octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets))) return
-    const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)
-    const entry = typeof json === 'string' ? json : readBeat(json, [])
+    const entry = this.openBeat(octets)
     place.isNewerFormat = entry === NEWER_FORMAT
     const found = typeof entry === 'string' ? undefined : entry
     const isOwn = found?.start === this.#start

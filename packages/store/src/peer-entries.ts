@@ -1,32 +1,9 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { type EntryWriter, readWriterKey } from '@windrose/system'
+import { readWriterKey } from '@windrose/system'
 import { type Beat, type BodyUpgrades, type EntryPart, isNewer, NEWER_FORMAT, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
-
-/** The newest entry of another process in any store. */
-export interface PeerEntry extends EntryWriter {
-  /** `server:ams/ns1` */
-  readonly key: string
-  readonly incarnation: number
-  readonly beat: number
-  /** Epoch milliseconds at which it started. */
-  readonly start: number
-  readonly body: unknown
-  /** When it was last seen to write, in milliseconds of LivedClock. -Infinity if never: an entry in a store may be old. */
-  readonly receivedAt: number
-  /** When its entry was first seen, in milliseconds of LivedClock. */
-  readonly since: number
-  readonly parts: ReadonlyMap<string, PeerPart>
-  /** The versions of the parts that its beat names. Those in `parts` may be older for a moment. */
-  readonly versions: ReadonlyMap<string, number>
-}
-
-export interface PeerPart {
-  readonly incarnation: number
-  readonly part: number
-  readonly body: unknown
-}
 
 /** What one store contained at the last read, by writer key. */
 export type StoreCache = Map<string, LastRead>
@@ -65,6 +42,7 @@ export interface PeerEntriesOptions {
   readonly wants: (part: string) => boolean
   readonly upgradesOf: (part: string) => BodyUpgrades
   readonly onRefused: (key: string, problem: string) => void
+  readonly isOfFleet: (body: unknown) => boolean
 }
 
 /**
@@ -74,6 +52,8 @@ export interface PeerEntriesOptions {
 export class PeerEntries {
   readonly #options: PeerEntriesOptions
   readonly #known = new Map<string, Known>()
+  /** The known writers without the servers of other fleets, of which only the beats are read. */
+  readonly #received = new Map<string, Known>()
 
   constructor(options: PeerEntriesOptions) {
     this.#options = options
@@ -81,12 +61,22 @@ export class PeerEntries {
 
   /** By writer key. */
   get received(): ReadonlyMap<string, PeerEntry> {
+    return this.#received
+  }
+
+  /** The same with the servers of other fleets. */
+  get all(): ReadonlyMap<string, PeerEntry> {
     return this.#known
+  }
+
+  /** Decides again who is of this fleet, which may change without a new entry of that writer. */
+  review(): void {
+    for (const known of this.#known.values()) if (known.kind === 'server') this.#admit(known)
   }
 
   /** Whether some server was seen to write, and all its parts are here. */
   get hasLivingServer(): boolean {
-    return [...this.#known.values()].some(
+    return [...this.#received.values()].some(
       (known) => known.kind === 'server' && Number.isFinite(known.receivedAt) && this.#isWhole(known),
     )
   }
@@ -180,7 +170,7 @@ export class PeerEntries {
     const entries: StoreEntry[] = []
     const unknown: string[] = []
     const awaited: string[] = []
-    for (const [key, known] of this.#known) {
+    for (const [key, known] of this.#received) {
       if (only?.includes(key) === false) continue
       const sight = cache.get(key)
       // Writers that reach the store write there within a beat.
@@ -217,7 +207,7 @@ export class PeerEntries {
   dropRemoved(caches: readonly StoreCache[], isMember: (key: string) => boolean): void {
     for (const key of this.#known.keys()) {
       if (isMember(key)) continue
-      this.#known.delete(key)
+      this.#forget(key)
       for (const cache of caches) cache.delete(key)
     }
   }
@@ -227,7 +217,7 @@ export class PeerEntries {
     for (const [key, { receivedAt }] of this.#known) {
       const isGone =
         caches.length > 0 && caches.every((cache) => cache.has(key) && cache.get(key)!.octets === undefined)
-      if (isGone && now - receivedAt > GONE_MS) this.#known.delete(key)
+      if (isGone && now - receivedAt > GONE_MS) this.#forget(key)
     }
     for (const cache of caches) {
       for (const [key, { isNewerFormat, polledAt }] of cache) {
@@ -239,7 +229,7 @@ export class PeerEntries {
   /** All entries in the format of the stores, with the parts named in `parts`. */
   save(parts: readonly string[]): Readonly<Record<string, string>> {
     const saved: Record<string, string> = {}
-    for (const [key, known] of this.#known) {
+    for (const [key, known] of this.#received) {
       saved[key] = Buffer.from(known.octets).toString()
       for (const name of parts) {
         const part = known.parts.get(name)
@@ -283,7 +273,22 @@ export class PeerEntries {
       leftBehind,
     })
     this.#known.set(key, received)
-    return received
+    return this.#admit(received) ? received : undefined
+  }
+
+  #admit(known: Known): boolean {
+    if (known.kind !== 'server' || this.#options.isOfFleet(known.body)) {
+      this.#received.set(known.key, known)
+      return true
+    }
+    this.#received.delete(known.key)
+    known.parts.clear()
+    return false
+  }
+
+  #forget(key: string): void {
+    this.#known.delete(key)
+    this.#received.delete(key)
   }
 
   /** Makes room for a new writer: if there are too many, forgets one that was never seen to write. False if there is none. */
@@ -291,7 +296,7 @@ export class PeerEntries {
     if (this.#known.size < WRITERS_MAX) return true
     for (const [key, { receivedAt, since }] of this.#known) {
       if (Number.isFinite(receivedAt) || now - since < GONE_MS) continue
-      this.#known.delete(key)
+      this.#forget(key)
       return true
     }
     return false
@@ -312,7 +317,7 @@ export class PeerEntries {
   #lacks(known: Known, name: string): boolean {
     const part = known.parts.get(name)
     const isKnown = part?.incarnation === known.incarnation && part.part >= known.versions.get(name)!
-    return known.versions.has(name) && !isKnown && this.#options.wants(name)
+    return known.versions.has(name) && !isKnown && this.#options.wants(name) && this.#received.has(known.key)
   }
 
   #isWhole(known: Known): boolean {

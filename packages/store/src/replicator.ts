@@ -15,7 +15,8 @@ import {
 import { type BodyUpgrades, NEWER_FORMAT } from './entry.ts'
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
-import { PeerEntries, type PeerEntry, type StoreCache } from './peer-entries.ts'
+import { PeerEntries, type StoreCache } from './peer-entries.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import { Predecessor } from './predecessor.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
@@ -32,6 +33,11 @@ export interface ReplicatorOptions {
   readonly sign?: (() => KeyObject | undefined) | undefined
   /** If it returns keys, only entries signed with them count, and entries of other writers are not read. */
   readonly trust?: (() => FleetKeys | undefined) | undefined
+  /**
+   * Gets the body of a server's beat, at every read. If it returns false, that server is a stranger: it is not in `received`, and
+   * its parts are neither read, copied nor recalled.
+   */
+  readonly isOfFleet?: ((body: unknown) => boolean) | undefined
   /** What `memory` returned before the restart. */
   readonly remembered?: ReplicatorMemory | undefined
   /**
@@ -88,7 +94,7 @@ export class Replicator {
 
   constructor(options: ReplicatorOptions) {
     const { self, stores, clock, startedAt, remembered, parts, onReceived } = options
-    const { onOwnPart = () => undefined, mayWrite = () => true, upgrades = {} } = options
+    const { onOwnPart = () => undefined, mayWrite = () => true, isOfFleet = () => true, upgrades = {} } = options
     this.#options = options
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
@@ -101,12 +107,14 @@ export class Replicator {
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
       wants: (part) => Object.hasOwn(parts, part),
       upgradesOf,
+      isOfFleet,
       onRefused: (key, problem) =>
         this.#report({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
     this.#entries.recall(remembered?.entries ?? {}, clock.monotonicMs())
     const context: SessionContext = {
       ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, onReceived, onOwnPart, mayWrite },
+      isOfFleet,
       maxOctets: (part) => this.#maxOctets(part),
       members: () => this.#members(),
       isMember: (key) => this.#isMember(key),
@@ -115,9 +123,15 @@ export class Replicator {
     this.#publishNow = new Throttle(clock, URGENT_MS, () => this.#publishUrgently())
   }
 
-  /** All other writers, by key. */
+  /** All other writers of this fleet, by key. */
   get received(): ReadonlyMap<string, PeerEntry> {
     return this.#entries.received
+  }
+
+  /** The servers of other fleets in the same stores and namespace. */
+  get strangers(): readonly PeerEntry[] {
+    const { all, received } = this.#entries
+    return all.size === received.size ? [] : [...all.values()].filter(({ key }) => !received.has(key))
   }
 
   /** True while another process uses this name, so that others ignore this process. */

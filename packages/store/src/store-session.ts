@@ -1,7 +1,8 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { Throttle, type Timing } from '@windrose/system'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
-import type { PeerEntries, PeerEntry, StoreCache } from './peer-entries.ts'
+import type { PeerEntries, StoreCache } from './peer-entries.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import { CONNECTING, type ReadValue, type Store } from './store.ts'
 
 /** What all sessions of one process share. */
@@ -22,6 +23,8 @@ export interface SessionContext {
   readonly members: () => { readonly named: readonly string[]; readonly isOpen: boolean }
   /** Whether entries under this key are read. */
   readonly isMember: (key: string) => boolean
+  /** Whether the server that has written this body of a beat is of this fleet. */
+  readonly isOfFleet: (body: unknown) => boolean
   readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called with the parts that a store has from an earlier process of this name. */
   readonly onOwnPart: (part: string, body: unknown) => void
@@ -134,7 +137,7 @@ export class StoreSession {
   async #findWriters(count: number): Promise<readonly string[]> {
     const { isAgent, entries, members, isMember } = this.#context
     const { named, isOpen } = members()
-    const known = isOpen ? [...new Set([...named, ...entries.received.keys()])] : named
+    const known = isOpen ? [...new Set([...named, ...entries.all.keys()])] : named
     if (this.#newFor <= 0 && count % LIST_BEATS > 0)
       return isAgent ? known.slice(count % known.length).slice(0, 1) : known
     const listed = isOpen ? await this.#store.list().catch(() => undefined) : []
@@ -154,25 +157,29 @@ export class StoreSession {
     const changed = writers.flatMap(
       (writer, i) => entries.take(this.cache, writer, values[i + 1], clock.monotonicMs()) ?? [],
     )
+    entries.review()
     if (changed.length > 0) onReceived(changed)
     return true
   }
 
   /** Before the first write replaces them: a process that has lost its disk finds its earlier parts only here. False if it fails. */
   async #readOwnParts(): Promise<boolean> {
-    const { key, own, onOwnPart, maxOctets } = this.#context
+    const { key, own, onOwnPart, maxOctets, isOfFleet } = this.#context
     const names = own.partNames
     if (names.length === 0) return true
     const values = await this.#read(
-      names.map((name) => `${key}:${name}`),
-      Math.max(0, ...names.map(maxOctets)),
+      [...names.map((name) => `${key}:${name}`), key],
+      Math.max(BEAT_OCTETS, ...names.map(maxOctets)),
     )
     if (values === undefined) return false
+    // A server of another fleet may have the same name.
+    const beat = own.openBeat(values.at(-1))
+    const isForeign = typeof beat !== 'string' && !isOfFleet(beat.body)
     for (const [i, name] of names.entries()) {
       const part = own.openPart(name, values[i])
       if (part === undefined) continue
       own.renumberPart(name, part.part)
-      onOwnPart(name, part.body)
+      if (!isForeign) onOwnPart(name, part.body)
     }
     return true
   }

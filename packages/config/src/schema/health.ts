@@ -29,7 +29,7 @@ export const healthSchema = z
     namespace: nameSchema
       .prefault('default')
       .describe(
-        'A name that keeps the data of this fleet apart from other fleets that use the same stores. All servers and agents of a fleet need the same value.',
+        'Keeps this fleet apart from others in the same stores. Copies of one configuration, such as staging, each need their own. All servers and agents of a fleet need the same value.',
       ),
     vantage: nameSchema
       .optional()

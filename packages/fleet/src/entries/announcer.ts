@@ -55,7 +55,7 @@ export class Announcer {
   publish(
     { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: Verdicts },
     vantages: readonly string[],
-    more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime'>,
+    more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime' | 'zones'>,
     { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: Requests },
   ): ServerBody {
     const { list, targets, configuration } = endpointIndex

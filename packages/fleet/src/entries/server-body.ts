@@ -88,6 +88,8 @@ export interface ServerBody {
   readonly queries?: QueryRates | undefined
   /** The servers whose entries it reads: see `ServerTrust`. Absent without `health.keys`. */
   readonly trusts?: string | undefined
+  /** The marks of `FleetZones`, which reads them before the entry is accepted. */
+  readonly zones?: readonly string[]
   /** Its answer rates by site. */
   readonly load: Readonly<Record<string, SiteFlow>>
   /** The shares of clients that full sites keep and take, if this server decides on them. */

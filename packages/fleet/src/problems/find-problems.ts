@@ -1,5 +1,6 @@
 import type { ProblemKind } from '@windrose/api'
 import { type Clocks, type DetailLookup, TargetState, type Votes } from '@windrose/health'
+import type { Replicator } from '@windrose/store'
 import { printSpan } from '@windrose/text'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
@@ -23,7 +24,7 @@ interface FleetState {
   readonly pushes: Pushes
   readonly capacity: LoadSharing
   readonly clock: Clocks
-  readonly replicator: { readonly isDisplaced: boolean }
+  readonly replicator: Pick<Replicator, 'isDisplaced' | 'strangers'>
   details(): DetailLookup
 }
 
@@ -34,7 +35,7 @@ export function findProblems(
   own: ServerBody,
 ): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { endpointIndex, peers, verdicts, votes, clock } = fleet
-  const { isDisplaced } = fleet.replicator
+  const { isDisplaced, strangers } = fleet.replicator
   const unconfirmed = findUnconfirmed(endpointIndex, {
     stale: verdicts.stale(endpointIndex),
     states: votes.global,
@@ -49,6 +50,7 @@ export function findProblems(
       namespace,
       isCut: own.cut,
       isDisplaced,
+      strangers,
       peers: fleet.roster.members,
       silentMs: (key) => clock.timeMs() - (fleet.roster.heardAt(key) ?? clock.timeMs()),
       basis: votes.basis,

@@ -1,7 +1,7 @@
 import type { ProblemKind } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
 import { BEAT_MS, SILENCE_MS, type Votes } from '@windrose/health'
-import type { Store } from '@windrose/store'
+import type { PeerEntry, Store } from '@windrose/store'
 import { printAge, printSpan } from '@windrose/text'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
@@ -15,6 +15,8 @@ export interface FleetSituation {
   readonly namespace: string
   readonly isCut: boolean
   readonly isDisplaced: boolean
+  /** The servers of other fleets in the same namespace. */
+  readonly strangers: readonly Pick<PeerEntry, 'vantage' | 'name' | 'receivedAt'>[]
   readonly peers: readonly Peer[]
   /** For how long a peer is known to be silent, including the time before this process started. */
   readonly silentMs: (key: string) => number
@@ -25,17 +27,30 @@ export interface FleetSituation {
 
 /** Finds problems of stores, servers and agents. */
 export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { isCut, isDisplaced, peers, namespace } = situation
+  const { isCut, peers, namespace } = situation
   const cut =
     'this server is cut off: the connectivity test fails; not voting, using the results of other servers and agents if it has any'
-  const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
     ['store_refuses', [...faultyStores(situation), ...findDeniedAgents(peers, namespace)]],
     ['cut_off', isCut ? [{ level: 'warn', subject: '', about: THIS_SERVER, message: cut }] : []],
-    ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', about: THIS_SERVER, message: displaced }] : []],
+    ['name_in_use', sharedNames(situation)],
     ['witness_lost', lostPeers(situation)],
   ])
+}
+
+/** The name of this server, or that of its namespace, is also another's. */
+function sharedNames({ isDisplaced, strangers, namespace, now }: FleetSituation): readonly FoundProblem[] {
+  // The entry of a server that has moved to another namespace stays for a day.
+  const living = strangers.filter(({ receivedAt }) => now - receivedAt < SILENCE_MS)
+  const found = living.map(({ vantage, name }): FoundProblem => {
+    const subject = `${vantage}/${name}`
+    const message = `server ${subject} uses namespace ${namespace} too, but shares no zone with this one, so they take none of each other's overrides: give each fleet its own health.namespace`
+    return { level: 'warn', subject, about: { machine: subject }, message, afterMs: SILENCE_MS }
+  })
+  const message =
+    'another server with this name started earlier, so others ignore this one: set health.name, or health.namespace if it is of another fleet'
+  return isDisplaced ? [{ level: 'error', subject: '', about: THIS_SERVER, message }, ...found] : found
 }
 
 function lostStores({ stores, basis, now }: FleetSituation): readonly FoundProblem[] {

@@ -7,6 +7,7 @@ import type { Pushes } from '../instructions/pushes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { saveRecords } from '../verdicts/records/saved-records.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
+import type { FleetZones } from './fleet-zones.ts'
 import type { Roster } from './roster.ts'
 
 interface FleetView {
@@ -16,6 +17,7 @@ interface FleetView {
   readonly capacity: LoadSharing
   readonly endpointIndex: EndpointIndex
   readonly roster: Roster
+  readonly zones: FleetZones
   readonly currentAt: number | undefined
   readonly hasHeard: boolean
 }
@@ -38,6 +40,7 @@ export function* makeSavedFleet(
     prober: prober.memory(),
     exchange: replicator.memory(),
     roster: fleet.roster.saved,
+    zones: fleet.zones.marks,
     currentAt: fleet.currentAt,
     ...(fleet.hasHeard ? {} : { unheard: true }),
   }

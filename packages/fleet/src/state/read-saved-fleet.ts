@@ -19,6 +19,7 @@ export interface RestoredFleet extends RestoredVerdicts {
   readonly pushes?: unknown
   readonly shares?: unknown
   readonly roster?: unknown
+  readonly zones?: unknown
   readonly currentAt?: number | undefined
   readonly unheard?: unknown
 }
@@ -103,6 +104,7 @@ const SAVED_FLEET = z.object({
   pushes: UNCHECKED,
   shares: UNCHECKED,
   roster: UNCHECKED,
+  zones: UNCHECKED,
   currentAt: z.number().optional().catch(undefined),
   unheard: UNCHECKED,
 })

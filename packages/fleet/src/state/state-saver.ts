@@ -16,6 +16,7 @@ export class StateSaver {
   #hasMinorChange = false
   #hasVerdictChange = false
   #savedShares: unknown
+  #marks = ''
   #last: Promise<void> = Promise.resolve()
   /** The next write, which starts after `#last`. */
   #next: Promise<void> | undefined
@@ -44,8 +45,11 @@ export class StateSaver {
     if (this.#sources.now() - this.#savedAt >= VERDICT_CHANGE_MS) void this.save()
   }
 
-  /** Call it at every beat, with the present shares of full sites. */
-  beat(shares: unknown): void {
+  /** Call it at every beat, with the present shares of full sites and the marks of the fleet's zones. */
+  beat(shares: unknown, marks: readonly string[]): void {
+    // A server that crashes, and starts with other zones, finds its fleet only by the saved marks.
+    this.#hasVerdictChange ||= marks.join() !== this.#marks
+    this.#marks = marks.join()
     const agoMs = this.#sources.now() - this.#savedAt
     const hasChanged = this.#hasMinorChange || shares !== this.#savedShares
     if (this.#hasVerdictChange || agoMs >= (hasChanged ? SAVE_MS : IDLE_SAVE_MS)) void this.save()

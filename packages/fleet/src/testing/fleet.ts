@@ -40,6 +40,8 @@ export interface FixtureSettings {
   readonly tiers?: readonly (readonly number[])[]
   readonly revision?: string
   readonly views?: readonly string[]
+  /** The names of the zones. */
+  readonly zones?: readonly string[]
   /** The capacity of each site in answers a second, with a `max_utilization` of 1. */
   readonly capacity?: number
   /** Sites report their load, in sessions. */
@@ -56,6 +58,7 @@ export function configurationFor({
   tiers = sites.map((_, site) => [site]),
   revision = 'r1',
   views = [],
+  zones = [],
   capacity,
   isReported = false,
 }: FixtureSettings = {}): IndexedConfiguration {
@@ -123,6 +126,7 @@ export function configurationFor({
   } as const
   return {
     revision,
+    zones: zones.map((apex) => ({ apex, records: 0, steered: 0 })),
     services: [service],
     sites: sites.map((name, site) => ({ name, riskGroups: [], ...limitOf(site) })),
     endpoints,

@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/health'
 import { readWriterKey } from '@windrose/system'
-import type { PeerEntry } from '../peer-entries.ts'
+import type { PeerEntry } from '../peer-entry.ts'
 import { Replicator, type ReplicatorOptions, type StoreProblem } from '../replicator.ts'
 import { MemoryStore, SharedMemory } from './memory-store.ts'
 
