@@ -363,17 +363,21 @@ describe('a dead endpoint that has failed repeatedly', () => {
   })
 
   test.each([
-    [false, ['web/fra/dead']],
-    [true, null],
-  ])('is listed by --down, but JSON and the exit code stay (--json: %p)', async (json, listed) => {
-    const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ path }) => ({
-      ...HEALTHY,
-      sites: [site('fra', { flapping: 2 })],
-      endpoints: path.includes('verdict=flapping') ? endpoints : [],
-    }))
-    const [given, captured] = capture()
-    expect(await withSurroundings(given, () => showStatus({ api: API, down: true, check: true, json }))).toBe(0)
-    send.mockRestore()
-    expect(captured.output.match(/web\/fra\/\w+/g)).toEqual(listed)
-  })
+    [false, endpoints, ['web/fra/dead'], 1],
+    [true, endpoints, ['web/fra/dead'], 1],
+    [false, endpoints.slice(0, 1), null, 0],
+  ])(
+    'is listed by --down and fails --check, unlike one that is up again (%#)',
+    async (json, endpoints, listed, code) => {
+      const send = jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ path }) => ({
+        ...HEALTHY,
+        sites: [site('fra', { flapping: 2 })],
+        endpoints: path.includes('verdict=flapping') ? endpoints : [],
+      }))
+      const [given, captured] = capture()
+      expect(await withSurroundings(given, () => showStatus({ api: API, down: true, check: true, json }))).toBe(code)
+      send.mockRestore()
+      expect(captured.output.match(/web\/fra\/\w+/g)).toEqual(listed)
+    },
+  )
 })

@@ -31,9 +31,7 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
     })
   const whole = await ask(down ? 'down' : undefined)
   const flapping =
-    down && !json && whole.sites.some(({ endpoints }) => endpoints.flapping > 0)
-      ? (await ask('flapping')).endpoints
-      : []
+    down && whole.sites.some(({ endpoints }) => endpoints.flapping > 0) ? (await ask('flapping')).endpoints : []
   const listed = [...whole.endpoints, ...flapping.filter((one) => shownVerdict(one) === 'down')]
   const status = { ...whole, endpoints: listed.filter((one) => site === undefined || one.site === site) }
   const isFiltered = name !== undefined || down
@@ -51,11 +49,8 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
       one.kind === 'service_unhealthy' &&
       status.endpoints.some(({ service, isPassive }) => isPassive && one.about.services?.includes(service)),
   )
-  // Scripts rely on the exit code, which is the same as with `--json`.
   const isHealthy = isFiltered
-    ? status.endpoints.every(
-        ({ verdict, isPassive }) => verdict === 'up' || (isPassive && !lacksActive) || (down && verdict === 'flapping'),
-      )
+    ? status.endpoints.every(({ verdict, isPassive }) => verdict === 'up' || (isPassive && !lacksActive))
     : wrongLines(status).length === 0
   return check && !isHealthy ? ExitCode.refused : ExitCode.done
 }
