@@ -2,6 +2,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import http from 'node:http'
 import https from 'node:https'
+import net from 'node:net'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import tls from 'node:tls'
@@ -16,10 +17,21 @@ async function answer(request, response) {
   response.writeHead(existsSync(`${socket.localAddress}.fails`) ? 503 : isKnown ? 200 : 404).end('ok\n')
 }
 
+/** Lets the client ask for STARTTLS, as on port 587. */
+function offerTls(socket) {
+  socket.on('error', () => socket.destroy()).write('220 lab\r\n')
+  socket.once('data', () => {
+    socket.write('250-lab\r\n250 STARTTLS\r\n')
+    socket.once('data', () => {
+      socket.write('220 go on\r\n')
+      takeMail(new tls.TLSSocket(socket, { isServer: true, ...identity }))
+    })
+  })
+}
+
 /** Accepts every login and every mail, and keeps all that the client says. */
 function takeMail(socket) {
   let isData = false
-  socket.write('220 lab\r\n')
   createInterface({ input: socket })
     .on('error', () => socket.destroy())
     .on('line', (line) => {
@@ -34,5 +46,5 @@ const MAIL_REPLIES = { EHLO: '250-lab\r\n250 AUTH PLAIN', AUTH: '235 ok', DATA: 
 
 const identity = { key: readFileSync('web.key'), cert: readFileSync('web.crt') }
 http.createServer(answer).listen(80, '0.0.0.0')
-tls.createServer(identity, takeMail).listen(465, '0.0.0.0')
+net.createServer(offerTls).listen(587, '0.0.0.0')
 https.createServer(identity, answer).listen(443, '0.0.0.0')

@@ -69,7 +69,9 @@ export const INIT = defineVerb({
     },
     '--notify <format=url>': 'with --servers: where pages go: email=ADDRESS, alertmanager=URL, slack=URL or json=URL',
     '--smtp <url>':
-      'with --notify email: the mail server, as smtp://USER@HOST or smtps://USER@HOST; asks for the password',
+      'with --notify email: the mail server, as smtp://USER@HOST for port 587, or smtps://USER@HOST for 465; asks for the password',
+    '--mail-from <address>':
+      'with --notify email: the sender, which the mail server must allow (default: USER if that is an address, or else the recipient)',
     '--zone-file <file>': 'the present records of the zone, as exported from its provider; the new zone keeps them',
     '--new-zone': { help: 'the zone is a whole domain that has no records yet', conflicts: ['zoneFile'] },
     '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },

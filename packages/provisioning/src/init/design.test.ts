@@ -99,6 +99,9 @@ test.each([
   ],
   [{ servers: ['192.0.2.53'], notify: 'slack=https://example.com', smtp: 'smtp://mail' }, '--smtp needs'],
   [{ smtp: 'smtp://mail' }, '--smtp needs'],
+  [{ mailFrom: 'me@example.net' }, '--mail-from needs'],
+  [{ servers: ['192.0.2.53'], notify: 'slack=https://example.com', mailFrom: 'me@example.net' }, '--mail-from needs'],
+  [{ servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp: 'smtp://mail', mailFrom: 'me' }, 'invalid sender'],
   [{ zoneFile: '/no/such.zone' }, 'cannot use the zone file /no/such.zone'],
   [{ agent: ['sin'] }, '--agent needs --servers'],
   [{ servers: ['192.0.2.53'], agent: many(101, (i) => `a${i}`) }, 'more than 100 agents'],
@@ -228,6 +231,14 @@ test.each([
   expect(
     design({ ...BASE, servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp }).receiver.entry,
   ).toMatchObject(entry)
+})
+
+test('init names the sender that it assumes, and takes another', () => {
+  const mail = { servers: ['192.0.2.53'], notify: 'email=me@example.net', smtp: 'smtp://a1@logins.example@mail' }
+  expect(design({ ...BASE, ...mail }).assumptions.join()).toMatch(/send from a1@logins.example; .*--mail-from/)
+  const { receiver, assumptions } = design({ ...BASE, ...mail, mailFrom: 'dns@example.net' })
+  expect(receiver.entry).toMatchObject({ from: 'dns@example.net', auth: { user: 'a1@logins.example' } })
+  expect(assumptions.join()).not.toContain('--mail-from')
 })
 
 test.each([

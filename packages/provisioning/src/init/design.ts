@@ -14,7 +14,7 @@ import {
   readZone,
 } from '../folder/read-answers.ts'
 import { placeSite, type SitePlace } from './place-site.ts'
-import { type GivenReceiver, readReceiver } from './read-receiver.ts'
+import { type GivenReceiver, readReceiver, refuseMailOptions } from './read-receiver.ts'
 import { isWholeDomain, readZoneFile, type TakenZone, takeZoneFile } from './take-zone-file.ts'
 
 /** The flags of `windrose init`, or the answers to its questions. */
@@ -25,6 +25,7 @@ export interface InitAnswers {
   readonly servers?: readonly string[] | undefined
   readonly notify?: string | undefined
   readonly smtp?: string | undefined
+  readonly mailFrom?: string | undefined
   readonly zoneFile?: string | undefined
   /** The domain has no records yet, so there is no zone file. */
   readonly newZone?: boolean | undefined
@@ -91,7 +92,10 @@ export function design(answers: InitAnswers, steersWww = true): Design {
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
   if (answers.notify === undefined && kinds.has(false))
     assumptions.push('nobody is paged when a site fails; --notify takes a receiver')
-  if (answers.smtp !== undefined && answers.notify === undefined) throw usage('--smtp needs --notify email=ADDRESS')
+  const { notify, smtp, mailFrom } = answers
+  if (notify === undefined) refuseMailOptions(smtp, mailFrom)
+  const receiver = notify === undefined ? undefined : readReceiver(notify, smtp, mailFrom)
+  if (receiver?.assumption !== undefined) assumptions.push(receiver.assumption)
   const check = answers.check === undefined ? guessCheck(zone) : readCheck(answers.check)
   const hosts = nameServers({ zone, servers }).map(({ name }) => `${name}.${zone}`)
   const steered = steersWww ? chooseSteered(zone, check?.host, hosts) : []
@@ -107,7 +111,7 @@ export function design(answers: InitAnswers, steersWww = true): Design {
     servers,
     stores: answers.store === false ? [] : chooseStores(servers),
     agents,
-    receiver: answers.notify === undefined ? undefined : readReceiver(answers.notify, answers.smtp),
+    receiver,
     isTrial: kinds.has(true),
     assumptions,
     // Nobody delegates to a trial.

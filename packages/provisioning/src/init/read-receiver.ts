@@ -8,14 +8,16 @@ export interface GivenReceiver {
   readonly entry: Receiver
   /** The file that the entry names, and its content. The user must be asked for a password. */
   readonly secret?: { readonly file: string; readonly text: string } | { readonly file: string; readonly user: string }
+  /** What was guessed, in a sentence. */
+  readonly assumption?: string
 }
 
 const LENGTH_MAX = 1000
 
-/** Reads `slack=URL`, or `email=ADDRESS` with the mail server `smtp`. An error does not repeat a URL, which may be a secret. */
-export function readReceiver(text: string, smtp?: string): GivenReceiver {
-  if (isEmail(text)) return readEmail(readMailbox(text), smtp)
-  if (smtp !== undefined) throw usage('--smtp needs --notify email=ADDRESS')
+/** Reads `slack=URL`, or `email=ADDRESS` with its mail server and sender. An error does not repeat a URL, which may be a secret. */
+export function readReceiver(text: string, smtp?: string, sender?: string): GivenReceiver {
+  if (isEmail(text)) return readEmail(readMailbox(text), smtp, sender)
+  refuseMailOptions(smtp, sender)
   const [, format, url = ''] = /^(alertmanager|slack|json)=(https?:\/\/\S+)$/.exec(text) ?? []
   if (format === undefined || url.length > LENGTH_MAX || !URL.canParse(url))
     throw usage(
@@ -23,6 +25,12 @@ export function readReceiver(text: string, smtp?: string): GivenReceiver {
     )
   const file = 'notify.url'
   return { entry: { url_file: file, format }, secret: { file, text: url } }
+}
+
+/** Throws a usage error if an option for email is given. */
+export function refuseMailOptions(smtp: string | undefined, sender: string | undefined): void {
+  if (smtp !== undefined) throw usage('--smtp needs --notify email=ADDRESS')
+  if (sender !== undefined) throw usage('--mail-from needs --notify email=ADDRESS')
 }
 
 export function isEmail(text: string): boolean {
@@ -40,18 +48,23 @@ function isMailbox(text: string): boolean {
   return text.length <= 254 && /^[\w.+-]+@[a-z\d-]+(\.[a-z\d-]+)*$/i.test(text)
 }
 
-function readEmail(to: string, smtp: string | undefined): GivenReceiver {
+function readEmail(to: string, smtp: string | undefined, sender: string | undefined): GivenReceiver {
   if (smtp === undefined) throw usage('email needs a mail server: add --smtp smtp://USER@HOST')
   const [, scheme, user, host] = /^(smtps?):\/\/(?:([!-~]+)@)?([a-z\d.-]+(?::\d{1,5})?)\/?$/i.exec(smtp) ?? []
   if (host === undefined || smtp.length > LENGTH_MAX)
     throw usage('invalid mail server: expected smtp://USER@HOST for port 587, or smtps://USER@HOST for port 465')
   if (user?.includes(':')) throw usage('the mail server has a password: leave it out, and this command asks for it')
-  // Providers refuse another sender than the account.
-  const from = user !== undefined && isMailbox(user) ? user : to
+  if (sender !== undefined && !isMailbox(sender))
+    throw invalid('sender', sender, 'expected one address, such as windrose@example.net')
+  // Providers of mailboxes refuse another sender than the account.
+  const from = sender ?? (user !== undefined && isMailbox(user) ? user : to)
+  const guess = sender === undefined && {
+    assumption: `the mail server lets you send from ${from}; if not, give --mail-from another sender`,
+  }
   const entry = { format: 'email', url: `${scheme!.toLowerCase()}://${host}`, from, to }
-  if (user === undefined) return { entry }
+  if (user === undefined) return { entry, ...guess }
   const file = 'mail.password'
-  return { entry: { ...entry, auth: { user, password_file: file } }, secret: { file, user } }
+  return { entry: { ...entry, auth: { user, password_file: file } }, secret: { file, user }, ...guess }
 }
 
 function usage(message: string): CommandFailure {
