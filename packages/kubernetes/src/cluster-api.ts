@@ -1,5 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https, { type RequestOptions } from 'node:https'
+import { allowDistantHosts, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
 
 /** The API server has answered with an error. */
@@ -70,6 +71,7 @@ export class ClusterApi {
     const silent = `no answer within ${silenceMs / 1000} s`
     // The timeout of a request starts with its socket, which a proxy may never deliver.
     const response = await within(silenceMs, silent, signal, (ended) => {
+      allowDistantHosts()
       const client = this.server.startsWith('https:') ? https : http
       const sent = client.request(this.server + path, { ...options, signal, timeout: silenceMs })
       ended.addEventListener('abort', () => sent.destroy())
@@ -78,7 +80,8 @@ export class ClusterApi {
           sent.on('timeout', () => answer.destroy(new Error(silent)))
           resolve(answer)
         })
-        sent.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body))
+        sent.on('error', (error) => reject(error.message === '' ? new Error(describeConnectionError(error)) : error))
+        sent.end(body === undefined ? undefined : JSON.stringify(body))
       })
     })
     // A proxy that sends empty lines keeps a dead watch from falling silent.

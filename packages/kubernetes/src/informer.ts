@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Log } from '@windrose/system'
+import { describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { type ClusterApi, ClusterRefusal, hasStatus, retryAfterMs } from './cluster-api.ts'
 import { KINDS, pathsOf, type WatchedKind } from './kinds.ts'
@@ -191,7 +192,7 @@ export class Informer {
 
   #fail(error: Error & { readonly code?: string }): void {
     const { log } = this.#parts
-    const reason = printableText(error.message || `${error.code}`, 500)
+    const reason = printableText(describeConnectionError(error), 500)
     const fields = { kind: this.kind, reason }
     if (hasStatus(error, 410)) {
       log.info({ event: 'watch_expired', ...fields }, `watch of ${this.label} expired, listing again`)

@@ -7,6 +7,7 @@
 
 export { authorInTeam, findOverflow, findOveruse, holderOf, teamOfAuthor, Usage } from './caller-limits.ts'
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
+export { ADDRESS_ATTEMPT_MS, allowDistantHosts, describeConnectionError } from './connections.ts'
 export { type FleetKeys, isReplicas, memberOf, printFleetKeys, readFleetKeys } from './credentials/fleet-keys.ts'
 export { findLocalFile, findLocalFileSync } from './credentials/local-files.ts'
 export { printPublicKey, readPrivateKey, readPublicKey } from './credentials/signing-key.ts'

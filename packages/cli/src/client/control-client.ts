@@ -12,7 +12,7 @@ import {
   readLateOutcome,
 } from '@windrose/api'
 import { findExposure, isLoopback } from '@windrose/config'
-import { readText } from '@windrose/system'
+import { allowDistantHosts, readText } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote, surroundings, withForeignTexts } from '@windrose/terminal'
 import { printAge } from '@windrose/text'
 import { readApiAddress } from './api-addresses.ts'
@@ -224,6 +224,7 @@ export class ControlClient {
   #open(url: URL, options: http.RequestOptions, body: unknown, onConnect: () => void): Promise<IncomingMessage> {
     const { caFile } = this.#options
     const trust = caFile === undefined ? {} : { ca: readAuthorities(caFile) }
+    allowDistantHosts()
     return new Promise((resolve, reject) => {
       const sent = (url.protocol === 'https:' ? https : http).request(
         url,

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/config'
+import { describeConnectionError } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
@@ -114,8 +115,8 @@ async function download(given: URL, { ifMissing, ...request }: Request): Promise
     throw new CommandFailure(`${place} answered ${response.status}${hint}`, ExitCode.unreachable)
   } catch (error) {
     if (error instanceof CommandFailure) throw error
-    const cause = error instanceof Error ? (error.cause ?? error) : error
-    throw new CommandFailure(`cannot download ${place}: ${String(cause)}`, ExitCode.unreachable)
+    const cause = ((error as Error).cause ?? error) as Error
+    throw new CommandFailure(`cannot download ${place}: ${describeConnectionError(cause)}`, ExitCode.unreachable)
   }
 }
 

@@ -1,4 +1,5 @@
 import { BlockList, isIP } from 'node:net'
+import { allowDistantHosts } from '@windrose/system'
 import type { Dispatcher } from 'undici'
 import { splitLogin } from '../values/url-login.ts'
 
@@ -21,6 +22,7 @@ export function proxiesOf(env: NodeJS.ProcessEnv = process.env): Proxies {
  * trust instead of the usual ones, in PEM.
  */
 export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies, ca?: string): Promise<Response> {
+  allowDistantHosts()
   const proxy = proxyFor(url, proxies)
   if (proxy === undefined && ca === undefined) return fetch(url, init)
   const through = proxy === undefined ? undefined : readProxy(proxy)

@@ -1,6 +1,13 @@
 import { type ConnectionOptions, connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls'
 import { openRedis, type Store } from '@windrose/store'
-import { type Machine, realClock, type StoreAccess, within } from '@windrose/system'
+import {
+  ADDRESS_ATTEMPT_MS,
+  allowDistantHosts,
+  type Machine,
+  realClock,
+  type StoreAccess,
+  within,
+} from '@windrose/system'
 
 /** Opens a Redis whose certificates can be read. */
 export function openStore(
@@ -17,6 +24,7 @@ export function openStore(
  * It is not verified, because an expired one must be seen too. Nothing is sent after the handshake, so no password can leak.
  */
 async function handshake(options: ConnectionOptions): Promise<DetailedPeerCertificate | undefined> {
+  allowDistantHosts()
   let opened: TLSSocket | undefined
   let presented: DetailedPeerCertificate | undefined
   const closed = new Promise((resolve) => {
@@ -37,4 +45,4 @@ async function handshake(options: ConnectionOptions): Promise<DetailedPeerCertif
   return presented
 }
 
-const HANDSHAKE_MS = 3000
+const HANDSHAKE_MS = 3000 + ADDRESS_ATTEMPT_MS

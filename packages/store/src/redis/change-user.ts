@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import type { Disk, StoreAccess } from '@windrose/system'
+import { type Disk, describeConnectionError, type StoreAccess } from '@windrose/system'
 import { createClient } from './create-client.ts'
 import { readLogin } from './redis-login.ts'
 
@@ -10,7 +10,9 @@ import { readLogin } from './redis-login.ts'
 export async function changeUser(disk: Disk, access: StoreAccess, user: string, rules?: string): Promise<void> {
   const client = createClient(await readLogin(disk, access), 'administrator')
   try {
-    await once(client, 'ready')
+    await once(client, 'ready').catch((error: Error) => {
+      throw error.message === '' ? new Error(describeConnectionError(error)) : error
+    })
     // Each selector is one argument.
     const words = rules?.match(/\([^)]*\)|\S+/g)
     await (words ? client.call('ACL', 'SETUSER', user, 'reset', ...words) : client.call('ACL', 'DELUSER', user))

@@ -1,3 +1,5 @@
+import { isIP } from 'node:net'
+import { ADDRESS_ATTEMPT_MS, allowDistantHosts } from '@windrose/system'
 import { Cluster, type ClusterOptions, Redis, type RedisOptions } from 'ioredis'
 import type { RedisLogin } from './redis-login.ts'
 
@@ -9,13 +11,16 @@ export type RedisClient = Redis | Cluster
  */
 export function createClient(login: RedisLogin, name: string): RedisClient {
   const { username, password, tls, hosts } = login
+  allowDistantHosts()
+  // The first address of a name may be dead. Each limit that includes connecting leaves time for the second.
+  const detourMs = hosts.every(({ host }) => isIP(host) !== 0) ? 0 : ADDRESS_ATTEMPT_MS
   const options = {
     protocol: 2,
     disableClientInfo: true,
     // The check needs INFO, which hosted stores rename or forbid. A store that is still loading refuses commands anyway.
     enableReadyCheck: false,
     connectionName: `windrose ${name}`.replaceAll(/[^\x21-\x7e]/g, '-'),
-    connectTimeout: CONNECT_MS,
+    connectTimeout: CONNECT_MS + detourMs,
     commandTimeout: COMMAND_MS,
     socketTimeout: SILENT_MS,
     // Otherwise a timer keeps the process alive for two seconds after a connection has ended.
@@ -37,7 +42,7 @@ export function createClient(login: RedisLogin, name: string): RedisClient {
       name: login.master,
       failoverDetector: true,
       sentinelRetryStrategy: () => null,
-      sentinelCommandTimeout: SILENT_MS,
+      sentinelCommandTimeout: SILENT_MS + detourMs,
       ...(sentinelUsername === undefined ? {} : { sentinelUsername }),
       ...(sentinelPassword === undefined ? {} : { sentinelPassword }),
       ...(tls === undefined ? {} : { sentinelTLS: tls, enableTLSForSentinelMode: true }),
@@ -49,7 +54,7 @@ export function createClient(login: RedisLogin, name: string): RedisClient {
     // Each connection looks up its own node. Otherwise one name without an answer would block all nodes.
     dnsLookup: (name, callback) => callback(null, name),
     enableOfflineQueue: false,
-    slotsRefreshTimeout: SILENT_MS,
+    slotsRefreshTimeout: SILENT_MS + detourMs,
     slotsRefreshInterval: SLOTS_MS,
     redisOptions: ofNodes,
   } satisfies ClusterOptions)

@@ -1,6 +1,13 @@
 import type { Socket } from 'node:net'
 import type { ConnectionOptions, DetailedPeerCertificate } from 'node:tls'
-import { type Cancel, type Chance, freshOrLast, type Machine, type StoreAccess } from '@windrose/system'
+import {
+  type Cancel,
+  type Chance,
+  describeConnectionError,
+  freshOrLast,
+  type Machine,
+  type StoreAccess,
+} from '@windrose/system'
 import type { Redis } from 'ioredis'
 import type { PresentedCertificates } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
@@ -105,11 +112,11 @@ export class RedisConnection {
       if (client === this.#client) this.leave(explainError(reason, isTls, this.#wasReady))
     }
     client.on('error', (error: Error) => {
-      if (!isConsequence(error.message)) reason = error.message
+      if (!isConsequence(error.message)) reason = describeConnectionError(error)
       onEnd()
     })
     client.on('node error', (error: Error) => {
-      if (!isConsequence(error.message)) reason = error.message
+      if (!isConsequence(error.message)) reason = describeConnectionError(error)
     })
     client.on('close', onEnd)
     client.on('end', onEnd)
