@@ -40,7 +40,7 @@ function send(url, { to = 'oncall@example.com', password = LOGIN.password, trust
     link: 'https://ns1/#now',
     incident: { id: 'fra-1' },
   }
-  return sendNotice(target, EMAIL.print(message)[0])
+  return sendNotice(target, EMAIL.print(message, { messageId: 'fra-1' })[0])
 }
 
 test.each([
@@ -54,6 +54,7 @@ test.each([
       'envelope-to': 'oncall@example.com',
       subject: '[windrose page] fra is down',
       received: expect.stringContaining('with esmtpsa'),
+      'message-id': '<fra-1@example.com>',
       'auto-submitted': 'auto-generated',
       body: 'fra is down What to do: see site_down in docs/how-to/troubleshooting.md.\n\nIncident: fra-1\nDashboard: https://ns1/#now\n',
     },
@@ -120,7 +121,7 @@ test.each([
   ],
   ['a certificate for another name', 'smtp://127.0.0.1', 'starttls', {}, /does not match certificate/],
   ['smtps on the port for STARTTLS', 'smtps://localhost', 'starttls', {}, /use smtp:\/\/$/],
-  ['smtp on the port for TLS', 'smtp://localhost', 'tls', {}, /^no greeting within 20 s.*use smtps:\/\/$/],
+  ['smtp on the port for TLS', 'smtp://localhost', 'tls', {}, /^no greeting within 60 s.*use smtps:\/\/$/],
 ])('%s is reported', async (_, origin, port, options, reason) => {
   await expect(send(`${origin}:${exim.ports[port]}`, options)).rejects.toThrow(reason)
 })

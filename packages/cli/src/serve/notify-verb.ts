@@ -1,3 +1,4 @@
+import { MAIL_MS_MAX } from '@windrose/server'
 import { CommandFailure, ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
@@ -50,5 +51,5 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
 }
 
 const HOLD_SECONDS_MAX = 300
-/** The message and its end may each wait for a disk, and then 20 s for a mail server. */
-const SENDING_MS = 65_000
+/** The message and its end may each wait for a disk, and then for a mail server. */
+const SENDING_MS = 2 * MAIL_MS_MAX + 25_000

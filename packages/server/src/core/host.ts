@@ -37,8 +37,11 @@ export interface Host extends Machine {
   /** Answers what-if questions outside the threads that answer clients. */
   readonly whatIf: WhatIfRunner
   readonly compression: Compression
-  /** Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. */
-  readonly sendNotice: (target: NotifyTarget, body: object) => Promise<number | undefined>
+  /**
+   * Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. `signal` gives
+   * up a mail, which may take minutes.
+   */
+  readonly sendNotice: (target: NotifyTarget, body: object, signal?: AbortSignal) => Promise<number | undefined>
   /** Calls the URL of a dead man's switch, and resolves to its reply. Rejects with the reason of a failure. */
   readonly sendHeartbeat: (target: ReceiverUrl) => Promise<string>
   /** Why the files or the program of a receiver cannot be used, if so. It sends nothing, and never rejects. */
@@ -49,9 +52,14 @@ export interface Host extends Machine {
 
 /** The body of a notice for a receiver of the format `email`. */
 export interface Mail {
+  /** The left part of the Message-ID. Mailboxes drop a mail whose id they have seen. */
+  readonly id: string
   readonly subject: string
   readonly text: string
 }
+
+/** A mail server gets at most so many milliseconds for one mail. */
+export const MAIL_MS_MAX: number = 300_000
 
 /** A receiver has replied with a failure. Its own words are only in the message, so that every reader may see `summary`. */
 export class NoticeRefused extends Error {

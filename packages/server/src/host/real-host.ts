@@ -25,7 +25,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
     startProber: startProberThread,
     compression: realCompression,
     sendHeartbeat: (target) => sendHeartbeat(target, machine.disk),
-    sendNotice: (target, notice) => sendNotice(target, notice, machine.disk),
+    sendNotice: (target, notice, signal) => sendNotice(target, notice, machine.disk, signal),
     checkReceiver: (target) => checkReceiver(target, machine.disk),
     ...threads,
   }

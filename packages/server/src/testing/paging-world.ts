@@ -24,6 +24,11 @@ export class World {
   knowsEnd = false
   /** The receiver gets the notices, but its responses are lost. */
   losesResponses = false
+  /** By server: how long the receiver takes to respond, in seconds. */
+  delays = {}
+  /** What a mail server has got. */
+  readonly mails: { id: string; subject: string; from: string; at: number }[] = []
+  readonly #waiting: { until: number; respond: () => void }[] = []
   /** The servers do not hear each other. */
   isSplit = false
   /** The headline about a team. */
@@ -126,11 +131,14 @@ export class World {
         this.posted.push({ ...body[0], from: name, at: this.time })
         this.alerts.push(...body)
       } else if (body.event_action) this.events.push(body)
+      else if (body.incident === undefined) this.mails.push({ ...body, from: name, at: this.time })
       else {
         const notice = body as Notice
         this.notices.push(notice)
         this.received.push(`${name}: ${notice.incident.site || notice.kind} ${notice.status}`)
       }
+      const until = this.time + this.delays[name] * SECOND
+      if (name in this.delays) await new Promise((respond) => this.#waiting.push({ until, respond }))
       if (this.losesResponses) throw this.failure
       return this.time
     }
@@ -210,6 +218,7 @@ export class World {
 
   async pass(seconds: number): Promise<void> {
     for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
+      for (const { until, respond } of this.#waiting) if (until <= this.time) respond()
       for (const name of this.alive) {
         this.#heardAt.set(name, this.time)
         this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)

@@ -175,7 +175,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     whatIf: inlineWhatIf,
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),
     compression: realCompression,
-    sendNotice,
+    sendNotice: (target, body, signal) => sendNotice(target, body, undefined, signal),
     sendHeartbeat,
     checkReceiver: (target) => checkReceiver(target, realMachine.disk),
     ...options.host,

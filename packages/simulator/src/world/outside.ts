@@ -38,6 +38,8 @@ export class Outside {
   onNotice: ((notice: ReceivedNotice) => void) | undefined
   /** Whether the receiver runs beside each server, so that it also gets the notices of one that is cut off. */
   isReceiverLocal = false
+  /** How long the receiver takes to confirm a notice that it has got from a server. */
+  confirmMs: (from: Member) => number = () => 0
   /** A wrong check is in force, so notices no longer follow from the faults. */
   isMisconfigured = false
   /** Teams restart and drain their pools beside the faults. */
@@ -78,7 +80,9 @@ export class Outside {
     const list = isReached ? this.notices : this.lostNotices
     if (process.isAlive) list.push({ at: this.#timeline.now, from, body, isAnswered })
     if (process.isAlive && isReached) this.onNotice?.(list.at(-1)!)
-    await clock.sleep(isAnswered ? 2 * network.delayMs(from, OUTSIDE, chance) : NOTICE_TIMEOUT_MS)
+    await clock.sleep(
+      isAnswered ? 2 * network.delayMs(from, OUTSIDE, chance) + this.confirmMs(from) : NOTICE_TIMEOUT_MS,
+    )
     if (!isAnswered) throw new Error('no response')
     return this.isReceiverLocal ? undefined : network.wallMs(OUTSIDE)
   }

@@ -6,7 +6,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
-import { type Alert, harmsIn } from './alert.ts'
+import { type Alert, harmsIn, topicOf } from './alert.ts'
 import { composeAlerts } from './compose-alerts.ts'
 import { composeNotice, describePart, type Notice, type NoticeContext } from './compose-notice.ts'
 import type { AlertChanges } from './formats/format.ts'
@@ -81,14 +81,16 @@ export class Courier {
     }
     // Not even a crash may lose the attempt.
     if (formatOf(target).needsEnd) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
+    const event = formatOf(target).isMail ? this.#identifyMail(delivery, entry, others) : undefined
     const attempts = ledger.attemptsOf(key)
+    const startedAt = fleet.clock.now()
     topic.isSending = true
     topic.isSharing = entry.pages !== undefined && isNews && notice.severity === 'page'
     try {
       await this.#receivers.send(
         target,
         { ...notice, ...(alerts && { alerts }) },
-        { attempts, tickets: entry.tickets ?? [] },
+        { attempts, tickets: entry.tickets ?? [], event },
       )
       topic.failures = 0
       if (ending.length > 0) {
@@ -118,6 +120,7 @@ export class Courier {
       if (isNews) record(isRefused ? error.summary : (error as Error).message)
       const delayMs = retryDelay(delivery)
       topic.failures++
+      topic.hasStalled ||= fleet.clock.now() - startedAt >= STALLED_MS
       topic.nextAt = fleet.clock.now() + delayMs
       this.counts.failed++
       const isLast = delayMs === Number.POSITIVE_INFINITY
@@ -131,6 +134,21 @@ export class Courier {
       topic.isSending = false
       topic.isSharing = false
     }
+  }
+
+  /**
+   * Returns what all attempts of a mail have in common, at any server, and no other mail has. Each server has its own id for an
+   * incident, so the first attempt records one for all. A mailbox drops a known id, so more harm than before makes another mail.
+   */
+  #identifyMail({ key, topic }: Delivery, entry: Omit<SentNotice, 'at'>, others: readonly Alert[]): readonly unknown[] {
+    const ledger = this.#ledger
+    const isDown = entry.status === 'down'
+    const attempt = isDown ? ledger.attemptOf(key, entry.update ?? 0) : undefined
+    const isRetry = attempt !== undefined && attempt.id !== topic.endedId
+    if (isDown && !isRetry && !this.#server.fleet.prober.isCut) ledger.addAttempt(key, entry)
+    const news = [...topic.harms.news.map((harm) => harm.key), ...others.map(topicOf)].sort()
+    // An incident may be paged again after its end, so the version of the last notice counts too.
+    return [isRetry ? attempt.id : entry.id, ledger.current[key]?.at, news]
   }
 
   #compose({ target, key, topic, alert, seenFrom, isNews, repeated, ending, sharing }: Delivery): {
@@ -241,6 +259,8 @@ function retryDelay({ target, topic, alert, isNews }: Delivery): number {
   return Math.min(delayMs, LAST_DELAY_MS)
 }
 
+/** A refusal comes sooner than this. */
+const STALLED_MS = 10_000
 const FIRST_DELAY_MS = 5000
 const LAST_DELAY_MS = 160_000
 /** From then on, a failure is logged as an error. */

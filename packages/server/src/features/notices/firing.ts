@@ -14,7 +14,7 @@ interface Seen {
 /**
  * Tells the other servers which harm this one still sees. No server resolves an alert that fires at another (A7).
  *
- * The part is a list of keys. Its last item is an object with the harms, unless they are too many.
+ * The part is a list of keys. A key with the prefix `sending:` says that a mail about it is on its way. The last item is an object with the harms, unless they are too many.
  */
 export class Firing {
   readonly #fleet: Fleet
@@ -27,8 +27,9 @@ export class Firing {
     this.#part.publish(this.#published)
   }
 
-  /** `keys` are those of the ledger. */
-  publish(keys: readonly string[], harms: Readonly<Record<string, string>>): void {
+  /** `firing` and `sending` have keys of the ledger. */
+  publish(firing: readonly string[], harms: Readonly<Record<string, string>>, sending: readonly string[] = []): void {
+    const keys = [...firing, ...sending.map((key) => `${SENDING}${key}`)]
     const octets = Object.values(harms).reduce((sum, { length }) => sum + length, 0)
     const body = octets > HARM_OCTETS_MAX ? keys : [...keys, harms]
     const isFirstQuiet = keys.length === 0 && this.#published.length === 0
@@ -38,6 +39,10 @@ export class Firing {
 
   isElsewhere(key: string): boolean {
     return this.#fleet.peers.some((peer) => peer.isAlive && this.#part.of(peer.key)?.keys.has(key))
+  }
+
+  isSentElsewhere(key: string): boolean {
+    return this.isElsewhere(`${SENDING}${key}`)
   }
 
   /**
@@ -61,6 +66,7 @@ function readSeen(body: unknown): Seen {
   return { keys: new Set(items), harms, receivers: [...new Set(Object.keys(harms ?? {}).map(receiverIn))] }
 }
 
+const SENDING = 'sending:'
 /** The only witness of an alert has restarted by then. */
 export const ABANDONED_MS = 60_000
 /** That is 200,000 harms. The keys must still fit into the part. */

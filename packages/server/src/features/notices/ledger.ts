@@ -66,6 +66,12 @@ export class Ledger extends Value<SentNotices> {
     return this.#open.get(key)?.flatMap(([name, { update = 0 }]) => (name === key ? [] : update)) ?? []
   }
 
+  /** The attempt of one update, unless it is resolved. */
+  attemptOf(key: string, update: number): SentNotice | undefined {
+    const attempt = this.current[attemptKey(key, update)]
+    return attempt?.status === 'down' ? attempt : undefined
+  }
+
   /** The last "down" of a key, sent or attempted, unless an end has followed. */
   unresolved(key: string): SentNotice | undefined {
     const sent = this.current[key]

@@ -35,7 +35,7 @@ interface Channel {
 
 /**
  * Notifies people of incidents and problems. All servers watch. The first one by name sends a message; if none was sent within
- * half a minute, the next server does. So no message is lost with a site.
+ * half a minute, the next server does. So no message is lost with a site. A mail may take longer, so its sender tells the others to wait.
  *
  * Alertmanager merges what it gets and forgets it at a restart, so every server sends to it at once, and repeats. With
  * `page_after`, they take turns for new harm there too.
@@ -185,8 +185,9 @@ export class Notifier {
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key),
     })
-    const { keepsAlerts, mergesAlerts, forgetsAlerts } = formatOf(target)
+    const { keepsAlerts, mergesAlerts, forgetsAlerts, isMail } = formatOf(target)
     if (keepsAlerts) this.#review(channel)
+    if (isMail) topic.awaitOther(this.#firing.isSentElsewhere(key), sender)
     if (now < topic.nextAt) return
     const { alert, change } = this.#findAbandoned(channel) ?? this.#findChange(channel) ?? {}
     if (alert === undefined) return
@@ -300,8 +301,22 @@ export class Notifier {
         review.held.length > 0 ? [[`${receiver}/${name}`, review.held.join(' ')]] : [],
       ),
     )
-    this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys, Object.fromEntries(harms))
+    const sending = this.#configuration.notify.flatMap((target) => {
+      const receiver = nameOf(target)
+      return listMailed(target, this.#topics.get(receiver)).map((name) => `${receiver}/${name}`)
+    })
+    this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys, Object.fromEntries(harms), sending)
   }
+}
+
+/** The topics of a receiver whose mail is on its way, and those whose news such a mail may name. */
+function listMailed(target: NotifyTarget, topics: ReadonlyMap<string, Topic> = new Map()): readonly string[] {
+  if (!formatOf(target).isMail) return []
+  const mailed = new Set([...topics.values()].filter(({ isSending, hasStalled }) => isSending && !hasStalled))
+  const isShared = [...mailed].some(({ isSharing }) => isSharing)
+  const mayBeNamed = ({ alert, harms }: Topic): boolean =>
+    isShared && harms.news.length > 0 && sharesPages(target, alert!.kind)
+  return [...topics].flatMap(([name, topic]) => (mailed.has(topic) || mayBeNamed(topic) ? name : []))
 }
 
 interface Changed extends Pick<Draft, 'change'> {

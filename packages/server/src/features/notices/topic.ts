@@ -1,10 +1,12 @@
 import type { LivedTime } from '@windrose/health'
+import { MAIL_MS_MAX } from '../../core/host.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { AlertReview } from './alert-review.ts'
 import type { Notice } from './compose-notice.ts'
 import { harmsOf } from './harms.ts'
 import { keysIn } from './open-alerts.ts'
+import type { Sender } from './send-now.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
 import { ClaimedHarms, type SharingMoment } from './waits/claimed-harms.ts'
@@ -49,6 +51,12 @@ export class Topic {
   isSending = false
   /** The notice on its way is a page that may stand for other topics. */
   isSharing = false
+  /** The id that the receiver has for the last incident that this server saw end. */
+  endedId: string | undefined
+  /** Since the last change, an attempt has failed after a long time. The other servers should not wait for the next. */
+  hasStalled = false
+  /** Since when another server is sending a mail about this topic. */
+  #awaitedSince: number | undefined
   #isEnding = false
   #firesElsewhere = false
   /** The entry whose harms were last read. */
@@ -101,6 +109,18 @@ export class Topic {
       this.nextAt = 0
     }
     if (hasEnded) this.sentAt = Number.NEGATIVE_INFINITY
+    if (hasEnded) this.endedId = unresolved?.id
+    if (this.failures === 0) this.hasStalled = false
+  }
+
+  /**
+   * Holds this server's notices back while another one `isSending`, but no longer than a mail can take. Afterwards the servers that have
+   * waited go in the order of their ranks.
+   */
+  awaitOther(isSending: boolean, { now, rank }: Pick<Sender, 'now' | 'rank'>): void {
+    this.#awaitedSince = isSending ? (this.#awaitedSince ?? now) : undefined
+    if (this.#awaitedSince !== undefined && now - this.#awaitedSince <= MAIL_MS_MAX)
+      this.nextAt = Math.max(this.nextAt, now + 1 + rank * HAND_OVER_MS)
   }
 
   /** Whether the entry is about the incident that this server follows. */
@@ -141,3 +161,5 @@ function guessHarms(alert: Alert | undefined, { services }: SentNotice): readonl
 
 /** A server that knows the end has sent it by then, if it can. */
 const UNENDED_MS = 600_000
+/** By then a server has heard that the one before it has begun to send. */
+const HAND_OVER_MS = 5000

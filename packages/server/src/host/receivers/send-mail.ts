@@ -1,17 +1,25 @@
 import { once } from 'node:events'
-import { connect } from 'node:net'
+import { connect, isIP, type Socket } from 'node:net'
+import { hostname } from 'node:os'
 import { isLoopback, type ReceiverUrl } from '@windrose/config'
-import type { Disk } from '@windrose/system'
+import { allowDistantHosts, type Disk, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { type Mail, NoticeRefused } from '../../core/host.ts'
+import { MAIL_MS_MAX, type Mail, NoticeRefused } from '../../core/host.ts'
 import { loadAccess, Untrusted, withAuthorities } from './receiver-files.ts'
+
+interface MailOptions {
+  readonly disk: Disk
+  /** Gives the mail up. */
+  readonly signal?: AbortSignal | undefined
+  readonly limits?: typeof LIMITS
+}
 
 /** Hands a mail to the server of a receiver. Rejects with the reason unless the server accepts it in time. */
 export async function sendMail(
   target: ReceiverUrl,
   { from, to }: Readonly<Record<'from' | 'to', string>>,
-  { subject, text }: Mail,
-  disk: Disk,
+  { id, subject, text }: Mail,
+  { disk, signal: cancel, limits = LIMITS }: MailOptions,
 ): Promise<void> {
   // Most servers send no mail, and need not load the library.
   const { createTransport } = await import('nodemailer')
@@ -20,42 +28,82 @@ export async function sendMail(
   const secure = url.protocol === 'smtps:'
   const [host, port] = [url.hostname.replace(/^\[|\]$/g, ''), Number(url.port) || (secure ? 465 : 587)]
   const login = target.auth && { auth: { user: target.auth.user!, pass: access.secret! } }
-  const signal = AbortSignal.timeout(TIMEOUT_MS)
+  const domain = from.slice(from.lastIndexOf('@') + 1)
+  const timeout = AbortSignal.timeout(limits.wholeMs)
+  const signal = cancel === undefined ? timeout : AbortSignal.any([cancel, timeout])
+  const times = { connectionTimeout: limits.wholeMs, greetingTimeout: limits.greetingMs, socketTimeout: limits.replyMs }
 
   await withAuthorities(access.ca, disk, async (ca) => {
-    // With its own socket, windrose resolves the name as for other receivers, and one deadline ends the whole session.
-    const connection = connect({ host, port, signal })
-    let isConnected = false
+    // With its own socket, windrose resolves the name as for other receivers, and can end the session at any step.
+    const connection = await openConnection(host, port, signal, limits.connectMs)
     try {
-      await once(connection, 'connect')
-      isConnected = true
       // The mail server of this machine often has a certificate that nobody can verify.
       const isLocal = isLoopback({ address: connection.remoteAddress ?? '' })
       const requireTLS = login !== undefined || access.ca !== undefined
       const tls = { secure, requireTLS, ignoreTLS: isLocal, tls: ca === undefined ? {} : { ca } }
-      await createTransport({ host, port, connection, ...tls, ...login }).sendMail({
+      const name = chooseGreeting(hostname(), domain, connection.localAddress ?? '')
+      await createTransport({ host, port, connection, name, ...times, ...tls, ...login }).sendMail({
         from: { name: 'windrose', address: from },
         to: { name: '', address: to },
+        messageId: `<${id}@${domain}>`,
         subject,
         text,
         // RFC 3834: no vacation replies.
         headers: { 'Auto-Submitted': 'auto-generated' },
       })
     } catch (error) {
-      if (!signal.aborted) throw explain(error as Failure, access.secret)
-      if (!secure && isConnected && connection.bytesRead === 0)
-        throw new Error(`no greeting within ${TIMEOUT_MS / 1000} s: if this port begins with TLS, use smtps://`)
-      throw new Error(`no response within ${TIMEOUT_MS / 1000} s`)
+      if (timeout.aborted)
+        throw new Error(`the mail server has not accepted the mail within ${limits.wholeMs / 1000} s`)
+      if (signal.aborted) throw new Error('cancelled before the mail server accepted the mail')
+      const { timeoutType } = error as Failure
+      if (timeoutType === undefined) throw explain(error as Failure, access.secret)
+      if (timeoutType === 'SOCKET_TIMEOUT') throw new Error(`no response within ${limits.replyMs / 1000} s`)
+      const step = timeoutType === 'GREETING_TIMEOUT' ? 'greeting' : 'TLS handshake'
+      const hint = !secure && connection.bytesRead === 0 ? ': if this port begins with TLS, use smtps://' : ''
+      throw new Error(`no ${step} within ${limits.greetingMs / 1000} s${hint}`)
     } finally {
       connection.destroy()
     }
   })
 }
 
+async function openConnection(host: string, port: number, signal: AbortSignal, limitMs: number): Promise<Socket> {
+  allowDistantHosts()
+  const connection = connect({ host, port, signal })
+  const late = setTimeout(() => connection.destroy(new Error(`no response within ${limitMs / 1000} s`)), limitMs)
+  let isResolved = false
+  connection.once('connectionAttempt', () => {
+    isResolved = true
+  })
+  try {
+    await once(connection, 'connect')
+    return connection
+  } catch (error) {
+    const mayBeBlocked = isResolved && !signal.aborted && host !== 'localhost' && !isLoopback({ address: host })
+    const others = SUBMISSION_PORTS.filter((one) => one !== port).join(' or ')
+    const hint = mayBeBlocked ? `. Many providers block mail ports: try smtp:// with port ${others}, or a webhook` : ''
+    throw new Error(`cannot connect to port ${port}: ${describeConnectionError(error as Error)}${hint}`)
+  } finally {
+    clearTimeout(late)
+  }
+}
+
+/**
+ * The name after EHLO: that of the machine, or else the sender's domain, or else the local address (RFC 5321 4.1.4). The library
+ * would say [127.0.0.1] on every machine whose name has no dot, and relays refuse that.
+ */
+export function chooseGreeting(machine: string, domain: string, address: string): string {
+  const isReal = (name: string): boolean =>
+    /^[a-z\d-]+(\.[a-z\d-]+)+$/i.test(name) && isIP(name) === 0 && !/^localhost\.|\.local(domain)?$/i.test(name)
+  return [machine, domain].find(isReal) ?? `[${isIP(address) === 6 ? 'IPv6:' : ''}${address}]`
+}
+
 interface Failure extends NodeJS.ErrnoException {
   readonly command?: string
   readonly response?: string
   readonly responseCode?: number
+  /** Which time limit of the library has passed. */
+  readonly timeoutType?: string
 }
 
 function explain(
@@ -78,7 +126,16 @@ function explain(
   return new Error(show(message) || code)
 }
 
-/** Some mail servers wait for seconds before they greet. The next name server takes over after 30 s. */
-const TIMEOUT_MS = 20_000
+/**
+ * Mail servers delay their greeting against spammers, and scan a mail before they confirm it. RFC 5321 4.5.3.2 allows even more, but
+ * the other name servers wait meanwhile. A blocked port is found before the next one has its turn, after 30 s.
+ */
+const LIMITS: Readonly<Record<'connectMs' | 'greetingMs' | 'replyMs' | 'wholeMs', number>> = {
+  connectMs: 20_000,
+  greetingMs: 60_000,
+  replyMs: 120_000,
+  wholeMs: MAIL_MS_MAX,
+}
+const SUBMISSION_PORTS = [587, 2525]
 /** The library replaces the codes of OpenSSL, but keeps its words. */
 const UNTRUSTED = /self.signed certificate|unable to (get (local )?issuer|verify the first) certificate/

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import querystring from 'node:querystring'
 import { fetchByProxy, type NotifyTarget, proxiesOf, type ReceiverUrl, splitLogin } from '@windrose/config'
-import { type Disk, realDisk } from '@windrose/system'
+import { type Disk, describeConnectionError, realDisk } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { type Mail, NoticeRefused } from '../../core/host.ts'
 import { loadAccess, type ReceiverAccess, Untrusted, withAuthorities } from './receiver-files.ts'
@@ -9,23 +9,24 @@ import { sendMail } from './send-mail.ts'
 
 /**
  * Sends the body of a notice as JSON or mail. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
- * reason if the notice is not accepted within ten seconds.
+ * reason if the notice is not accepted within ten seconds. A mail has longer limits, and `signal` gives it up.
  */
 export async function sendNotice(
   target: NotifyTarget,
   notice: object,
   disk: Disk = realDisk,
+  signal?: AbortSignal,
 ): Promise<number | undefined> {
   if (target.kind === 'command') return runCommand(target.command, JSON.stringify(notice)).then(() => undefined)
   if (target.envelope !== undefined)
-    return sendMail(target, target.envelope, notice as Mail, disk).then(() => undefined)
+    return sendMail(target, target.envelope, notice as Mail, { disk, signal }).then(() => undefined)
   const access = await loadAccess(target, disk)
   const body = JSON.stringify(access.routingKey === undefined ? notice : { routing_key: access.routingKey, ...notice })
   const { url, headers: login } = splitLogin(new URL(access.url))
   const headers = { ...login, ...access.headers, 'content-type': 'application/json' }
-  const signal = AbortSignal.timeout(TIMEOUT_MS)
+  const timeout = AbortSignal.timeout(TIMEOUT_MS)
   const post = (to: URL): Promise<Response> =>
-    request(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, access.ca, disk)
+    request(to, { method: 'POST', headers, body, signal: timeout, redirect: 'manual' }, access.ca, disk)
   const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)
   let response = mayBeBase && url.pathname === '/' ? undefined : await post(url)
   // A path is either that of a proxy which takes alerts, or the prefix of an Alertmanager, which takes none there.
@@ -97,9 +98,8 @@ async function requestOnce(url: URL, init: RequestInit, ca: string | undefined):
     return await fetchByProxy(url, init, proxies, ca)
   } catch (error) {
     if (init.signal?.aborted) throw new Error(`no response within ${TIMEOUT_MS / 1000} s`)
-    const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException
-    // If all addresses of a name refuse the connection, the error has only a code.
-    throw UNTRUSTED.test(code) ? new Untrusted(message) : new Error(message || code)
+    const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException
+    throw new (UNTRUSTED.test(cause.code ?? '') ? Untrusted : Error)(describeConnectionError(cause))
   }
 }
 

@@ -2,10 +2,14 @@ import { printableText } from '@windrose/text'
 import type { Mail } from '../../../core/host.ts'
 import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
-export const EMAIL: Format = { ...STATELESS, print: (message) => [printMail(message)] }
+export const EMAIL: Format = {
+  ...STATELESS,
+  isMail: true,
+  print: (message, { messageId }) => [printMail(message, messageId)],
+}
 
 /** The subject begins with a fixed tag, so that a mail filter can tell pages from tickets. */
-function printMail(message: Message): Mail {
+function printMail(message: Message, id: string): Mail {
   const { status, severity, text, link, incident } = message
   // The headline before the news may be about other services.
   const news = text.replace(/^(.*?\. )??((New|Resolved): |(?=(New|Resolved), seen from))/, '')
@@ -17,7 +21,11 @@ function printMail(message: Message): Mail {
     `Incident: ${incident.id}`,
     `Dashboard: ${link}`,
   ]
-  return { subject: `[windrose ${status === 'up' ? 'resolved' : severity}] ${summary}`, text: `${lines.join('\n')}\n` }
+  return {
+    id,
+    subject: `[windrose ${status === 'up' ? 'resolved' : severity}] ${summary}`,
+    text: `${lines.join('\n')}\n`,
+  }
 }
 
 const SUMMARY_OCTETS = 140

@@ -12,6 +12,8 @@ export interface Format {
   readonly forgetsAlerts: boolean
   /** An alert there never ends by itself, so an attempt is resolved even if it seems to have failed. */
   readonly needsEnd: boolean
+  /** It may take minutes to accept a message, and drops a copy that has the same id. */
+  readonly isMail?: boolean
   /** After so long, it gets its open alerts again. */
   readonly repeatMs: number
   /** Returns one body for each request. */
@@ -46,6 +48,8 @@ export interface OpenAlerts {
 }
 
 export interface PrintContext extends OpenAlerts {
+  /** Equal in all attempts to send one message to one receiver, and in no others. */
+  readonly messageId: string
   readonly target: NotifyTarget
   /** The fleet's `health.namespace`. */
   readonly namespace: string

@@ -7,6 +7,13 @@ import { formatOf } from '../formats/formats.ts'
 /** Learns whether a receiver has accepted a notice. */
 export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
 
+interface SendOptions extends Partial<OpenAlerts> {
+  /** What sets the notice apart from all others of its receiver. Without it, that is the id of its incident. */
+  readonly event?: readonly unknown[] | undefined
+  /** Gives up a mail. */
+  readonly signal?: AbortSignal
+}
+
 /** Gets a notice to one receiver, in its format. */
 export class Receivers {
   readonly #server: Pick<Server, 'host' | 'served' | 'fleet'>
@@ -20,11 +27,11 @@ export class Receivers {
   }
 
   /** Rejects with the reason if the receiver does not accept the notice. */
-  async send(target: NotifyTarget, notice: Message, open: OpenAlerts = FIRST): Promise<void> {
+  async send(target: NotifyTarget, notice: Message, options: SendOptions = {}): Promise<void> {
     const { host, fleet } = this.#server
     try {
-      for (const body of this.#print(target, notice, open)) {
-        const theirTime = await host.sendNotice(target, body)
+      for (const body of this.#print(target, notice, options)) {
+        const theirTime = await host.sendNotice(target, body, options.signal)
         if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
       }
     } catch (error) {
@@ -35,16 +42,21 @@ export class Receivers {
   }
 
   /** One body for each request. */
-  #print(target: NotifyTarget, notice: Message, open: OpenAlerts): readonly object[] {
+  #print(
+    target: NotifyTarget,
+    notice: Message,
+    { attempts = [0], tickets = [], event }: SendOptions,
+  ): readonly object[] {
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
     const offset = this.#offsets.get(nameOf(target))
     const times = { ourTime: clock.timeMs(), theirTime: offset === undefined ? undefined : clock.now() + offset }
-    return formatOf(target).print(notice, { ...open, ...times, target, namespace })
+    const { kind, subject, status, update, severity, incident } = notice
+    const identity = [namespace, nameOf(target), kind, subject, status, update, severity, event ?? incident.id]
+    const messageId = createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 32)
+    return formatOf(target).print(notice, { attempts, tickets, messageId, ...times, target, namespace })
   }
 }
-
-const FIRST: OpenAlerts = { attempts: [0], tickets: [] }
 
 /** Whether a receiver gets the outages of some services only. */
 export function hasScope({ services, team }: NotifyTarget): boolean {

@@ -33,9 +33,14 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
   /** By team, so that the held test of one blocks no other. */
   const running = new Map<string | undefined, Promise<readonly Tested[]>>()
 
-  async function test(target: NotifyTarget, start: Message, hold: () => Promise<unknown>): Promise<Outcome> {
+  async function test(
+    target: NotifyTarget,
+    start: Message,
+    hold: () => Promise<unknown>,
+    signal: AbortSignal,
+  ): Promise<Outcome> {
     const send = (message: Message): Promise<Error | undefined> =>
-      receivers.send(target, message).then(
+      receivers.send(target, message, { signal }).then(
         () => undefined,
         (error: Error) => error,
       )
@@ -88,15 +93,23 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     const aborted = once(early, 'abort')
     const hold = async (): Promise<unknown> =>
       holdSeconds > 0 && !early.aborted && within(host.clock, holdSeconds * 1000, aborted)
+    // A slow mail server must not hold up a stop, or the next test.
+    const givenUp = new AbortController()
     const results = Promise.all(
       heartbeats
         ? (configuration.heartbeats ?? []).map(callHeartbeat)
         : chosen.map(async (target) => ({
             receiver: printReceiver(target, configuration.notify),
             format: formatNameOf(target),
-            ...(await (target.kind === 'command' && !commands ? skip(target) : test(target, start, hold))),
+            ...(await (target.kind === 'command' && !commands
+              ? skip(target)
+              : test(target, start, hold, givenUp.signal))),
           })),
     )
+    void aborted
+      .then(() => within(host.clock, LAST_MAIL_MS, results))
+      .finally(() => givenUp.abort())
+      .catch(() => undefined)
     running.set(team, results)
     try {
       return { server: server.id, receivers: await results }
@@ -126,6 +139,8 @@ function chooseReceivers(configuration: Configuration, { team, receiver }: TestR
 }
 
 const NAMES_MAX = 20
+/** A mail server that is not slow has taken the end of the test by then. */
+const LAST_MAIL_MS = 5000
 
 /** It has an incident without a site, so that programs which read other notices find their fields. */
 function composeTest({ id, host, served }: Server, by: string): Message {
