@@ -10,7 +10,8 @@ import { openFixture, type ServerFixture } from './server.ts'
 
 /** Servers and agents with one store and real probers, in the time of a test. Only the results of the probes are made up. */
 export class ProbingFleet {
-  readonly clock: TestClock = new TestClock()
+  /** Probers take their turns by the time of day, so each run begins at a whole minute. */
+  readonly clock: TestClock = new TestClock(Date.now() - (Date.now() % 60_000))
   readonly #memory = new SharedMemory()
   readonly #closers: (() => Promise<void>)[] = []
   /** How the result of a server's probe differs from a success. */

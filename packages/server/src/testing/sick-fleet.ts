@@ -63,6 +63,8 @@ export async function openSickFleet(web, edit = (config) => config, agents = ['i
   }
   // The disk is real, and the server reads its earlier incidents and notices first.
   while (!server.incidents.hasStarted || server.notifier.polledAt < 0) await world.pass(2)
+  // However long that took, each test begins at the same moment between two probes.
+  while (fleet.clock.monotonicMs() % 10_000 !== 0) await world.pass(1)
   await world.pass(30)
   return world
 }

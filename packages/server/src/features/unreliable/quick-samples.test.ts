@@ -36,15 +36,26 @@ test('with "quick_samples: off", clients leave at the regular pace', async () =>
   expect([await sicken(0.5).watch(15), await world.watch(45)]).toEqual([[FRA], [FRA, IAD]])
 })
 
-test.each([
-  ['moves clients for less than two minutes', 'failover', [FRA, IAD, FRA]],
-  ['moves nobody under manual failback', '[{ failover: { failback: manual } }]', [FRA]],
-])('a burst of errors %s, and tells no receiver', async (_, policy, answers) => {
-  world = await openSickFleet(`policy: ${policy}, ${POOLS}`)
-  const seen = await sicken(0.5).watch(12)
-  expect(world.server.fleet.verdicts.unreliable.pools).toMatchObject([{ isEarly: true }])
-  seen.push(...(await sicken(0).watch(110)).slice(1))
-  expect([seen, world.told()]).toEqual([answers, []])
+// A burst that meets three regular probes is remembered for longer than one that meets two.
+describe.each([
+  [0, 140],
+  [1, 75],
+  [2, 75],
+  [3, 75],
+  [4, 75],
+])('a burst of errors that begins in second %d of an interval', (second, awaySeconds) => {
+  test.each([
+    [`moves clients for at most ${awaySeconds} s after its end`, 'failover', [FRA, IAD, FRA]],
+    ['moves nobody under manual failback', '[{ failover: { failback: manual } }]', [FRA]],
+  ])('%s, and tells no receiver', async (_, policy, answers) => {
+    world = await openSickFleet(`policy: ${policy}, ${POOLS}`)
+    await world.pass(second)
+    const seen = await sicken(0.5).watch(12)
+    expect(world.server.fleet.verdicts.unreliable.pools).toMatchObject([{ isEarly: true }])
+    seen.push(...(await sicken(0).watch(awaySeconds)).slice(1))
+    await world.pass(60)
+    expect([seen, world.answer(), world.told()]).toEqual([answers, [FRA], []])
+  })
 })
 
 test('under manual failback, clients leave once regular probes confirm the failures', async () => {
