@@ -30,6 +30,19 @@ static IN A ${address}
 
 const FILES = { 'windrose.yaml': CONFIGURATION, 'gslb.example.zone': zoneWith('192.0.2.100') }
 
+test('a SIGHUP while the code loads does not end the server', async () => {
+  // Sent when Node.js is asked for the first file after the starter, in each run of the program.
+  const hook = `export function resolve(name, context, next) {
+    if (name.endsWith('bundle/main.js')) process.kill(process.pid, 'SIGHUP')
+    return next(name, context)
+  }`
+  const urlOf = (code: string): string => `data:text/javascript,${encodeURIComponent(code)}`
+  const register = `import { register } from 'node:module'; register(${JSON.stringify(urlOf(hook))})`
+  const server = await startServer(FILES, { node: ['--import', urlOf(register)] })
+  expect(addresses(await dig('127.0.0.1', server.port, 'static.gslb.example'))).toEqual(['192.0.2.100'])
+  expect(await server.stop()).toBe(0)
+})
+
 describe('a running server', () => {
   let server: TestServer
 
