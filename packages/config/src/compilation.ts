@@ -1,5 +1,6 @@
 import type { FileRr, Problem } from '@windrose/dns'
 import type { BuildCache } from '@windrose/zone'
+import type { Chain, HeldKeys } from './dnssec/hold-keys.ts'
 import type { ZoneKey } from './dnssec/zone-key.ts'
 import type { FileReader } from './files/file-reader.ts'
 import type { Hint } from './problems/hint.ts'
@@ -37,6 +38,10 @@ export interface Compilation {
   readonly knownKeys?: ReadonlyMap<string, readonly ZoneKey[]> | undefined
   /** Gets the keys that are used, whether they were known or read. */
   readonly zoneKeys?: Map<string, readonly ZoneKey[]>
+  /** Only at the start of a server. Here and below, a zone is named by its apex in lower case. */
+  readonly chains?: ReadonlyMap<string, Chain> | undefined
+  /** Has the keys that are held already, and gets those that are held because of `chains`. */
+  readonly heldKeys?: Map<string, HeldKeys>
 }
 
 /** Settings of the command line that replace those of the file. */

@@ -19,12 +19,15 @@ export type {
   Site,
   ZoneSummary,
 } from './configuration.ts'
+export { dsRdata, hasKnownDigest, isOfKey } from './dnssec/ds-record.ts'
+export type { Chain, HeldKeys } from './dnssec/hold-keys.ts'
 export { type KeyTimes, keyState } from './dnssec/key-times.ts'
 export { readKeyFolder } from './dnssec/read-key-folder.ts'
+export { CHAINS_FILE, loadChains, printChains, readChains } from './dnssec/saved-chains.ts'
 export { signWithKey } from './dnssec/sign-with-key.ts'
 export type { ConfiguredZone } from './dnssec/sign-zone.ts'
 export { ALGORITHMS, makeZoneKey, printZoneKey, readZoneKey, type ZoneKey } from './dnssec/zone-key.ts'
-export { DNSKEY_TTL, dsRdata } from './dnssec/zone-signing.ts'
+export { DNSKEY_TTL } from './dnssec/zone-signing.ts'
 export { buildKey } from './files/build-key.ts'
 export { findExposure } from './files/exposed-secret.ts'
 export { stampOf } from './files/file-content.ts'

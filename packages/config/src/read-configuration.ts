@@ -7,6 +7,7 @@ import { keepSettings } from './compare/keep-settings.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
+import type { Chain, HeldKeys } from './dnssec/hold-keys.ts'
 import type { ConfiguredZone } from './dnssec/sign-zone.ts'
 import type { ZoneKey } from './dnssec/zone-key.ts'
 import {
@@ -21,6 +22,7 @@ import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
 import { factsOf } from './problems/problem-facts.ts'
 import { withMachineSettings } from './process/environment.ts'
+import { stateDirOf } from './process/state-dir.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
@@ -42,6 +44,7 @@ export interface ReadConfiguration {
   /** For the next reading. */
   readonly knownFiles: KnownFiles
   readonly zoneKeys?: KnownKeys
+  readonly heldKeys?: ReadonlyMap<string, HeldKeys>
   /** The content of the files when they were read. */
   readonly contents: FileContents
   readonly problems: readonly Problem[]
@@ -69,6 +72,10 @@ interface ReadOptions extends ConfigurationOptions {
   readonly cache?: BuildCache
   /** These folders of keys are not read again. */
   readonly zoneKeys?: KnownKeys | undefined
+  /** By apex in lower case: these keys sign, whatever the configuration says. */
+  readonly heldKeys?: ReadonlyMap<string, HeldKeys> | undefined
+  /** Only at the start of a server: the chains of trust that it has saved, by apex in lower case. */
+  readonly chainsIn?: ((stateDir: string) => ReadonlyMap<string, Chain>) | undefined
 }
 
 /**
@@ -97,6 +104,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
   const [secrets, zoneKeys] = [new Map<string, string>(), new Map<string, readonly ZoneKey[]>()]
+  const heldKeys = new Map(options.heldKeys)
   const teams = revision?.teams ?? options.teams
   const compilation = settings && {
     ...read,
@@ -108,6 +116,8 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
     secrets,
     zoneKeys,
     knownKeys: options.zoneKeys,
+    heldKeys,
+    chains: options.chainsIn?.(stateDirOf({ ...read, settings })),
   }
   const compiled = compilation && compileAll(compilation, teams, options)
   const isNew = revision ? options.isSent : !options.toleratesMistakes
@@ -119,7 +129,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const isOnDisk = (path: string): boolean => !reader.isMounted(path)
   const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])
   if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(admitted?.bare ?? revision))))
-  const found = { knownFiles: reader.knownFiles(), zoneKeys, contents, problems: shown }
+  const found = { knownFiles: reader.knownFiles(), zoneKeys, heldKeys, contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
   // The joined settings have the entries of teams, which `withTeamHashes` adds.

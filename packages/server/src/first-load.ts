@@ -7,7 +7,9 @@ import type { ServerOptions } from './core/server.ts'
 import { readOwnSettings } from './features/rollouts/own-settings.ts'
 import { readSavedRevision } from './features/rollouts/saved-revision.ts'
 import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
-import { MAP_BUILD as mapBuild } from './version.ts'
+import { MAP_BUILD } from './version.ts'
+
+const AT_START = { isStart: true, mapBuild: MAP_BUILD }
 
 type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
   readonly host: Pick<Host, 'compiler' | keyof Machine>
@@ -16,7 +18,7 @@ type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
 /** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
 export async function compileFirst(options: LoadOptions): Promise<Compiled> {
   const { host, configFile, listen, log } = options
-  const own = await host.compiler.everything({ file: configFile, listen, mapBuild })
+  const own = await host.compiler.everything({ file: configFile, listen, ...AT_START })
   const compiled = 'refusal' in own ? ((await compileReplacedFile(options)) ?? own) : own
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
@@ -29,7 +31,7 @@ export async function compileFirst(options: LoadOptions): Promise<Compiled> {
 
 /** The own file in spite of its mistakes, if a saved revision will be served in its place. */
 async function compileReplacedFile({ host, configFile: file, listen }: LoadOptions): Promise<Compiled | undefined> {
-  const own = await host.compiler.everything({ file, listen, mapBuild, toleratesMistakes: true })
+  const own = await host.compiler.everything({ file, listen, ...AT_START, toleratesMistakes: true })
   if ('refusal' in own || !own.configuration.takesRevisions) return undefined
   return readSavedRevision(host.disk, own.configuration.stateDir) === undefined ? undefined : own
 }
@@ -60,7 +62,7 @@ async function compileSavedRevision(
     readSavedRevision(host.disk, stateDir) ?? readOwnSettings(host.disk, stateDir, editHashOf(configuration))
   if (revision === undefined) return undefined
   if ('problem' in revision) return { refusal: revision.problem, problems: [] }
-  return host.compiler.everything({ file, listen, contents, revision, mapBuild, before: { ...kept, geography } })
+  return host.compiler.everything({ file, listen, contents, revision, ...AT_START, before: { ...kept, geography } })
 }
 
 /**
@@ -80,7 +82,7 @@ async function withSavedEndpoints(
     listen,
     contents,
     added,
-    mapBuild,
+    ...AT_START,
     before: { ...kept, geography },
   })
   return 'refusal' in again ? compiled : again

@@ -8,40 +8,72 @@ import { relativeFile } from '../files/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import type { Secondaries } from '../zones/compile-secondaries.ts'
-import { readKeyFolder } from './read-key-folder.ts'
+import { holdKeys } from './hold-keys.ts'
+import { type KeyProblem, readKeyFolder } from './read-key-folder.ts'
+import type { ZoneKey } from './zone-key.ts'
 import { DNSKEY_TTL, signingOf, type ZoneSigning } from './zone-signing.ts'
 
 /** A zone with its signing keys and its secondaries. */
 export interface ConfiguredZone extends Zone {
   /** It is to be signed. Away from the servers, its keys may be missing. */
   readonly hasDnssec?: true
-  readonly signing?: ZoneSigning
+  readonly signing?: Signed
   readonly secondaries?: Secondaries
 }
 
+/** How a zone is signed, and the folder of its keys. */
+type Signed = ZoneSigning & { readonly folder: string }
+
 /**
- * Signs the zone with its active keys; reports a problem and returns undefined if they cannot sign it. `unchecked` where only the
- * servers have the keys: the zone is then compiled unsigned.
+ * Signs the zone with its active keys; reports a problem and returns undefined if they cannot sign it. `unsigned` without a `folder`,
+ * and where only the servers have the keys.
  */
 export function signZone(
   compilation: Compilation,
   path: DocumentPath,
   apex: Name,
-  folder: string,
-): ZoneSigning | 'unchecked' | undefined {
-  if (compilation.reader.sandbox !== undefined) return 'unchecked'
-  const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
-  const zone = printName(apex)
-  // Zones may share a folder.
-  const pattern = resolve(directory, `K${zone}*`)
-  const known = compilation.knownKeys?.get(pattern)
-  const keys = known ?? readKeyFolder(directory, apex)
+  folder: string | undefined,
+): Signed | 'unsigned' | undefined {
+  if (compilation.reader.sandbox !== undefined) return 'unsigned'
+  const [zone, now] = [printName(apex), Date.now() / 1000]
+  const directory = folder === undefined ? '' : relativeFile(sourceOf(compilation.document, path).file, folder)
+  const keys = folder === undefined ? [] : readKeys(compilation, path, apex, { folder, directory })
+  const chain = compilation.chains?.get(zone.toLowerCase())
+  const held = chain ? holdKeys(apex, keys, chain, now) : compilation.heldKeys?.get(zone.toLowerCase())
+  if (held !== undefined) {
+    compilation.heldKeys?.set(zone.toLowerCase(), held)
+    const used = held.keys.length > 0 ? held : { folder: resolve(directory), keys: 'problem' in keys ? [] : keys }
+    const signing = signingOf(apex, used.keys, now)
+    return signing === undefined ? 'unsigned' : { ...signing, folder: used.folder }
+  }
+  if (folder === undefined) return 'unsigned'
   if ('problem' in keys) {
     const isUnchecked = keys.isMissing && compilation.isOffServer
     if (isUnchecked) reportUnchecked(compilation, path, keys.problem)
     else reportError(compilation, path, keys.problem, keys.hint)
-    return isUnchecked ? 'unchecked' : undefined
+    return isUnchecked ? 'unsigned' : undefined
   }
+  const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
+  const signing = signingOf(apex, keys, now)
+  if (signing !== undefined) return { ...signing, folder: resolve(directory) }
+  if (keys.length === 0) reportError(compilation, path, `${folder} holds no key of ${zone}`, `make one: ${generate}`)
+  else
+    reportError(compilation, path, `no key of ${zone} is active now`, 'look at their dates: windrose keys dnssec list')
+  return undefined
+}
+
+/** `folder` is as the configuration has it, and `directory` is its path. */
+function readKeys(
+  compilation: Compilation,
+  path: DocumentPath,
+  apex: Name,
+  { folder, directory }: { readonly folder: string; readonly directory: string },
+): readonly ZoneKey[] | KeyProblem {
+  // Zones may share a folder.
+  const pattern = resolve(directory, `K${printName(apex)}*`)
+  const known = compilation.knownKeys?.get(pattern)
+  const keys = known ?? readKeyFolder(directory, apex)
+  if ('problem' in keys) return keys
   compilation.zoneKeys?.set(pattern, keys)
   const [fleetKey] = (known === undefined ? readdirSync(directory) : []).filter((name) =>
     /^(server|agent)-.*\.pem$/.test(name),
@@ -55,13 +87,7 @@ export function signZone(
   // would get answers that do not validate.
   for (const { name } of keys) compilation.reader.read(join(directory, `${name}.key`))
   compilation.secrets?.set(pattern, buildKey(keys.map(({ name, times }) => [name, times])))
-  const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
-  const signing = signingOf(apex, keys, Date.now() / 1000)
-  if (signing !== undefined) return signing
-  if (keys.length === 0) reportError(compilation, path, `${folder} holds no key of ${zone}`, `make one: ${generate}`)
-  else
-    reportError(compilation, path, `no key of ${zone} is active now`, 'look at their dates: windrose keys dnssec list')
-  return undefined
+  return keys
 }
 
 /** Resolvers cache all keys for DNSKEY_TTL at most, because a rollover waits only that long. */

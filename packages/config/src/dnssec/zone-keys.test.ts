@@ -5,10 +5,11 @@ import { join } from 'node:path'
 import { Algorithm, type Name, printRdata, printRr, Rtype, readName } from '@windrose/dns'
 import { zoneRecords } from '@windrose/zone'
 import { readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
+import { dsRdata } from './ds-record.ts'
 import { keyState } from './key-times.ts'
 import { readKeyFolder } from './read-key-folder.ts'
 import { makeZoneKey, printZoneKey, type ZoneKey } from './zone-key.ts'
-import { DNSKEY_TTL, dsRdata, signingOf, type ZoneSigning } from './zone-signing.ts'
+import { DNSKEY_TTL, signingOf, type ZoneSigning } from './zone-signing.ts'
 
 const apex = readName('example.org.') as Name
 const HOUR = 3600

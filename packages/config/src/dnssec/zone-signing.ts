@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
-import { digestedOctets, type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
+import { type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
 import type { SigningKey, ZoneSigner } from '@windrose/nameserver'
+import { dsRdata } from './ds-record.ts'
 import { keyState } from './key-times.ts'
 import type { ZoneKey } from './zone-key.ts'
 
@@ -64,15 +65,6 @@ const WARNED_SECONDS = 30 * 86_400
 
 /** Seconds for which resolvers cache the keys. */
 export const DNSKEY_TTL = 3600
-
-/** The rdata of the DS record for a key, with a SHA-256 digest (RFC 4509). */
-export function dsRdata(
-  apex: Name,
-  { dnskey, algorithm, tag }: Pick<ZoneKey, 'dnskey' | 'algorithm' | 'tag'>,
-): Uint8Array {
-  const digest = createHash('sha256').update(digestedOctets(apex, dnskey)).digest()
-  return Uint8Array.from([tag >> 8, tag & 255, algorithm, 2, ...digest])
-}
 
 function signingKey({ algorithm, tag, dnskey, privateKey, signatureOctets, times }: ZoneKey): SigningKey {
   const hash = createHash('sha256').update(dnskey).digest()

@@ -89,8 +89,8 @@ function compileZone(
   const { path, apex, settings, children, transfer } = source
   const { document, reader } = compilation
   const keys = settings.dnssec?.keys
-  const found = keys === undefined ? 'unchecked' : signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys)
-  const [isSigned, signing] = found === 'unchecked' ? [false, undefined] : [true, found]
+  const found = signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys)
+  const [isSigned, signing] = found === 'unsigned' ? [false, undefined] : [true, found]
   const secondaries = compileSecondaries(compilation, path, settings)
   const steered = [
     ...compileSteeredNames(compilation, source, steering.byName),
@@ -130,7 +130,7 @@ function compileZone(
   if (zone === undefined || (isSigned && signing === undefined)) return undefined
   return {
     ...zone,
-    ...(keys !== undefined && { hasDnssec: true }),
+    ...((keys !== undefined || isSigned) && { hasDnssec: true }),
     ...(signing && { signing }),
     ...(secondaries && { secondaries }),
   }

@@ -3,6 +3,7 @@ import {
   type Changer,
   type ConfiguredZone,
   heldGuarantees,
+  loadChains,
   readConfiguration,
   shownProblems,
 } from '@windrose/config'
@@ -60,11 +61,14 @@ export async function compileEverything(
     zones: loaded,
     knownFiles,
     zoneKeys,
+    heldKeys,
     contents,
     problems,
   } = await readConfiguration(file, {
     ...options,
     zoneKeys: known.zoneKeys,
+    heldKeys: known.heldKeys,
+    chainsIn: known.isStart ? (stateDir) => loadChains(machine.disk, stateDir) : undefined,
     allowsFleetFile,
     revision: known.revision,
     isSent: known.isSent,
@@ -103,7 +107,7 @@ export async function compileEverything(
     copies,
     geography,
     contents,
-    kept: { files: knownFiles, builds: cache.kept, zoneKeys },
+    kept: { files: knownFiles, builds: cache.kept, zoneKeys, heldKeys },
     warnings: firstProblems([...problems, ...doubts, ...warnOfLostNames(served, configuration.services)], file),
   }
   if (known.isBaseline === true) return compiled
@@ -143,7 +147,8 @@ function keysOf(zones: readonly ConfiguredZone[], now: number): Pick<Compiled, '
   const ending = zones.flatMap(({ apex, signing }) =>
     signing?.endsAt === undefined ? [] : [{ zone: printName(apex), at: signing.endsAt * 1000 }],
   )
-  return { keys: { signers: zones.map(({ signing }) => signing?.signer), changeAt, ending } }
+  const folders = zones.map(({ signing }) => signing?.folder)
+  return { keys: { signers: zones.map(({ signing }) => signing?.signer), folders, changeAt, ending } }
 }
 
 /**

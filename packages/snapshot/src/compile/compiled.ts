@@ -1,6 +1,7 @@
 import type {
   Configuration,
   FileContents,
+  HeldKeys,
   KnownFiles,
   KnownKeys,
   RevisionFiles,
@@ -37,6 +38,8 @@ export interface Compiled {
 }
 
 export interface CompiledKeys extends Pick<Signing, 'signers'> {
+  /** The folder of the keys of each signer. */
+  readonly folders: readonly (string | undefined)[]
   /**
    * Epoch milliseconds at which the zones must be compiled again: at the next date of a key, or on the next day if secondaries
    * need new signatures. Infinity if never.
@@ -57,6 +60,8 @@ export interface Kept {
   readonly files: KnownFiles
   readonly builds: KeptBuilds
   readonly zoneKeys?: KnownKeys | undefined
+  /** By apex in lower case: the keys that sign since the start in place of those of the configuration. A reload ends that. */
+  readonly heldKeys?: ReadonlyMap<string, HeldKeys> | undefined
 }
 
 /** The client maps, and the databases they were compiled from. */
@@ -130,6 +135,9 @@ export interface ConfigurationFiles {
   readonly serials?: ZoneSerials | undefined
   /** DNSSEC keys that are used in place of their folders: see `withServedKeys`. */
   readonly zoneKeys?: KnownKeys | undefined
+  readonly heldKeys?: Kept['heldKeys']
+  /** The server starts with it. Keys that the last seen DS records name then go on signing. */
+  readonly isStart?: boolean
   /** Only at the start of a server: the client maps that this build has saved in the state directory are used again. */
   readonly mapBuild?: string | undefined
   /** From the last compilation. */

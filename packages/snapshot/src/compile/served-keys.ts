@@ -7,10 +7,10 @@ import type { Compiled, ConfigurationFiles } from './compiled.ts'
  */
 export function withServedKeys(
   files: ConfigurationFiles,
-  { kept: { zoneKeys }, contents }: Pick<Compiled, 'kept' | 'contents'>,
+  { kept: { zoneKeys, heldKeys }, contents }: Pick<Compiled, 'kept' | 'contents'>,
 ): ConfigurationFiles {
   const names = new Set([...(zoneKeys?.values() ?? [])].flat().map(({ name }) => `${name}.key`))
   // The public halves count for the hash of the revision, which must stand for the keys that sign.
   const halves = [...contents].filter(([path]) => names.has(basename(path)))
-  return { ...files, zoneKeys, contents: new Map([...(files.contents ?? []), ...halves]) }
+  return { ...files, zoneKeys, heldKeys, contents: new Map([...(files.contents ?? []), ...halves]) }
 }

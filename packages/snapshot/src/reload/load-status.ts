@@ -1,4 +1,5 @@
 import type { Source } from '@windrose/system'
+import { printFirst } from '@windrose/text'
 import type { Compiled } from '../compile/compiled.ts'
 import type { PendingZones } from './pending-zones.ts'
 import type { ReloadFailure } from './reload-outcome.ts'
@@ -17,6 +18,7 @@ export class LoadStatus {
   /** The configuration at the start of the process. */
   readonly #started: Compiled['configuration']
   readonly #counts = { config: { success: 0, failure: 0 }, geo: { success: 0, failure: 0 } }
+  readonly #startedAt: number
   #loadedAt: number
   #reloadFailure: ReloadFailure | undefined
   #renewalFailure: ReloadFailure | undefined
@@ -28,7 +30,7 @@ export class LoadStatus {
     this.#pendingZones = pendingZones
     this.#now = now
     this.#started = files.current.configuration
-    this.#loadedAt = now()
+    this.#startedAt = this.#loadedAt = now()
     const refused = files.current.start?.refused
     this.#reloadFailure = refused && { at: now(), message: refused.refusal, problems: refused.problems }
   }
@@ -38,9 +40,21 @@ export class LoadStatus {
     return this.#loadedAt
   }
 
-  /** Set if the last reload failed, the last renewal of keys and serials, or the newest transfer of a zone. */
+  /** Set if the last reload failed, the last renewal of keys and serials, or the newest transfer of a zone, or if keys are held. */
   get lastFailure(): ReloadFailure | undefined {
-    return this.#reloadFailure ?? this.#renewalFailure ?? this.#pendingZones.failure
+    return this.#reloadFailure ?? this.#renewalFailure ?? this.#pendingZones.failure ?? this.#heldKeys
+  }
+
+  /** Like a refused reload, held keys leave something on the disk that is not served. */
+  get #heldKeys(): ReloadFailure | undefined {
+    const zones = [...(this.#files.current.kept.heldKeys ?? [])].flatMap(([apex, { keys }]) =>
+      keys.length > 0 ? apex : [],
+    )
+    if (zones.length === 0) return undefined
+    const why =
+      'the configuration or its key files drop it, and the DS records that were last seen in the parent zone name it'
+    const message = `${printFirst(zones, 3)} is still signed with its former key: ${why}; "windrose reload" asks the parent again`
+    return { at: this.#startedAt, message, problems: [] }
   }
 
   /** Set if the present databases cannot be used. */

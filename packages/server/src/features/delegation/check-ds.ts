@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto'
-import { digestedOctets, keyTag, type Name, printName, printRdata, Rtype } from '@windrose/dns'
+import { hasKnownDigest, isOfKey } from '@windrose/config'
+import { type Name, printName, printRdata, Rtype } from '@windrose/dns'
 import { type EntryKey, entryKeysOf } from '@windrose/snapshot'
 import { maxOf } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'
@@ -51,9 +51,9 @@ export function checkDs(
 
 const WARNED_SECONDS = 30 * 86_400
 
-/** Whether validating resolvers refuse the zone now. They ignore DS records with an unknown digest type (RFC 6840 section 5.2). */
+/** Whether validating resolvers refuse the zone now. */
 export function breaksChain(ds: readonly Uint8Array[], { apex, zones, signer }: DelegatedZone): boolean {
-  return ds.some((one) => one[3]! in DIGESTS) && trustedUntil(ds, apex, entryKeysOf(zones, apex, signer)) === 0
+  return ds.some(hasKnownDigest) && trustedUntil(ds, apex, entryKeysOf(zones, apex, signer)) === 0
 }
 
 /** Epoch seconds at which the last key that a DS record names leaves the zone. 0 if none is named, Infinity if one stays. */
@@ -61,18 +61,3 @@ export function trustedUntil(ds: readonly Uint8Array[], apex: Name, keys: readon
   const named = keys.filter(({ dnskey }) => ds.some((one) => isOfKey(one, apex, dnskey)))
   return maxOf([0, ...named.map(({ until }) => until)])
 }
-
-/**
- * Compares a DS record with a key. Its fields are tag, algorithm, digest type and digest (RFC 4034 section 5.1), and a validator
- * needs all of them to match (RFC 4035 section 5.2).
- */
-export function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean {
-  const digest = DIGESTS[ds[3]!]
-  if (digest === undefined) return false
-  const tag = keyTag(dnskey)
-  const head = Uint8Array.of(tag >>> 8, tag & 0xff, dnskey[3]!, ds[3]!)
-  return Buffer.concat([head, createHash(digest).update(digestedOctets(apex, dnskey)).digest()]).equals(ds)
-}
-
-/** Digest types by number: RFC 4034, 4509 and 6605. */
-const DIGESTS: Readonly<Record<number, string>> = { 1: 'sha1', 2: 'sha256', 4: 'sha384' }

@@ -5,6 +5,7 @@ import { entryKeysOf, ownDs } from '@windrose/snapshot'
 import type { Cancel } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { AnsweredServers } from './answered-servers.ts'
+import { Chains } from './chains.ts'
 import { checkDelegation, type DelegationOptions, resolversOf } from './check-delegation.ts'
 import { breaksChain, checkDs } from './check-ds.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
@@ -26,14 +27,17 @@ export function startDelegation(server: Server): void {
   let cancel: Cancel | undefined
   let followed: { readonly schedule: string; readonly keys: string } | undefined
   let known: Findings = new Map()
-  const standings = new Standings(server)
+  const brokenAtStart = findBrokenAtStart(server)
+  const standings = new Standings(server, brokenAtStart)
+  const chains = new Chains(server)
   const answered = new AnsweredServers(server)
 
-  function reportStandings(found?: ReadonlyMap<string, Standing>): void {
+  function reportStandings(found?: ReadonlyMap<string, Standing>, ds?: ReadonlyMap<string, Delegation['ds']>): void {
     const { zones, server: settings } = served.current.compiled.configuration
     const isOn = (settings.checkDelegationMs ?? settings.checkDsMs) !== undefined
     const apexes = isOn ? zones.map(({ apex }) => apex) : []
     standings.update(apexes, found)
+    chains.update(apexes, ds)
     answered.keep(apexes)
     fleet.problems.set('zone_unresolvable', standings.problems)
   }
@@ -41,7 +45,7 @@ export function startDelegation(server: Server): void {
   function checkAfter(ms: number, everyMs: number): void {
     cancel?.()
     const own = host.clock.after(ms, async () => {
-      const { findings, failures, seen } = await checkZones(
+      const { findings, failures, seen, seenDs } = await checkZones(
         server,
         { known, standings, answered },
         () => cancel === own,
@@ -49,7 +53,7 @@ export function startDelegation(server: Server): void {
       // A change of the configuration has ended this check meanwhile.
       if (cancel !== own) return
       known = findings
-      reportStandings(seen)
+      reportStandings(seen, seenDs)
       const pages = fleet.problems.all.filter(
         ({ kind }) => kind === 'zone_unresolvable' || kind === 'name_servers_unreachable',
       )
@@ -75,7 +79,9 @@ export function startDelegation(server: Server): void {
       keys: everyMs === undefined ? '' : printKeys(server),
     }
     if (followed.schedule === before?.schedule && followed.keys === before.keys) return
-    if (everyMs !== undefined) checkAfter(checkDelegationMs === undefined ? DS_FIRST_MS : FIRST_MS, everyMs)
+    // The DS records may have been replaced while this server was stopped, and its page should then end soon.
+    const isUrgent = checkDelegationMs === undefined || (before === undefined && brokenAtStart.size > 0)
+    if (everyMs !== undefined) checkAfter(isUrgent ? DS_FIRST_MS : FIRST_MS, everyMs)
     else {
       cancel?.()
       cancel = undefined
@@ -99,6 +105,13 @@ function zonesOf({ served }: Server): readonly (readonly [name: string, zone: De
     apex,
     { apex: readName(apex) as Name, zones, signer: keys?.signers[i], hasOwnSerials: copied.has(apex.toLowerCase()) },
   ])
+}
+
+function findBrokenAtStart({ served }: Server): ReadonlySet<string> {
+  const { configuration, kept } = served.current.compiled
+  return new Set(
+    configuration.zones.flatMap(({ apex }) => (kept.heldKeys?.get(apex.toLowerCase())?.keys.length === 0 ? apex : [])),
+  )
 }
 
 /** Changes whenever the DS records must be compared again. */
@@ -129,6 +142,7 @@ async function checkZones(
   readonly findings: Findings
   readonly failures: readonly FoundProblem[]
   readonly seen: ReadonlyMap<string, Standing>
+  readonly seenDs: ReadonlyMap<string, Delegation['ds']>
 }> {
   const { host, served } = server
   const { resolvers, checkDelegationMs, impliedChecks } = served.current.compiled.configuration.server
@@ -137,6 +151,7 @@ async function checkZones(
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
   const seen = new Map<string, Standing>()
+  const seenDs = new Map<string, Delegation['ds']>()
   async function checkZone(apex: string, zone: DelegatedZone): Promise<void> {
     const hasOwnParent = ownDs(zone.zones, zone.apex) !== undefined
     // The whole check would ask a parent that is served here at its public address, which this server may not reach.
@@ -147,7 +162,10 @@ async function checkZones(
     try {
       const { ds, delegation, standing } = await readParent(apex, zone, options, standings)
       if (isUnproven && standing !== 'sound') return
-      if (standing !== undefined) seen.set(apex, standing)
+      if (standing !== undefined) {
+        seen.set(apex, standing)
+        seenDs.set(apex, ds)
+      }
       const findings = isWhole
         ? (await checkDelegation(zone, isImplied ? sifting : options, delegation)).findings
         : checkChain(ds, zone, options)
@@ -180,7 +198,7 @@ async function checkZones(
       }
     }),
   )
-  return { findings: found, failures, seen }
+  return { findings: found, failures, seen, seenDs }
 }
 
 const AT_ONCE = 8

@@ -8,17 +8,21 @@ import { STANDINGS, type Standing } from './read-standing.ts'
 export class Standings {
   readonly #server: ServerBase
   readonly #file: StateFile
+  readonly #brokenAtStart: ReadonlySet<string>
   /** By apex. A later release may have saved other values. */
   #known: ReadonlyMap<string, unknown>
   #saved: ReadonlyMap<string, unknown> | undefined
   /** A saved fault may have been repaired while this server was stopped, so it pages only after a check was tried. */
   #isRecalled = true
 
-  constructor(server: ServerBase) {
+  /** `brokenAtStart` has the zones that lack the key which the last seen DS records name. These page at once. */
+  constructor(server: ServerBase, brokenAtStart: ReadonlySet<string>) {
+    this.#brokenAtStart = brokenAtStart
     this.#server = server
     this.#file = server.stateFile('delegations.json')
     const content = this.#file.load(server.log, { loss: 'a delegation that is gone already is not reported' })
-    this.#known = this.#saved = new Map(Object.entries(fieldsOf(content?.['zones'])))
+    this.#saved = new Map(Object.entries(fieldsOf(content?.['zones'])))
+    this.#known = new Map([...this.#saved, ...[...brokenAtStart].map((apex) => [apex, 'broken'] as const)])
   }
 
   of(apex: string): Standing | undefined {
@@ -53,7 +57,8 @@ export class Standings {
     return [...this.#known].flatMap(([apex, standing]): FoundProblem[] => {
       if (standing !== 'gone' && standing !== 'broken') return []
       const message = `zone ${apex.slice(0, -1)} does not resolve: ${REASONS[standing]}`
-      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message, isSymptom: this.#isRecalled }]
+      const isSymptom = this.#isRecalled && !this.#brokenAtStart.has(apex)
+      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message, isSymptom }]
     })
   }
 }

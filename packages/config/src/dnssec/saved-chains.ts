@@ -1,0 +1,33 @@
+import { openStateFile } from '@windrose/migrations'
+import type { Disk } from '@windrose/system'
+import type { Chain } from './hold-keys.ts'
+
+/** The file in which a server keeps the chain of trust of each signed zone, for its next start. It has no keys. */
+export const CHAINS_FILE = 'chains.json'
+
+/** For a start, which has no server yet. A damaged file counts as missing. */
+export function loadChains(disk: Disk, stateDir: string): ReadonlyMap<string, Chain> {
+  const read = openStateFile(disk, stateDir, CHAINS_FILE).read()
+  return readChains(read !== undefined && 'content' in read ? read.content['zones'] : undefined)
+}
+
+/** Reads the field `zones` of that file, which is by apex in lower case. It skips what it does not understand. */
+export function readChains(zones: unknown): ReadonlyMap<string, Chain> {
+  return new Map(
+    Object.entries(zones ?? {}).flatMap(([apex, saved]): [string, Chain][] => {
+      const { ds, folder, until = Number.POSITIVE_INFINITY } = (saved ?? {}) as Record<string, unknown>
+      if (!Array.isArray(ds) || typeof folder !== 'string' || typeof until !== 'number') return []
+      const records = ds.flatMap((one) => (typeof one === 'string' ? Buffer.from(one, 'hex') : []))
+      return [[apex, { ds: records, folder, until }]]
+    }),
+  )
+}
+
+export function printChains(chains: ReadonlyMap<string, Chain>): object {
+  return Object.fromEntries(
+    [...chains].map(([apex, { ds, folder, until }]) => [
+      apex,
+      { ds: ds.map((one) => Buffer.from(one).toString('hex')), folder, ...(Number.isFinite(until) && { until }) },
+    ]),
+  )
+}
