@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fetchApi } from '../bench/src/measure/fetch-api.ts'
 import { createProgram } from '../packages/cli/src/program.ts'
 import { VERSION } from '../packages/server/src/version.ts'
 import { ROOT } from './source-files.ts'
@@ -70,7 +71,7 @@ test('a server shows the commit of its program in the status, the metrics and th
   })
   try {
     expect(await statusOf(server)).toMatchObject({ version: VERSION, commit })
-    const metrics = await (await fetch(`${server.api}/metrics`)).text()
+    const metrics = await (await fetchApi(`${server.api}/metrics`)).text()
     expect(metrics).toContain(`windrose_build_info{version="${VERSION}",commit="${commit}",`)
     expect(server.running.output).toContain(`windrose ${VERSION} (${commit}) starting`)
   } finally {

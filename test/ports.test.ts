@@ -35,7 +35,7 @@ test('docs/ports.md has exactly the flows of the files of init, and of the defau
   expect([geo.protocol, geo.port]).toEqual(['https:', ''])
   expect(FLOWS).toEqual([
     `everybody -> servers: ${portsOf(listen)} UDP, TCP`,
-    `operators, CI -> servers: ${portsOf(control.listen)} TCP`,
+    `operators, CI, Prometheus -> servers: ${portsOf(control.listen)} TCP`,
     `Prometheus -> servers: ${portsOf([control.metrics])} TCP`,
     `servers, agents -> stores: ${portsOf([...health.stores.map(({ url }) => url), ...agentStores])} TCP`,
     `servers, agents -> endpoints: ${configuration!.checks[0].port} TCP`,

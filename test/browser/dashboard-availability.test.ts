@@ -1,7 +1,8 @@
 import type { Browser, Page } from 'playwright-core'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, openView, textOf } from '../support/browser.ts'
+import { findBarriers, keepPicture, openView, signIn, textOf } from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -33,6 +34,7 @@ zones: { gslb.example: { records: zone, steer: { plain: plain, web: web, shop: s
 `
   ;[server, browser] = await Promise.all([startServer({ 'windrose.yaml': settings, zone: ZONE }), openBrowser()])
   page = await browser.newPage()
+  await signIn(page, server)
   page.setDefaultTimeout(120_000)
 })
 
@@ -72,7 +74,7 @@ test("a service's page shows single failures, the failed share, the latency and 
 
 test('the field beats has no single failures', async () => {
   const { beats, probes } = await eventually(
-    async () => (await (await fetch(`${server.api}/api/v1/services/shop`)).json()).endpoints[0].seen[0],
+    async () => (await (await fetchApi(`${server.api}/api/v1/services/shop`)).json()).endpoints[0].seen[0],
     (seen) => seen.probes.includes('!'),
   )
   expect(beats[probes.indexOf('!')]).toBe('+')

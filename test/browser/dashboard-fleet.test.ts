@@ -1,5 +1,6 @@
 import type { OverridesBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { findBarriers, keepPicture, listRows, openView, textOf, untilHeading } from '../support/browser.ts'
@@ -44,7 +45,8 @@ ${fleet.health(vantage)}
     origins = [AMS, ORD, SIN].map((address) => Origin.http(address, port))
     for (const origin of origins) await origin.open()
     const start = async (vantage: string): Promise<TestServer> => {
-      const control = (own: string): string => `listen: ${own}, url: "http://${own}"`
+      // This fleet has opened its dashboards, so the page asks for a token only before a change.
+      const control = (own: string): string => `listen: ${own}, url: "http://${own}", readers: [127.0.0.1]`
       return startServer({ 'windrose.yaml': configurationOf(vantage), zone: ZONE }, { control })
     }
     ;[ams, ord, sin] = await Promise.all([start('ams'), start('ord'), start('sin')])
@@ -66,7 +68,7 @@ ${fleet.health(vantage)}
   const heading = (text: string) => untilHeading(page, text)
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const overridden = async (): Promise<readonly string[]> => {
-    const { overrides } = (await (await fetch(`${ord.api}/api/v1/overrides`)).json()) as OverridesBody
+    const { overrides } = (await (await fetchApi(`${ord.api}/api/v1/overrides`)).json()) as OverridesBody
     return overrides.map(({ target }) => target)
   }
 

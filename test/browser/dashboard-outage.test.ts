@@ -1,9 +1,19 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { reportWith } from '../../packages/api/src/testing/incident-report.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, openView, textOf, untilHeading } from '../support/browser.ts'
+import {
+  findBarriers,
+  keepPicture,
+  openView,
+  READ_TOKEN,
+  READER,
+  signIn,
+  textOf,
+  untilHeading,
+} from '../support/browser.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, type Running } from '../support/processes.ts'
@@ -70,11 +80,15 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     fleet = await TestFleet.start({ servers: ['fra', 'iad'], agents: ['sin'], stores: 2 })
     agent = fleet.startAgent('sin')
     const start = (vantage: string): Promise<TestServer> =>
-      startServer({
-        'windrose.yaml': `revisions: on\n${settings(port, 150)}${fleet.health(vantage)}`,
-        'new.yaml': settings(port, 200),
-        zone: ZONE,
-      })
+      startServer(
+        {
+          'windrose.yaml': `revisions: on\n${settings(port, 150)}${fleet.health(vantage)}`,
+          'new.yaml': settings(port, 200),
+          'tokens.yaml': READER,
+          zone: ZONE,
+        },
+        { control: (own) => `listen: ${own}, tokens: tokens.yaml` },
+      )
     ;[fra, iad, browser] = await Promise.all([start('fra'), start('iad'), openBrowser()])
     client = new UdpClient('127.0.0.1', iad.port)
     queries = setInterval(() => {
@@ -83,6 +97,7 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
       }
     }, 250)
     page = await browser.newPage()
+    await signIn(page, iad, READ_TOKEN)
     page.setDefaultTimeout(120_000)
     await page.goto(`${iad.api}/#fleet`)
     await untilHeading(page, 'servers are in sync.')
@@ -274,7 +289,7 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     }
     const untilShare = (share?: number) =>
       eventually(
-        async () => (await (await fetch(`${iad.api}/api/v1/overrides`)).json()).overrides,
+        async () => (await (await fetchApi(`${iad.api}/api/v1/overrides`)).json()).overrides,
         (overrides) => overrides.length === 1 && overrides[0].share === share,
       )
     await open('now')

@@ -1,9 +1,19 @@
 import type { SimulationBody } from '@windrose/api'
 import type { IncidentsBody } from '@windrose/api/routes/incidents'
 import type { Browser, Page } from 'playwright-core'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, listRows, openView, textOf } from '../support/browser.ts'
+import {
+  findBarriers,
+  keepPicture,
+  listRows,
+  openView,
+  READ_TOKEN,
+  READER,
+  signIn,
+  textOf,
+} from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -56,8 +66,12 @@ zones:
 `,
       zone: ZONE,
     }
-    server = await startServer(files)
+    server = await startServer(
+      { ...files, 'tokens.yaml': READER },
+      { control: (own) => `listen: ${own}, tokens: tokens.yaml` },
+    )
     page = await browser.newPage()
+    await signIn(page, server, READ_TOKEN)
     page.setDefaultTimeout(120_000)
   })
 
@@ -78,7 +92,7 @@ zones:
     await page.route('**/api/v1/events', (route) => route.abort())
     await page.evaluate(`events.dispatchEvent(new Event('error'))`)
     const lasts = async (): Promise<readonly boolean[]> => {
-      const { incidents } = (await (await fetch(`${server.api}/api/v1/incidents`)).json()) as IncidentsBody
+      const { incidents } = (await (await fetchApi(`${server.api}/api/v1/incidents`)).json()) as IncidentsBody
       return incidents.map(({ upAt }) => upAt === null)
     }
     failing.add(addressOf('se'))
@@ -170,6 +184,7 @@ test('a new dashboard makes no statement before the server answers, and then say
   const server = await startServer({ 'windrose.yaml': '' })
   try {
     const page = await browser.newPage()
+    await signIn(page, server)
     await page.clock.install()
     // The page connects when its clock runs.
     await page.clock.pauseAt(Date.now() + 60_000)

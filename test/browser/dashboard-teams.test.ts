@@ -3,7 +3,7 @@ import { hashToken } from '@windrose/config'
 import type { Browser } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, listRows, openView, textOf, untilHeading } from '../support/browser.ts'
+import { findBarriers, keepPicture, listRows, openView, signIn, textOf, untilHeading } from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -84,6 +84,7 @@ test('status and the list of incidents show only what concerns a team, and the e
 test('the dashboard shows the chosen team, keeps it in the URL, and names a team that does not exist', async () => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   page.setDefaultTimeout(120_000)
+  await signIn(page, server)
   await openView(page, server.api)
   await untilHeading(page, 'Frankfurt is down for wiki')
   await page.getByRole('combobox', { name: 'Team' }).selectOption('shop')
@@ -134,7 +135,7 @@ test('a member of a team is offered its own pools and drains, and no others', as
       .locator('main')
       .getByRole('button', { name: /drain|force/i })
       .allInnerTexts()
-  await page.request.post(`${server.api}/api/v1/session`, { headers: { authorization: `Bearer ${TOKEN}` }, data: {} })
+  await signIn(page, server, TOKEN)
   await server.verb('drain', 'shop/fra', '--share', '5%', '--reason', 'of the platform')
   await openView(page, `${server.api}/#drain?site=fra`)
   await untilHeading(page, 'drain Frankfurt for team shop')

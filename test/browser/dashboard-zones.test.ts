@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { findBarriers, keepPicture, openView, textOf, untilHeading } from '../support/browser.ts'
+import { findBarriers, keepPicture, openView, signIn, textOf, untilHeading } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
@@ -30,6 +30,7 @@ test('the dashboard shows serials, transfers and keys, and a zone whose primary 
     cleanUp.push(() => browser.close())
     const page = await browser.newPage({ viewport: { width: 1440, height: 500 } })
     page.setDefaultTimeout(120_000)
+    await signIn(page, server)
 
     await openView(page, `${server.api}/#zones`)
     await untilHeading(page, 'Serving 3 zones.')

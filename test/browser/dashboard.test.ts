@@ -8,11 +8,12 @@ import { promisify } from 'node:util'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import type { ExplanationBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { type Authority, createAuthority } from '../../packages/agent/src/testing/certificates.ts'
 import { hashToken, printTokens } from '../../packages/config/src/process/control-tokens.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture } from '../support/browser.ts'
+import { findBarriers, keepPicture, READ_TOKEN, signIn } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
@@ -72,7 +73,10 @@ zones:
   gslb.example: { records: gslb.example.zone, steer: { www: web, whoami: whoami } }
 `,
       'gslb.example.zone': ZONE,
-      'tokens.yaml': printTokens([{ name: 'alice', role: 'operate', sha256: hashToken(TOKEN) }]),
+      'tokens.yaml': printTokens([
+        { name: 'alice', role: 'operate', sha256: hashToken(TOKEN) },
+        { name: 'reader', role: 'read', sha256: hashToken(READ_TOKEN) },
+      ]),
     }
     elsewhere = await freePort('0.0.0.0')
     const control = (own: string): string =>
@@ -84,6 +88,7 @@ zones:
       requests.push({ url: request.url(), size: request.sizes().then(({ responseBodySize }) => responseBodySize) })
     })
     await page.clock.install()
+    await signIn(page, server, READ_TOKEN)
     await page.goto(server.api)
   })
 
@@ -100,7 +105,7 @@ zones:
 
   /** The address in the answer to a client. */
   const siteOf = async (client: string): Promise<string | undefined> => {
-    const asked = await fetch(`${server.api}/api/v1/explain?name=www.gslb.example&client=${client}`)
+    const asked = await fetchApi(`${server.api}/api/v1/explain?name=www.gslb.example&client=${client}`)
     const { response } = (await asked.json()) as ExplanationBody
     return response.answers[0]?.split(' ').at(-1)
   }
@@ -162,7 +167,11 @@ zones:
     await page.getByRole('button', { name: 'Undrain' }).click()
     await heading('web is served from fra and iad.')
     await page.getByRole('button', { name: 'Sign out' }).click()
-    await page.getByRole('button', { name: 'Sign in' }).waitFor()
+    await heading('Sign in to see the dashboard.')
+    await page.getByText('windrose keys token NAME --role read').waitFor()
+    await page.getByLabel('Token').fill(READ_TOKEN)
+    await page.getByLabel('Token').press('Enter')
+    await heading('web is served from fra and iad.')
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'service')
   })
@@ -235,6 +244,7 @@ zones:
   test('fits on a phone, and is readable in the dark theme', async () => {
     const context = await browser.newContext({ viewport: { width: 390, height: 800 }, colorScheme: 'dark' })
     const phone = await context.newPage()
+    await signIn(phone, server, READ_TOKEN)
     for (const view of ['now', 'explain?name=www.gslb.example', 'drain', 'fleet', 'timeline', 'service?name=web']) {
       await phone.goto(`${server.api}/#${view}`)
       await phone.locator('.wide table, .wide .events').first().waitFor()

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Running, WINDROSE } from '../support/processes.ts'
 import { type Network, PORTS } from './network.ts'
@@ -88,7 +88,10 @@ export class World {
   /** Resolves to the body that the control API of a site's server answers with; empty if it does not answer. */
   async get(site: number, path: string): Promise<string> {
     const url = `http://${this.network.inside(site)}:${PORTS.control}${path}`
-    const [program, ...args] = this.network.at(site, ['busybox', 'wget', '-q', '-Y', 'off', '-O', '-', url])
+    const file = join(this.stateOf(site, 'server'), 'token')
+    if (!existsSync(file)) return ''
+    const login = ['--header', `Authorization: Bearer ${readFileSync(file, 'utf8').trim()}`]
+    const [program, ...args] = this.network.at(site, ['busybox', 'wget', '-q', '-Y', 'off', ...login, '-O', '-', url])
     const running = new Running(program, args)
     return (await running.closed) === 0 ? running.output : ''
   }

@@ -2,6 +2,7 @@ import { execFileSync, execSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
@@ -20,7 +21,7 @@ describe('a fleet of init whose stores lack the rule for the votes of an agent',
 
   const until = (isRight) =>
     eventually(async () => {
-      const status = await (await fetch(`${API}/api/v1/status`).catch(() => undefined))?.json()
+      const status = await (await fetchApi(`${API}/api/v1/status`).catch(() => undefined))?.json()
       const { state, targets } = status?.agents[0] ?? {}
       return {
         state,

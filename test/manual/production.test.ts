@@ -7,7 +7,10 @@ testHowTo('production', async (lab, page) => {
     /because: only a trial.*: ready for production, 1 accepted finding/s,
   )
   await page.upTo('scp -p operator/')
-  expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics')).toContain('windrose_problems')
+  const scrape = 'curl -fs --cacert operator/ca.crt --oauth2-bearer "$(cat operator/admin.token)"'
+  expect(await operator.run(`${scrape} https://192.0.2.53:8053/metrics`)).toContain('windrose_problems')
+  expect(await operator.run('curl -fs http://192.0.2.53:9153/metrics || echo closed')).toBe('closed')
+  expect(await lab.on('ns1').run('curl -fs http://127.0.0.1:9153/metrics')).toContain('windrose_problems')
   expect(await operator.run('stat -c %a operator/ns1.tar.gz')).toBe('600')
 
   await lab.untilShown(

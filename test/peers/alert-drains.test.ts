@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
@@ -48,7 +49,7 @@ receivers:
       (response) => response?.ok === true,
     )
   }
-  const get = async (path: string) => (await fetch(`${server.api}/api/v1/${path}`)).json()
+  const get = async (path: string) => (await fetchApi(`${server.api}/api/v1/${path}`)).json()
   const untilDrains = (wanted: string) =>
     eventually(
       async () => (await get('overrides')).overrides.map(({ reason }) => reason).sort(),

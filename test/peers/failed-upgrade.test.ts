@@ -114,7 +114,8 @@ test('windrose upgrade loses no query, also when the last release cannot take ov
     await runVerb(WINDROSE, server, 'upgrade')
     const { pid, commit } = await statusOf(server)
     expect([commit!.startsWith(LAST_RELEASE), await answers()]).toEqual([false, FIRST])
-    await expect(runVerb(earlier, server, 'upgrade')).rejects.toThrow('the old server keeps running')
+    const login = ['--token-file', join(server.folder, 'state/token')]
+    await expect(runVerb(earlier, server, 'upgrade', ...login)).rejects.toThrow('the old server keeps running')
     expect([(await statusOf(server)).pid, await answers()]).toEqual([pid, FIRST])
   } finally {
     expect((await stopAsking()).lost).toBe(0)

@@ -2,12 +2,14 @@
  * A fleet of the last release is upgraded one machine at a time, under queries. No check has a key of tuning, so each has the default
  * timing of the release that reads it. Each server has a broken path to one endpoint all the time. The tests are its phases, and run in order.
  */
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTcpServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { askOn } from '../support/ask-on.ts'
 import { TestFleet } from '../support/fleet.ts'
@@ -86,7 +88,7 @@ let since: string
 let before: { readonly pages: number; readonly overrides: string[]; readonly transitions: unknown[] }
 let stopWatching: () => Promise<{ lost: number; moves: string[] }>
 
-const get = async ({ api }: TestServer, path: string) => (await fetch(`${api}/api/v1/${path}`)).json()
+const get = async ({ api }: TestServer, path: string) => (await fetchApi(`${api}/api/v1/${path}`)).json()
 
 /** An application that takes HTTP only behind a header of the PROXY protocol. */
 async function openFront(address: string, port: number): Promise<Server> {
@@ -212,7 +214,15 @@ async function apply(program: string, server: TestServer, text: string): Promise
     ({ settled, servers }) => settled && servers.filter(({ state }) => state === 'current').length === 2,
   )
   server.write('next.yaml', text)
-  await runVerb(program, server, 'apply', join(server.folder, 'next.yaml'), '--yes')
+  await runVerb(
+    program,
+    server,
+    'apply',
+    join(server.folder, 'next.yaml'),
+    '--yes',
+    '--token-file',
+    join(server.folder, 'state/token'),
+  )
 }
 
 // The first run installs and builds the release.

@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
@@ -55,7 +56,7 @@ ${fleet.health(vantage)}
     await origin.close()
   })
 
-  const list = async (server) => (await fetch(`${server.api}/api/v1/rollouts`)).json()
+  const list = async (server) => (await fetchApi(`${server.api}/api/v1/rollouts`)).json()
   const markOf = async ({ port }) =>
     /"(.*)"/.exec((await dig('127.0.0.1', port, 'mark.gslb.example', 'TXT')).answer[0])[1]
   const post = async (server, path, body) => {

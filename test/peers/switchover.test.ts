@@ -1,8 +1,10 @@
 /* C12 with real clusters, the checks of the manual, the defaults of `init`, and a receiver that does not wait. */
+
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'yaml'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { etcdCommand } from '../../bench/src/peers/kubernetes-programs.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Redis } from '../../packages/store/src/testing/redis-server.ts'
@@ -75,7 +77,7 @@ zones: { gslb.example: { records: zone, steer: { db: db } } }`
     untilActive,
     /** Ends with a real fault. Its page shows that the receiver works, and that all earlier pages would have arrived. */
     async expectPageOnlyFor(fault) {
-      const { incidents } = await (await fetch(`${server.api}/api/v1/incidents`)).json()
+      const { incidents } = await (await fetchApi(`${server.api}/api/v1/incidents`)).json()
       expect({ pages, incidents }).toEqual({ pages: [], incidents: [] })
       await fault()
       // Just after a switchover, the former primary still stands for its successor. The first page then only names the failed site.

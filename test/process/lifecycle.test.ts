@@ -197,7 +197,7 @@ describe('a running server', () => {
     ['a change with another token', 'POST', { authorization: 'Bearer 0123456789abcdef' }, 401],
     ['a read with another host name', 'GET', { host: 'attacker.example' }, 403],
     ['a read from a page of another origin', 'GET', { origin: 'http://attacker.example' }, 403],
-    ['a plain read', 'GET', {}, 200],
+    ['a read without the token', 'GET', {}, 401],
   ])('%s: %s %j gives %i', async (_, method, headers, wanted) => {
     const path = method === 'POST' ? '/api/v1/reload' : '/api/v1/status'
     const status = await new Promise((resolve, reject) => {

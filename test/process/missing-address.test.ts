@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { closeSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { type Libc, loadLibc } from '@windrose/system'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { type Namespace, namespaceOf, newNamespace } from '../support/namespace.ts'
 import { endProcess, eventually, WINDROSE } from '../support/processes.ts'
@@ -72,7 +73,9 @@ describeAsRoot('addresses that the machine lacks', () => {
     await start()
     await expectAnswers('127.0.0.1')
     expect(await missing()).toEqual([`warn ${LATE_4}`, `warn ${LATE_6}`])
-    expect(await (await fetch(`${server.api}/metrics`)).text()).toContain('windrose_problems{kind="address_missing"} 2')
+    expect(await (await fetchApi(`${server.api}/metrics`)).text()).toContain(
+      'windrose_problems{kind="address_missing"} 2',
+    )
 
     await expectAllAfterArrival()
     await eventually(missing, ({ length }) => length === 0)

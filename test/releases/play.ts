@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { exchangeUdp } from '@windrose/dns-client'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { composeUpdate } from '../../packages/server/src/testing/update-messages.ts'
 import { eventually } from '../support/processes.ts'
 import { type Facts, type Recording, typeOf, valuesIn } from './facts.ts'
@@ -104,7 +105,9 @@ async function call(stage: Stage, step: Step, storedToken: string | undefined): 
   const body = step.body === undefined ? null : stage.fill(JSON.stringify(step.body))
   const url = `http://127.0.0.1:${stage.values.get(step.port ?? 'control')}${path}`
   try {
-    const response = await fetch(url, { method, headers, body })
+    // The servers of a tour have several state directories.
+    const isPlainRead = method === 'GET' && step.token === undefined && step.headers === undefined
+    const response = await (isPlainRead ? fetchApi(url) : fetch(url, { method, headers, body }))
     const [cookie] = response.headers.getSetCookie()
     return { result: `status ${response.status}`, text: await response.text(), ...(cookie && { cookie }) }
   } catch {

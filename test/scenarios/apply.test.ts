@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { findBarriers, keepPicture, textOf } from '../support/browser.ts'
+import { findBarriers, keepPicture, signIn, textOf } from '../support/browser.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
@@ -36,6 +36,7 @@ test('an applied file is served, outlasts a restart, shows in history and the da
     expect(await answer()).toEqual(['192.0.2.1'])
 
     const page = await browser.newPage()
+    await signIn(page, server)
     page.setDefaultTimeout(120_000)
     await page.goto(`${server.api}/#fleet`)
     const entry = page.locator('li', { hasText: 'new rack' })

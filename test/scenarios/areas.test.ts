@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import { composeMmdb, type MmdbRecord } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -79,7 +80,7 @@ describe('a service that is steered by area', () => {
 
   const explain = async (client: string) => {
     const query = new URLSearchParams({ name: 'www.gslb.example', client })
-    return ((await (await fetch(`${server.api}/api/v1/explain?${query}`)).json()) as ExplanationBody).names[0]!
+    return ((await (await fetchApi(`${server.api}/api/v1/explain?${query}`)).json()) as ExplanationBody).names[0]!
   }
 
   test('uses the policy of an area only in that area', async () => {

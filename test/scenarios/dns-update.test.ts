@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { composeMessage, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { composeUpdate, keyFile } from '../../packages/server/src/testing/update-messages.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually, windrose } from '../support/processes.ts'
@@ -162,7 +163,7 @@ describe.each(['signed', 'transferred'])('in a %s zone', (kind) => {
     expect(await run(['nsupdate', '-k', 'wrong.key'], lines)).toContain('NOTAUTH(BADSIG)')
     expect(await run(['nsupdate', '-k', 'acme.key'], lines)).toContain('update failed: REFUSED')
     expect(await answered()).toEqual(['192.0.2.1'])
-    const metrics = await (await fetch(`${servers[kind].api}/metrics`)).text()
+    const metrics = await (await fetchApi(`${servers[kind].api}/metrics`)).text()
     expect(metrics).toContain('windrose_dns_updates_total{result="refused"} 1')
     expect(metrics).toMatch(/windrose_dns_updates_total\{result="rejected"\} [2-9]/)
     await eventually(

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, stat
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 
 const SITES = ['--zone', 'gslb.example', '--site', 'fra=192.0.2.10', 'iad=198.51.100.10', '--check', 'none']
@@ -391,7 +392,7 @@ test('the steps of a trial add a server to running stores, and remove it again',
   }
   const untilUp = (address, count) =>
     eventually(
-      async () => (await fetch(`http://${address}:8053/api/v1/status`).catch(() => undefined))?.json(),
+      async () => (await fetchApi(`http://${address}:8053/api/v1/status`).catch(() => undefined))?.json(),
       (status) => status?.stores.filter(({ up }) => up).length === count,
     )
   await init('fra=127.33.0.53:5331,iad=127.34.0.53:5331')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
-import { startServer, type TestServer } from '../support/server.ts'
+import { headersOf, startServer, type TestServer } from '../support/server.ts'
 import { statusOf, verdictOf } from '../support/status.ts'
 import { type Answered, UdpClient } from '../support/udp-client.ts'
 import { TESTBURG, ZONE } from '../support/zone.ts'
@@ -137,7 +137,7 @@ zones:
 `
     const server = await startServer({ 'windrose.yaml': configuration, 'gslb.example.zone': ZONE }, { early: true })
     try {
-      const early = await fetch(`${server.api}/readyz`)
+      const early = await fetch(`${server.api}/readyz`, { headers: headersOf(server) })
       expect(early.status).toBe(503)
       expect(await early.json()).toMatchObject({
         ready: false,

@@ -14,6 +14,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findToken, packRevision, readConfiguration, readTokens } from '@windrose/config'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, Running, WINDROSE, windrose, windroseIn } from '../support/processes.ts'
 
@@ -111,11 +112,17 @@ test('without a store, the servers get nothing of Redis, and init says what they
   expect(read('NEXT-STEPS.txt').match(/windrose apply/g)).toHaveLength(2)
 })
 
-test('each server opens its metrics, and has the URL for pages in a private file', async () => {
+test('each server opens its metrics on no public address, and has the URL for pages in a private file', async () => {
   const url = 'https://hooks.example.com/secret?a=b'
-  const { output } = await init(...SITES, '--servers', 'fra=192.0.2.53,iad=2001:db8::53', '--notify', `slack=${url}`)
+  const { output } = await init(
+    ...SITES,
+    '--servers',
+    'fra=192.0.2.53/10.0.1.53,iad=2001:db8::53',
+    '--notify',
+    `slack=${url}`,
+  )
   expect(output).not.toContain(url)
-  for (const [name, address] of Object.entries({ ns1: '192.0.2.53', ns2: '2001:db8::53' })) {
+  for (const [name, address] of Object.entries({ ns1: '10.0.1.53', ns2: '127.0.0.1' })) {
     const urlFile = join(dir, name, 'windrose/notify.url')
     expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({
       configuration: {
@@ -176,7 +183,7 @@ test('the next steps of a trial start two servers and an agent that share both s
       started.push(new Running(program === 'windrose' ? WINDROSE : program, words.split(' '), { cwd: dir }))
     }
     expect(started).toHaveLength(5)
-    const look = async () => (await fetch('http://127.32.0.53:8053/api/v1/status').catch(() => undefined))?.json()
+    const look = async () => (await fetchApi('http://127.32.0.53:8053/api/v1/status').catch(() => undefined))?.json()
     const status = await eventually(
       look,
       (one) => one?.servers.length === 2 && one.agents[0]?.targets > 0 && one.stores.every(({ up }) => up),

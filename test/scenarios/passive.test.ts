@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
@@ -79,7 +80,7 @@ test('replicas are passive from the start, and all is healthy', async () => {
   expect((await server.verb('status', '--down')).output).toContain('no endpoints down')
   expect((await status()).endpoints[2]).toMatchObject({ verdict: 'down', isPassive: true, disagreeing: [] })
   expect((await server.verb('explain', 'db.gslb.example')).output).toContain('127.0.6.3 dropped: passive')
-  const metrics = await (await fetch(`${server.api}/metrics`)).text()
+  const metrics = await (await fetchApi(`${server.api}/metrics`)).text()
   expect(metrics).toContain('windrose_endpoint_passive{service="db",site="iad",endpoint="127.0.6.3"} 1')
   expect(metrics).toMatch(/service="db",verdict="down"} 0\n.*service="db",verdict="passive"} 2\n/s)
 })

@@ -1,6 +1,7 @@
 import type { TrafficBody } from '@windrose/api'
+import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { findBarriers, keepPicture } from '../support/browser.ts'
+import { findBarriers, keepPicture, signIn } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { eventually } from '../support/processes.ts'
@@ -68,12 +69,12 @@ ${fleet.health(vantage)}
   test('a limit above 100 and an unknown span are refused', async () => {
     expect(await ams.verb('top', '--limit', '101')).toMatchObject({ code: 2 })
     for (const query of ['limit=101', 'span=year']) {
-      expect((await fetch(`${ams.api}/api/v1/traffic?${query}`)).status).toBe(400)
+      expect((await fetchApi(`${ams.api}/api/v1/traffic?${query}`)).status).toBe(400)
     }
   })
 
   test('the metrics have zones, types and times, and no label that a client chose', async () => {
-    const lines = (await (await fetch(`${ams.api}/metrics`)).text()).split('\n')
+    const lines = (await (await fetchApi(`${ams.api}/metrics`)).text()).split('\n')
     expect(
       lines.filter((line) => /^windrose_dns_(zone|service|type|answer_duration_seconds_count)/.test(line)),
     ).toEqual([
@@ -90,6 +91,7 @@ ${fleet.health(vantage)}
     const browser = await openBrowser()
     try {
       const page = await browser.newPage()
+      await signIn(page, ams)
       await page.goto(`${ams.api}/#traffic`)
       await page.locator('.traffic-marks [title*="drain of ord"]').waitFor()
       await page.locator('td', { hasText: HOSTILE }).waitFor()

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { hashToken } from '@windrose/config'
 import type { Locator, Page } from 'playwright-core'
 import { ROOT } from '../source-files.ts'
+import type { TestServer } from './server.ts'
 
 /** Saves a screenshot of the whole page in test/output for people to look at. With PICTURES=all, it saves both themes. */
 export async function keepPicture(page: Page, name: string): Promise<void> {
@@ -12,6 +14,17 @@ export async function keepPicture(page: Page, name: string): Promise<void> {
   await save(`${name}-dark`)
   await page.evaluate('delete document.documentElement.dataset.theme')
 }
+
+/** Signs the page's browser in, by default with the server's own token. */
+export async function signIn(page: Page, server: TestServer, token = server.read('state/token').trim()): Promise<void> {
+  const headers = { authorization: `Bearer ${token}` }
+  const response = await page.request.post(`${server.api}/api/v1/session`, { headers, data: {} })
+  expect(response.status()).toBe(200)
+}
+
+export const READ_TOKEN = 'the-token-of-a-reader'
+/** The entry of READ_TOKEN in a file of `control.tokens`. */
+export const READER: string = `reader: { role: read, sha256: ${hashToken(READ_TOKEN)} }\n`
 
 /** Waits until the page has a heading with this text. */
 export function untilHeading(page: Page, text: string | RegExp): Promise<void> {

@@ -128,10 +128,7 @@ export async function startServer(
     write,
     read: (name) => readFileSync(join(folder, name), 'utf8').replace(name === 'windrose.yaml' ? own : '', ''),
     verb: (...args) => windrose(...args, '--api', api),
-    reload: async () => {
-      const headers = { authorization: `Bearer ${server.read('state/token').trim()}` }
-      return (await fetch(`${api}/api/v1/reload`, { method: 'POST', headers })).status
-    },
+    reload: async () => (await fetch(`${api}/api/v1/reload`, { method: 'POST', headers: headersOf(server) })).status,
     halt: (signal) => running.stop(signal),
     start: async () => {
       running = run()
@@ -150,6 +147,11 @@ export async function startServer(
     throw error
   }
   return server
+}
+
+/** The headers of a request with the server's own token. */
+export function headersOf(server: TestServer): { readonly authorization: string } {
+  return { authorization: `Bearer ${server.read('state/token').trim()}` }
 }
 
 /** Compiling the countries of the whole address space would take a fifth of the time of a start. */

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { fetchApi } from '../measure/fetch-api.ts'
 import { median } from '../measure/statistics.ts'
 import { threadTimes } from '../measure/threads.ts'
 import { COMMAND, commandIn } from '../peers/windrose.ts'
@@ -56,7 +57,7 @@ async function measureCalls(command: string, paths: readonly string[]): Promise<
   const server = spawn(process.execPath, [command, 'serve', '-c', join(folder, 'windrose.yaml')], { stdio: 'ignore' })
   const cpuMs = (): number => threadTimes(server.pid!).get(server.pid!)!.ns / 1e6
   const ask = async (path: string): Promise<number> =>
-    (await (await fetch(`http://127.0.0.1:${control}${path}`)).arrayBuffer()).byteLength
+    (await (await fetchApi(`http://127.0.0.1:${control}${path}`)).arrayBuffer()).byteLength
   try {
     while (!(await ask('/livez').catch(() => 0))) await pause(200)
     await pause(5000)

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { fetchApi } from '../measure/fetch-api.ts'
 import { processSeconds, residentMegabytes } from '../measure/threads.ts'
 import { countEndpoints, type Estate, type Size } from './estate.ts'
 import { startReaders } from './readers.ts'
@@ -90,7 +91,7 @@ export async function untilAllUp(api: string, endpoints: number, secondsMax: num
 
 /** Adds up the series of a server that match a pattern. */
 export async function sumMetric(api: string, series: string): Promise<number> {
-  const text = await (await fetch(`${api}/metrics?endpoints=off`)).text()
+  const text = await (await fetchApi(`${api}/metrics?endpoints=off`)).text()
   return [...text.matchAll(new RegExp(`^${series} (\\d+)`, 'gm'))].reduce((sum, [, count]) => sum + Number(count), 0)
 }
 

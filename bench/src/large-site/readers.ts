@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { fetchApi } from '../measure/fetch-api.ts'
 
 const DASHBOARDS = 10
 const SCRAPE_MS = 5000
@@ -7,7 +8,7 @@ const PATHS = ['clients', 'transitions?limit=200', 'audit?limit=20', 'incidents?
 
 /** Sends the requests of ten open dashboards and of Prometheus, until `signal` aborts. Browsers would take the origin's core. */
 export function startReaders(api: string, signal: AbortSignal): void {
-  const get = (path: string): Promise<Response> => fetch(`${api}${path}`, { signal: AbortSignal.any([signal]) })
+  const get = (path: string): Promise<Response> => fetchApi(`${api}${path}`, { signal: AbortSignal.any([signal]) })
   const read = async (path: string): Promise<unknown> => (await get(path)).arrayBuffer()
   const watch = async (): Promise<void> => {
     const running = new Set<string>()

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { openBrowser } from '../measure/open-browser.ts'
 import { median } from '../measure/statistics.ts'
 import { windrose } from '../peers/windrose.ts'
@@ -17,6 +19,9 @@ export const dashboard: Suite = (bench) =>
         bench.say(`dashboard, ${i + 1} of ${OPENINGS}`)
         // A new context has an empty cache.
         const context = await browser.newContext()
+        const token = readFileSync(join(server!.folder, 'state/token'), 'utf8').trim()
+        const headers = { authorization: `Bearer ${token}` }
+        await context.request.post(`http://${address}:${port + 1}/api/v1/session`, { headers, data: {} })
         const page = await context.newPage()
         const start = performance.now()
         await page.goto(`http://${address}:${port + 1}`, { waitUntil: 'commit' })

@@ -1,6 +1,7 @@
 import { Resolver } from 'node:dns/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { fetchApi } from '../measure/fetch-api.ts'
 import { median, ratios } from '../measure/statistics.ts'
 import { threadTimes } from '../measure/threads.ts'
 import type { Peer, RunningPeer } from '../peers/peer.ts'
@@ -57,7 +58,7 @@ async function askAllNames({ target }: RunningPeer): Promise<void> {
 async function measureStatus({ pid, target }: RunningPeer): Promise<number> {
   const before = threadTimes(pid).get(pid)!.ns
   for (let call = 0; call < CALLS; call++) {
-    const response = await fetch(`http://${target.address}:${target.port + 1}/api/v1/status`)
+    const response = await fetchApi(`http://${target.address}:${target.port + 1}/api/v1/status`)
     if (!response.ok) throw new Error(`status responds with ${response.status}`)
     await response.arrayBuffer()
   }

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { fetchApi } from '../measure/fetch-api.ts'
 import { longestWait } from '../measure/longest-wait.ts'
 import { median } from '../measure/statistics.ts'
 import { mainThreadMs } from '../measure/threads.ts'
@@ -44,7 +45,7 @@ export const scrape: Suite = (bench) =>
   withPeers(bench, [{ peer: large, world: { ...WORLD, names: 1 } }], async ([server]) => {
     const { pid, target } = server!
     const get = async (path: string): Promise<number> => {
-      const response = await fetch(`http://${target.address}:${target.port + 1}${path}`)
+      const response = await fetchApi(`http://${target.address}:${target.port + 1}${path}`)
       if (!response.ok) throw new Error(`${path} has status ${response.status}`)
       return (await response.arrayBuffer()).byteLength
     }

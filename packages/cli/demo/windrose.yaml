@@ -70,7 +70,8 @@ server:
   check_delegation: off
   check_name_servers: off
 
-control: { listen: 127.0.0.1:8053 }
+# The demo has nothing to hide, so this machine reads without a token.
+control: { listen: 127.0.0.1:8053, readers: [127.0.0.1, "::1"] }
 
 # Below the workspace, and not part of it.
 state_dir: ../../../.state/demo

@@ -4,7 +4,7 @@ import { useSession } from './client/session.ts'
 import { Answer } from './common/answer.tsx'
 import { Dialog } from './common/dialog.tsx'
 
-/** Replaces the view if reading needs a role. */
+/** Replaces the view until the user may read. */
 export function SignInView(): JSX.Element {
   return (
     <>
@@ -14,7 +14,7 @@ export function SignInView(): JSX.Element {
         lead="Ask an administrator of this server for a token."
       />
       <div class="wide">
-        <SignInForm />
+        <SignInForm needs="read" />
       </div>
     </>
   )
@@ -27,7 +27,7 @@ export function SignInDialog({ tokenFile }: TokenFileProps): JSX.Element {
   return (
     <Dialog title="Sign in to make changes" onClose={cancel}>
       <p>{who} Changes need a token with the role operate.</p>
-      <SignInForm onCancel={cancel} tokenFile={tokenFile} />
+      <SignInForm needs="operate" onCancel={cancel} tokenFile={tokenFile} />
     </Dialog>
   )
 }
@@ -37,7 +37,13 @@ interface TokenFileProps {
   readonly tokenFile?: string | undefined
 }
 
-function SignInForm({ onCancel, tokenFile }: TokenFileProps & { readonly onCancel?: () => void }): JSX.Element {
+interface SignInFormProps extends TokenFileProps {
+  /** The role that the user lacks. */
+  readonly needs: 'read' | 'operate'
+  readonly onCancel?: () => void
+}
+
+function SignInForm({ needs, onCancel, tokenFile }: SignInFormProps): JSX.Element {
   const { signIn } = useSession()
   const [error, setError] = useState<string>()
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
@@ -57,12 +63,8 @@ function SignInForm({ onCancel, tokenFile }: TokenFileProps & { readonly onCance
         </p>
       )}
       <p class="note">
-        To create a token: <span class="mono">windrose keys token NAME --role operate</span>
-        {tokenFile !== undefined && (
-          <>
-            . This server's own token is in <span class="mono">{tokenFile}</span>
-          </>
-        )}
+        To create a token: <span class="mono">windrose keys token NAME --role {needs}</span>. This server's own token is
+        in <span class="mono">{tokenFile ?? 'STATE_DIR/token'}</span>
       </p>
       <div class="actions">
         <button type="submit" class="main">

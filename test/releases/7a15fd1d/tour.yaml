@@ -106,7 +106,7 @@ files:
       control: []
       keys: keys/fleet.yaml
       signing_key: keys/server-fra-ns1.pem
-    control: { listen: "127.0.0.1:{{control}}", tokens: tokens.yaml }
+    control: { listen: "127.0.0.1:{{control}}", tokens: tokens.yaml, readers: [127.0.0.1] }
     server: { udp_threads: 1, stop_delay: 0s, resolvers: ["127.0.0.1:{{primary}}"] }
   shop/ns2.yaml: |
     listen: ["127.0.0.1:{{peer}}"]

@@ -25,6 +25,7 @@ export const ErrorBody = named('ErrorBody', () =>
       status: z.number(),
       detail: z.string().describe('a human-readable message'),
       problems: z.array(ProblemBody()).exactOptional().describe('the errors in a rejected configuration'),
+      tokenFile: z.string().exactOptional().describe("with status 401 on loopback: path of the server's own token"),
     })
     .describe('The body of every error response (RFC 9457).'),
 )

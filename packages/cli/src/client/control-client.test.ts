@@ -1,16 +1,18 @@
-import { copyFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo, Server } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect, type TLSSocket } from 'node:tls'
 import { HeldSockets } from '@windrose/answering'
+import { describeProcess } from '@windrose/server/host/process/process-identity'
 import { realClock } from '@windrose/system'
 import { type Authority, createAuthority } from '../../../agent/src/testing/certificates.ts'
 import { type Control, createControl } from '../../../server/src/host/http/open-control.ts'
 import { GRANTS } from '../../../server/src/testing/control-api.ts'
 import { openFixture, type ServerFixture } from '../../../server/src/testing/server.ts'
 import { ControlClient } from './control-client.ts'
+import { requireServerToken } from './read-token.ts'
 
 let authority: Authority
 let server: ServerFixture
@@ -52,7 +54,9 @@ const clientOf = (tokenFile?: string, caFile: string | undefined = authority.caF
 test('from another machine a token and a trusted certificate are needed, for reading too', async () => {
   const status = (client: ControlClient) => client.call('GET /api/v1/status', { endpoints: 'off' })
   expect(await status(clientOf('reader'))).toMatchObject({ ready: true })
-  await expect(status(clientOf())).rejects.toThrow(`${host} needs a token: name its file with --token-file`)
+  await expect(status(clientOf())).rejects.toThrow(
+    `${host} needs a token, also for reading: name its file with --token-file`,
+  )
   await expect(status(clientOf('reader', file('control.crt')))).rejects.toThrow('is not trusted')
   await expect(status(clientOf('reader', file('none')))).rejects.toThrow('cannot read the CA certificates')
   await expect(clientOf('reader').call('POST /api/v1/reload')).rejects.toThrow(
@@ -125,9 +129,56 @@ test('a program on the port of windrose gets no secret that it names', async () 
     response.end(JSON.stringify({ tokenFile: file('secret') }))
   })
   const client = new ControlClient({ api: `http://${await listen(thief)}` })
-  await expect(client.call('POST /api/v1/reload')).rejects.toThrow('no running server has locked that directory')
+  await expect(client.call('POST /api/v1/reload')).rejects.toThrow(
+    'is not the token of a server that runs on this machine',
+  )
   thief.close()
   expect(sent).toEqual([undefined])
+})
+
+describe('with the state directory of a running server', () => {
+  /** A program that names the token of that directory. If `isOpen`, it lets everybody read. */
+  async function withProgram(isOpen: boolean, run: (api: string, sent: unknown[]) => Promise<void>): Promise<void> {
+    const sent: unknown[] = []
+    const program = createServer(({ method, headers: { authorization } }, response) => {
+      sent.push(authorization)
+      response.statusCode = authorization === 'Bearer own' || (isOpen && method === 'GET') ? 200 : 401
+      response.end(JSON.stringify({ tokenFile: file('token') }))
+    })
+    await run(`http://${await listen(program)}`, sent).finally(() => program.close())
+  }
+  const listensAt = (api: string): void => writeFileSync(file('api'), `${process.pid} ${api}\n`)
+
+  beforeAll(() => {
+    symlinkSync(describeProcess(process.pid), file('lock'))
+    writeFileSync(file('token'), 'own\n')
+  })
+
+  test('a command reads with its token, and stops sending it when the server has left the port', () =>
+    withProgram(false, async (api, sent) => {
+      listensAt(api)
+      const { call } = new ControlClient({ api })
+      for (let i = 0; i < 2; i++) await call('GET /api/v1/zones')
+      listensAt('http://127.0.0.1:1')
+      await expect(call('GET /api/v1/zones')).rejects.toThrow('windrose keys token NAME --role read')
+      expect(sent).toEqual([undefined, 'Bearer own', 'Bearer own', undefined])
+    }))
+
+  test.each([true, false])('a change has its token only at its own address (open to readers: %s)', (isOpen) =>
+    withProgram(isOpen, async (api, sent) => {
+      const reload = () => new ControlClient({ api }).call('POST /api/v1/reload')
+      listensAt('http://127.0.0.1:1')
+      await expect(reload()).rejects.toThrow('as with a tunnel')
+      listensAt(api)
+      await reload()
+      expect(sent).toEqual([undefined, undefined, 'Bearer own'])
+    }),
+  )
+})
+
+test('a user who cannot read the token is told how to get one', () => {
+  const read = () => requireServerToken(file(`${'x'.repeat(300)}/token`), 'http://127.0.0.1:8053')
+  expect(read).toThrow(/cannot read its own.*Run this as root.*windrose keys token NAME --role read/)
 })
 
 test('a server that hangs is not called absent', async () => {

@@ -18,8 +18,17 @@ import { printAge } from '@windrose/text'
 import { readApiAddress } from './api-addresses.ts'
 import { chooseServer } from './choose-server.ts'
 import { outlastRestart } from './outlast-restart.ts'
-import { readServerToken } from './read-server-token.ts'
-import { explainFailure, failureOf, NotConnected, ResponseLost, reasonOf, Unauthorized } from './request-failures.ts'
+import { type Credential, readServerToken } from './read-server-token.ts'
+import { readGivenToken, requireServerToken } from './read-token.ts'
+import {
+  explainFailure,
+  failureOf,
+  NotConnected,
+  ResponseLost,
+  reasonOf,
+  TokenNeeded,
+  Unauthorized,
+} from './request-failures.ts'
 import { readTokenEnd } from './token-end.ts'
 
 /** How a command reaches the control API of a running server. */
@@ -59,7 +68,7 @@ export class ControlClient {
   readonly #apis: readonly string[]
   #api: string
   #choice: Promise<void> | undefined
-  /** The path that the server has reported. Asking for it costs a whole status. */
+  /** The path that the server has reported. Asking for it costs a request. */
   #reportedTokenFile: string | undefined
   #lastToken = ''
 
@@ -119,52 +128,55 @@ export class ControlClient {
   }
 
   /**
-   * The transport of `call`. A request that changes something or takes long has the server's token. A GET has a token only if one
-   * was given: other machines need it even for reading.
+   * The transport of `call`. Without `tokenFile`, it uses the token of the server, if that runs on this machine. A GET is first sent
+   * without it, because the server may be open to readers, and names the file when it refuses.
    */
   async send(request: ApiRequest, options: RequestOptions): Promise<unknown> {
     const signal = options.ignoresCtrlC ? undefined : (options.signal ?? surroundings().signal)
     const api = await this.server({ signal })
-    const needsToken = request.method !== 'GET' || options.needsToken === true || this.#options.tokenFile !== undefined
-    const readToken = (): Promise<string> => this.#token({ signal, ignoresCtrlC: signal === undefined })
     const isReadOnly = options.isReadOnly ?? request.method === 'GET'
-    const sendWith = (token: string | undefined): Promise<unknown> => {
-      this.#lastToken = token ?? this.#lastToken
-      return outlastRestart(() => this.#request(api, request, token, { ...options, signal }), isReadOnly, signal)
+    const sendWith = (credential: Credential | undefined): Promise<unknown> => {
+      this.#lastToken = credential?.token ?? this.#lastToken
+      const send = (): Promise<unknown> =>
+        this.#request(credential?.api ?? api, request, credential?.token, { ...options, signal })
+      return outlastRestart(send, isReadOnly, signal)
     }
-    const token = needsToken ? await readToken() : undefined
-    return sendWith(token).catch(async (error: unknown) => {
+    const { tokenFile } = this.#options
+    if (tokenFile === undefined) {
+      const needsToken = request.method !== 'GET' || options.needsToken === true
+      const known = this.#readReportedToken(api)
+      const found = known ?? (needsToken ? requireServerToken(await this.#askTokenFile(api, signal), api) : undefined)
+      return sendWith(found).catch((error: unknown) => {
+        if (!(error instanceof TokenNeeded) || error.tokenFile === undefined) throw error
+        this.#reportedTokenFile = error.tokenFile
+        return sendWith(requireServerToken(error.tokenFile, api))
+      })
+    }
+    const token = readGivenToken(tokenFile)
+    return sendWith({ api, token }).catch((error: unknown) => {
       // Another program may have renewed the file meanwhile. A pipe is empty the second time.
-      const renewed = error instanceof Unauthorized ? await readToken().catch(() => '') : ''
+      const renewed = error instanceof Unauthorized ? (unlessFailing(() => readGivenToken(tokenFile)) ?? '') : ''
       if (renewed === '' || renewed === token) throw error
-      return sendWith(renewed)
+      return sendWith({ api, token: renewed })
     })
   }
 
-  async #token(options: RequestOptions): Promise<string> {
-    const { tokenFile } = this.#options
-    const file =
-      tokenFile ??
-      this.#reportedTokenFile ??
-      (await this.call('GET /api/v1/status', { endpoints: 'off' }, options)).tokenFile
-    if (tokenFile === undefined) this.#reportedTokenFile = file
-    let token: string | undefined
-    try {
-      token = tokenFile === undefined ? readServerToken(file) : readText(file)
-    } catch (error) {
-      const why = (error as NodeJS.ErrnoException).code ?? (error as Error).message
-      const advice =
-        why === 'ENOENT'
-          ? 'check the path; a server whose disk was full writes its token when there is room'
-          : 'run this as the user that the server runs as, or name a copy with --token-file'
-      throw new CommandFailure(`cannot read the token ${file} (${why}): ${advice}`, ExitCode.unreachable)
-    }
-    if (token !== undefined) return token.trim()
-    throw new CommandFailure(
-      `the program at ${new URL(this.#api).origin} names the token ${file}, but no running server has locked that directory. ` +
-        'If it is your server, started in a container, add --token-file with the path of its token',
-      ExitCode.unreachable,
-    )
+  /** Checked for each request: the server may have stopped, and another program may have its port. */
+  #readReportedToken(api: string): Credential | undefined {
+    const file = this.#reportedTokenFile
+    return file === undefined ? undefined : unlessFailing(() => readServerToken(file, api))
+  }
+
+  async #askTokenFile(api: string, signal: AbortSignal | undefined): Promise<string> {
+    const request = { method: 'GET', path: '/api/v1/status?endpoints=off' } as const
+    const ask = (): Promise<unknown> => this.#request(api, request, undefined, { signal })
+    const { tokenFile } = (await outlastRestart(ask, true, signal).catch((error: unknown) => {
+      if (error instanceof TokenNeeded) return error
+      throw error
+    })) as { readonly tokenFile?: unknown }
+    if (typeof tokenFile !== 'string') throw new TokenNeeded(new URL(api).host, undefined)
+    this.#reportedTokenFile = tokenFile
+    return tokenFile
   }
 
   async #request(
@@ -207,9 +219,7 @@ export class ControlClient {
     for (const { file, line, column, message, hint } of problems) {
       printNote(`${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`)
     }
-    if (status === 401 && this.#options.tokenFile === undefined) {
-      throw new CommandFailure(`${url.host} needs a token: name its file with --token-file`, ExitCode.unreachable)
-    }
+    if (status === 401 && this.#options.tokenFile === undefined) throw new TokenNeeded(url.host, answer.tokenFile)
     throw failureOf(status, status === 401 ? this.#explainRefusal(answer.detail) : answer.detail, problems)
   }
 
@@ -237,6 +247,14 @@ export class ControlClient {
       sent.once('timeout', () => sent.socket?.connecting && sent.destroy(new Error('ETIMEDOUT')))
       sent.end(body === undefined ? undefined : JSON.stringify(body))
     })
+  }
+}
+
+function unlessFailing<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch {
+    return undefined
   }
 }
 

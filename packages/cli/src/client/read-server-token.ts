@@ -2,19 +2,34 @@ import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync, rea
 import { basename, dirname, join } from 'node:path'
 import { isRunning } from '@windrose/server'
 
+/** A token, and the URL of the server that it may be sent to. */
+export interface Credential {
+  readonly token: string
+  readonly api: string
+}
+
 /**
- * Reads the token file that a server names. While windrose is stopped, any program can listen on its port and name a secret of
- * somebody else, or the token of the stopped server. So the file must be the token in a state directory that a running server has
- * locked, and belong to the user of that server. Returns undefined if it is not. Throws if it cannot be read.
+ * Reads the token file that the program at `api` names. That may be any program on a free port, or another server behind an ssh
+ * tunnel, and it can name a secret of somebody else. So the file must be the token in a state directory that a running server has
+ * locked, and belong to the user of that server, which must listen at `api`. Returns undefined if not. Throws if it cannot be read.
  */
-export function readServerToken(file: string): string | undefined {
+export function readServerToken(file: string, api: string): Credential | undefined {
   if (basename(file) !== 'token') return undefined
   const lock = join(dirname(file), 'lock')
   const locker = lstatSync(lock, { throwIfNoEntry: false })
   if (locker?.isSymbolicLink() !== true || !isRunning(readlinkSync(lock))) return undefined
-  const token = readOwned(file)
+  const [token, addresses] = [readOwned(file), readOwned(join(dirname(file), 'api'))]
+  if (token === undefined || addresses === undefined) return undefined
   // Root may have started the server in the directory of another user.
-  return token !== undefined && [0, token.owner].includes(locker.uid) ? token.text : undefined
+  if (![locker.uid, addresses.owner].every((uid) => uid === 0 || uid === token.owner)) return undefined
+  const [pid = '', ...urls] = addresses.text.trim().split(' ')
+  // A server that is starting has the lock, but the addresses are those of an earlier one, and may be another program's by now.
+  if (!isRunning(pid)) return undefined
+  const { origin } = new URL(api)
+  // The name leads to two addresses, and another program may have one of them.
+  const meant = ['127.0.0.1', '[::1]'].map((address) => origin.replace(/(?<=\/\/)localhost(?=:|$)/, address))
+  const own = urls.find((url) => meant.includes(URL.parse(url)?.origin ?? ''))
+  return own === undefined ? undefined : { token: token.text.trim(), api: own }
 }
 
 /** Undefined if there is no file. A link, which may lead elsewhere, and a pipe, which may block, are none. */

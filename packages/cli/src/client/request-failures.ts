@@ -6,6 +6,20 @@ import { CommandFailure, ExitCode } from '@windrose/terminal'
 /** The token is wrong, expired or revoked. */
 export class Unauthorized extends CommandFailure {}
 
+/** The request had no token, or one that the command has found by itself. */
+export class TokenNeeded extends CommandFailure {
+  /** The path of its own token, if the server names it. */
+  readonly tokenFile: string | undefined
+
+  constructor(host: string, tokenFile: unknown) {
+    super(`${host} needs a token, also for reading: ${TOKEN_ADVICE}`, ExitCode.unreachable)
+    this.tokenFile = typeof tokenFile === 'string' ? tokenFile : undefined
+  }
+}
+
+export const TOKEN_ADVICE =
+  'name its file with --token-file or WINDROSE_TOKEN_FILE. An administrator makes one with "windrose keys token NAME --role read", or --role operate for changes'
+
 /** The token is known, and its role is not enough. */
 export class Forbidden extends CommandFailure {}
 

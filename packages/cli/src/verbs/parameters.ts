@@ -8,7 +8,7 @@ export const JSON_OPTION = { '--json': { help: 'print JSON', progress: false } }
 export const API_OPTIONS = {
   '--api <url>': { help: 'control API of the server (default: the server on this machine)', env: 'WINDROSE_API' },
   '--token-file <file>': {
-    help: 'API token file (default: the path that the server reports)',
+    help: 'API token file (default: that of the server on this machine)',
     env: 'WINDROSE_TOKEN_FILE',
   },
   '--ca-file <file>': { help: 'CA certificates (PEM) to verify the server', env: 'WINDROSE_CA_FILE' },

@@ -105,7 +105,9 @@ export const configurationSchema = z.strictObject({
       readers: z
         .array(prefixSchema)
         .prefault([])
-        .describe('Machines in these networks may read from the control API without a token.'),
+        .describe(
+          'Machines in these networks may read from the control API without a token. So may all users of a proxy there.',
+        ),
       proxy: z
         .strictObject({
           addresses: z

@@ -1,3 +1,4 @@
+import { isPrivateAddress, readAddress } from '@windrose/ip'
 import type { DesignedServer } from './member.ts'
 import { withPort } from './read-answers.ts'
 
@@ -19,6 +20,12 @@ export function addressOf(server: DesignedServer): string {
 
 export function apiOf(server: DesignedServer): string {
   return withPort(addressOf(server), API_PORT)
+}
+
+/** The metrics need no token, so they get a private address of the server, or else loopback. */
+export function metricsOf(server: DesignedServer): string {
+  const own = fromInside(server).addresses.find(({ address }) => isPrivateAddress(readAddress(address)!))
+  return withPort(own?.address ?? '127.0.0.1', METRICS_PORT)
 }
 
 export function storeUrl(server: DesignedServer): string {

@@ -1,4 +1,4 @@
-import { API_PORT, addressOf, apiOf, fromInside, METRICS_PORT } from './addresses.ts'
+import { API_PORT, apiOf, fromInside, metricsOf } from './addresses.ts'
 import { list, scalar } from './edits/edit-yaml.ts'
 import type { DesignedServer } from './member.ts'
 import { userOf } from './member.ts'
@@ -11,7 +11,7 @@ export function ownValues(designed: DesignedServer, isTrial: boolean) {
   return {
     listen: list(server.addresses.map(({ address, port }) => withPort(address, port))),
     'control.listen': list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api]),
-    'control.metrics': scalar(withPort(addressOf(server), METRICS_PORT)),
+    'control.metrics': scalar(metricsOf(server)),
     'health.name': scalar(server.name),
     'health.vantage': scalar(server.vantage),
   }

@@ -87,7 +87,7 @@ revisions: on
 control:
   listen: ${own['control.listen']}${tls}
   tokens: tokens.yaml
-  # /metrics, /livez and /readyz, without a token.
+  # /metrics, /livez and /readyz, without a token. Keep them off public addresses.
   metrics: ${own['control.metrics']}
 
 health:

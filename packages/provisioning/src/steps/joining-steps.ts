@@ -16,7 +16,7 @@ export function openPorts({ isTrial, sharesNothing }: Fleet, { bare }: Work): St
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const lines = [
     servers.length > 0 &&
-      `On ${namesOf(servers)}, open port ${ports} (UDP and TCP) to everybody, ${API_PORT} to operators, and ${METRICS_PORT} only to Prometheus: the metrics need no token.`,
+      `On ${namesOf(servers)}, open port ${ports} (UDP and TCP) to everybody, and ${API_PORT} to operators and Prometheus. Keep ${METRICS_PORT} closed to the Internet: it needs no token.`,
     `Let all servers and agents reach your endpoints${sharesNothing ? '' : `, and port ${STORE_PORT} of all stores`}.`,
     agents.length > 0 && `If your checks use files, copy them to the --local-dir of ${namesOf(agents)}.`,
   ]

@@ -1,3 +1,4 @@
+import { ROUTES } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { listEndpoints } from '../features/status/endpoints.ts'
@@ -36,7 +37,7 @@ describe('who may call', () => {
       ['', 403],
     ]
     for (const [host, status] of hosts) {
-      expect([host, (await api.get('/api/v1/status', { host })).statusCode]).toEqual([host, status])
+      expect([host, (await api.get('/api/v1/status', { ...AUTHORIZED, host })).statusCode]).toEqual([host, status])
     }
   })
 
@@ -49,9 +50,31 @@ describe('who may call', () => {
       ['null', 403],
     ]
     for (const [origin, status] of origins) {
-      const response = await api.get('/api/v1/status', { host: 'localhost:8053', origin })
+      const response = await api.get('/api/v1/status', { ...AUTHORIZED, host: 'localhost:8053', origin })
       expect([origin, response.statusCode]).toEqual([origin, status])
     }
+  })
+
+  test('on loopback too, only the probes and what the sign-in page needs are open', async () => {
+    const paths = Object.keys(ROUTES).flatMap((key) => (key.startsWith('GET ') ? key.slice('GET '.length) : []))
+    const open: string[] = []
+    for (const path of new Set([...paths, '/api/v1/openapi.json', '/api/v1/nothing'])) {
+      const { statusCode } = await api.get(path.replace(/\{\w+\}/g, 'x'), { host: 'localhost' })
+      if (statusCode !== 401) open.push(path)
+    }
+    expect(open.sort()).toEqual(['/api/v1/session', '/livez', '/readyz'])
+    const session = await api.get('/api/v1/session', { host: 'localhost' })
+    expect(session.json()).toEqual({ user: null, role: null, by: null })
+  })
+
+  test("a refusal says how to make a token, and only on loopback where the server's own is", async () => {
+    expect((await api.get('/api/v1/status', { host: 'localhost' })).json()).toMatchObject({
+      detail: expect.stringContaining('windrose keys token NAME --role read'),
+      tokenFile: `${server.stateDir}/token`,
+    })
+    const elsewhere = await openApi(server, { isLocal: false })
+    const { body } = await elsewhere.get('/api/v1/status', { host: 'ns1.example.com' }).finally(elsewhere.close)
+    expect(body).not.toContain(server.stateDir)
   })
 
   const changes: [string, string][] = [
@@ -104,11 +127,13 @@ describe('who may call', () => {
 })
 
 describe('/readyz', () => {
-  test('returns 503 with what is missing, and 200 if nothing is missing', async () => {
+  test('returns 503 with what is missing, in detail only to readers, and 200 if nothing is missing', async () => {
     await server.report('192.0.2.1', Verdict.up)
     server.readiness.waitFor('x', () => 'the moon')
     expect((await api.get('/readyz')).statusCode).toBe(503)
     expect((await api.get('/readyz')).json()).toEqual({ ready: false, waitingFor: ['the moon'] })
+    for (const login of [{}, { authorization: 'Bearer token-of-a-pusher' }])
+      expect((await api.get('/readyz', { host: 'localhost', ...login })).json().waitingFor).toEqual(['x'])
     server.readiness.done('x')
     expect((await api.get('/readyz')).statusCode).toBe(200)
     expect((await api.get('/livez')).json()).toEqual({ alive: true })

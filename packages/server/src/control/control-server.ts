@@ -11,7 +11,8 @@ import { ApiError, composeError } from '../core/api-error.ts'
 import type { Caller } from '../core/routes.ts'
 import { findRoute } from '../core/routes.ts'
 import type { Server } from '../core/server.ts'
-import { type GuardRules, guard } from './access/guard.ts'
+import { tokenFile } from './access/grants.ts'
+import { type GuardRules, guard, mayRead } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { addSessionRoutes } from './access/session-routes.ts'
@@ -76,10 +77,12 @@ export function createControlServer(
       )
     if (status === 401) reply.header('www-authenticate', 'Bearer')
     const problems = error instanceof ApiError ? error.problems : undefined
+    // Only the server knows its state_dir. The path lets the command find the token, which only root and this user can read.
+    const hint = status === 401 && rules.isLocal && { tokenFile: tokenFile(server.stateDir) }
     reply
       .code(status)
       .type(PROBLEM)
-      .send(composeError(status, detail, problems))
+      .send({ ...composeError(status, detail, problems), ...hint })
   })
   http.setNotFoundHandler((request, reply) => {
     reply
@@ -91,7 +94,11 @@ export function createControlServer(
   addMonitoringRoutes(
     http,
     {
-      readiness: () => server.readiness.waitingFor(),
+      // The sentences name zones and stores.
+      readiness: ({ caller, socket }) =>
+        mayRead(caller, { remote: socket.remoteAddress ?? '' }, rules)
+          ? server.readiness.waitingFor()
+          : server.readiness.unmetKeys(),
       metrics: () => server.metrics.collect(),
     },
     server.host.clock,

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import type { ReadyBody } from '@windrose/api'
 import type { Clock } from '@windrose/system'
-import { type FastifyInstance, fastify } from 'fastify'
+import { type FastifyInstance, type FastifyRequest, fastify } from 'fastify'
 import { composeError } from '../core/api-error.ts'
 import { type MetricFamily, streamMetrics } from '../core/metrics/print-metrics.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
@@ -9,15 +9,15 @@ import { HTTP_OPTIONS } from './http-options.ts'
 /** A server, an agent or a controller, as supervisors and Prometheus see it. */
 export interface Monitored {
   /** What is missing, in sentences; empty when it is ready. */
-  readonly readiness: () => readonly string[]
+  readonly readiness: (request: FastifyRequest) => readonly string[]
   readonly metrics: () => readonly MetricFamily[]
 }
 
 /** Adds /livez, /readyz and /metrics. */
 export function addMonitoringRoutes(http: FastifyInstance, { readiness, metrics }: Monitored, clock: Clock): void {
   http.get('/livez', async () => ({ alive: true }))
-  http.get('/readyz', async (_request, reply): Promise<ReadyBody> => {
-    const waitingFor = readiness()
+  http.get('/readyz', async (request, reply): Promise<ReadyBody> => {
+    const waitingFor = readiness(request)
     const ready = waitingFor.length === 0
     reply.code(ready ? 200 : 503)
     return { ready, waitingFor }

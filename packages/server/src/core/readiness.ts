@@ -15,6 +15,11 @@ export class Readiness {
     return this.waitingFor().length === 0
   }
 
+  /** The keys of the conditions that are not met. Unlike the sentences, they tell nothing about the installation. */
+  unmetKeys(): readonly string[] {
+    return [...this.#missing].flatMap(([key, describe]) => (describe() === undefined ? [] : key))
+  }
+
   waitingFor(): readonly string[] {
     return [...this.#missing.values()].flatMap((describe) => describe() ?? [])
   }

@@ -44,6 +44,7 @@ export interface TestApi {
     body?: string,
     signal?: AbortSignal,
   ): Promise<Reply>
+  /** Sends the token, unless it gets other headers. */
   get(path: string, headers?: Readonly<Record<string, string>>): Promise<Reply>
   /** Sends the token. */
   post(path: string, payload?: unknown): Promise<Reply>
@@ -78,7 +79,7 @@ export async function openApi(parts: Server, rules: Partial<GuardRules> = {}): P
   }
   return {
     call,
-    get: (path, headers = { host: 'localhost' }) => call('GET', path, headers),
+    get: (path, headers = AUTHORIZED) => call('GET', path, headers),
     post: (path, payload) =>
       payload === undefined
         ? call('POST', path, AUTHORIZED)

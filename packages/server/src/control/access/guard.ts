@@ -25,7 +25,7 @@ export interface GuardRules {
   readonly proxy?: ControlConfiguration['proxy']
   /** The address in the configuration of the API. */
   readonly address: string
-  /** True if only this machine can reach the API, over HTTP. Otherwise it uses HTTPS, and reading needs a role too. */
+  /** True if only this machine can reach the API, over HTTP. Otherwise it uses HTTPS. */
   readonly isLocal: boolean
   readonly grants: Grants
   /** Epoch milliseconds. */
@@ -38,8 +38,7 @@ export interface GuardRules {
  *   Host     For a local API: a loopback name or address, or the configured one. So a page on another name that resolves to this
  *            machine cannot use the API (DNS rebinding).
  *   Origin   If present, it must be the same host: pages of other origins cannot send requests in the name of a user.
- *   role     Needed for all methods that may change something, and for what a reader may not see. Other machines also need it
- *            for reading, except `readers`.
+ *   role     Needed for reading too, except by `readers`. Loopback is no exception: a proxy on this machine brings everybody there.
  *   limits   A team administers only the routes that have its name in the path. A limited caller can change something only by a
  *            route that declares what it touches.
  */
@@ -69,7 +68,7 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
       401,
       isWrong
         ? 'wrong token for this server, or an expired or revoked one'
-        : 'sign in, or send "Authorization: Bearer TOKEN"',
+        : `sign in, or send "Authorization: Bearer TOKEN"; to make a token, run "windrose keys token NAME --role ${needs}"`,
     )
   }
   // Browsers send it with every change.
@@ -111,9 +110,14 @@ function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequ
   return `"${name}" is limited to a team, sites or services; this needs the role ${needs} without limits`
 }
 
-/** Whether reading needs no sign-in: on this machine, and for the networks in `readers`. */
-export function isFreeToRead({ remote }: Pick<Shown, 'remote'>, { isLocal, readers }: GuardRules): boolean {
-  return isLocal || isAmong(remote, readers)
+/** Whether reading needs no sign-in: only for the networks in `readers`. */
+export function isFreeToRead({ remote }: Pick<Shown, 'remote'>, { readers }: GuardRules): boolean {
+  return isAmong(remote, readers)
+}
+
+/** Whether the sender of a request to an open route may see what the role `read` sees. */
+export function mayRead(caller: Caller | undefined, shown: Pick<Shown, 'remote'>, rules: GuardRules): boolean {
+  return (caller !== undefined && mayUse(caller, 'read')) || isFreeToRead(shown, rules)
 }
 
 /** Whether the role allows the request. `check` is the check that is pushed to. */

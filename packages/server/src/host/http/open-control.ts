@@ -65,23 +65,30 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
     : apis
   const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ http }) => http)
   const stopWatching = tls && followPair(server, tls, secured)
+  let stopNoting: Cancel | undefined
+  const noteAddresses = (bound: readonly string[]): void => {
+    const urls = bound.map((address, i) => `${isLoopback(listen[i]!.address) ? 'http' : 'https'}://${address}`)
+    stopNoting?.()
+    if (writeApiFile(server.stateDir, urls)) return
+    stopNoting = server.host.clock.every(RETRY_MS, () => {
+      if (writeApiFile(server.stateDir, urls)) stopNoting?.()
+    })
+  }
   return {
     listen: async (held) => {
       const bound: string[] = []
       for (const { http, place, what, setting } of all) {
         bound.push(await listenHttp(http, place, { what, setting, held }))
+        // At once, because a command may be waiting at this address already.
+        noteAddresses(bound.slice(0, listen.length))
       }
-      const local = Math.max(
-        0,
-        listen.findIndex(({ address }) => isLoopback(address)),
-      )
-      writeApiFile(server.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
       writeOwnFilePath(server.stateDir, resolve(server.served.current.compiled.configuration.file))
       return bound
     },
     sockets: () => all.flatMap(({ http }) => descriptorOf(http.server) ?? []),
     close: async () => {
       stopWatching?.()
+      stopNoting?.()
       // Fastify does this only some time after its `close` was called.
       for (const { http } of all) {
         http.server.close()
@@ -92,12 +99,17 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
   }
 }
 
-/** Writes the address for commands on this machine, such as the one that systemd runs for a reload. */
-function writeApiFile(stateDir: string, url: string): void {
+/**
+ * Writes the addresses for commands on this machine, such as the one that systemd runs for a reload. They use the first by default, and
+ * send the server's token to no other address than these. Returns false if the disk is full.
+ */
+function writeApiFile(stateDir: string, urls: readonly string[]): boolean {
+  const loopbackFirst = ['http:', 'https:'].flatMap((scheme) => urls.filter((url) => url.startsWith(scheme)))
   try {
-    writeFileSync(join(stateDir, 'api'), `${process.pid} ${url}\n`, { mode: 0o600 })
+    writeFileSync(join(stateDir, 'api'), `${process.pid} ${loopbackFirst.join(' ')}\n`, { mode: 0o600 })
+    return true
   } catch {
-    // Without the file, on a full disk, commands use the default port.
+    return false
   }
 }
 
@@ -148,3 +160,4 @@ function followPair({ host, log, apiCertificate }: Server, tls: Files, servers: 
 }
 
 const POLL_MS = 1000
+const RETRY_MS = 5000

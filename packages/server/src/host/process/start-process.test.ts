@@ -186,7 +186,9 @@ test('a server that has lost its disk knows the drains in the stores before it a
     rmSync(file('state'), { recursive: true })
     const second = await start(text)
     await second.ready
-    const known = await fetch(`http://${second.control}/api/v1/overrides`)
+    const known = await fetch(`http://${second.control}/api/v1/overrides`, {
+      headers: { authorization: `Bearer ${readFileSync(file('state/token'), 'utf8').trim()}` },
+    })
     expect(await known.json()).toMatchObject({ overrides: [{ target: 'site:fra', action: 'drain' }] })
   } finally {
     await redis.stop()

@@ -28,7 +28,7 @@ export function obtainToken(stateDir: string): ObtainedToken {
     found = obtainPrivateFile(file, () => `${made}\n`)
   } catch (error) {
     if (isNotKept(error)) {
-      const warning = `no disk space for the token file ${file}: the control API is read-only until it can be written`
+      const warning = `no disk space for the token file ${file}: until it can be written, only the tokens in control.tokens work`
       return { token: made, warning, isKept: false }
     }
     throw new StartRefused(`cannot use the token file ${file}: ${(error as Error).message}`, { cause: error })
