@@ -19,7 +19,7 @@ const ROWS = GUIDE.match(/(?<=^\| <a id="\w+"><\/a>`)\w+(?=` \| .+ \| .+ \|$)/gm
 
 /** Causes have no list in the source. */
 const CAUSES = read('packages/server/src/features/status/find-causes.ts').match(/(?<=^ +kind: ')\w+/gm) ?? []
-const SENT = Object.keys(TABLE).filter((kind) => TABLE[kind].message !== 'none')
+const SENT = Object.keys(TABLE).filter((kind) => TABLE[kind].sentTo !== 'none')
 const KINDS = [...new Set([...PROBLEM_KINDS, ...SENT, ...CAUSES])]
 
 const RULES: readonly string[] = parse(read('deploy/prometheus/windrose.rules.yml')).groups.flatMap(({ rules }) =>

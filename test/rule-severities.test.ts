@@ -8,9 +8,11 @@ const RULES = parse(readFileSync(join(ROOT, 'deploy/prometheus/windrose.rules.ym
   ({ rules }) => rules,
 )
 
-/** Notes and incidents are not in `windrose_problems`, so their rules read other metrics. */
+/** The rules of these kinds read metrics of their own. */
 const OWN_RULES = {
   site_down: 'WindroseSiteDown',
+  // A server that hears few vantages sends this page in place of `site_down`.
+  isolated: 'WindroseSiteDown',
   credential_expires: 'WindroseCredentialExpires',
   deploy_abandoned: 'WindroseDeployAbandoned',
   path_broken: 'WindroseWitnessesDisagree',
@@ -19,24 +21,40 @@ const OWN_RULES = {
 }
 
 function readSelector({ expr }) {
-  const [, operator, names] = /windrose_problems\{kind(=~|!~|=)"([^"]*)"\}/.exec(expr) ?? []
+  const [, operator, names] = /windrose_(?:problems|notes)\{kind(=~|!~|=)"([^"]*)"\}/.exec(expr) ?? []
   return { isNegated: operator === '!~', kinds: names?.split('|') ?? [] }
+}
+
+function metricOf(kind) {
+  return PROBLEM_KINDS.includes(kind) ? 'windrose_problems' : 'windrose_notes'
 }
 
 function firesFor(rule, kind) {
   const { isNegated, kinds } = readSelector(rule)
-  return PROBLEM_KINDS.includes(kind) ? kinds.includes(kind) !== isNegated : rule.alert === OWN_RULES[kind]
+  if (kind in OWN_RULES) return rule.alert === OWN_RULES[kind]
+  return rule.expr.includes(metricOf(kind)) && kinds.includes(kind) !== isNegated
 }
 
 test.each(Object.entries(KINDS))(
   'the Prometheus rules give %s the severity in the table of kinds',
-  (kind, { rule }) => {
+  (kind, { severity }) => {
     const severities = RULES.filter((one) => firesFor(one, kind)).map(({ labels }) => labels.severity)
-    expect(severities).toEqual(rule === 'none' ? [] : [rule])
+    expect(severities).toEqual(severity === 'none' ? [] : [severity])
   },
 )
 
 test('the Prometheus rules name only kinds of problem that exist', () => {
   const named = RULES.flatMap((rule) => readSelector(rule).kinds)
-  expect(named.filter((kind) => !PROBLEM_KINDS.includes(kind))).toEqual([])
+  expect(named.filter((kind) => !(kind in KINDS))).toEqual([])
+})
+
+test('the troubleshooting guide lists for each kind only rules with the severity of that kind', () => {
+  const guide = readFileSync(join(ROOT, 'docs/how-to/troubleshooting.md'), 'utf8')
+  const wrong = guide.split(/^(?=#{1,3} )/m).flatMap((section) => {
+    const kind = /^### `(\w+)`\n/.exec(section)?.[1]
+    const listed = section.split(/\sAlerts?:\s/)[1]?.match(/Windrose\w+/g) ?? []
+    const rules = kind in KINDS ? RULES.filter(({ alert }) => listed.includes(alert)) : []
+    return rules.flatMap(({ alert, labels }) => (labels.severity === KINDS[kind].severity ? [] : `${kind} ${alert}`))
+  })
+  expect(wrong).toEqual([])
 })

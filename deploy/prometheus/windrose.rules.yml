@@ -16,7 +16,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "{{ $labels.instance }} is not ready: see windrose status" }
       - alert: WindroseUsersAffected
-        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable"} > 0
+        expr: windrose_problems{kind=~"service_unhealthy|answers_failing|name_servers_unreachable|zone_unresolvable"} > 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -36,18 +36,26 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations: { summary: "Pools fail a steady share of their probes: see windrose status" }
+      - alert: WindroseLastEndpoints
+        expr: windrose_problems{kind=~"lapsed_endpoints_answered|dropped_endpoints_answered"} > 0
+        labels: { severity: page }
+        annotations:
+          { summary: "Some clients have only endpoints that are no longer listed ({{ $labels.kind }}): see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|service_unresolved|site_full|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable|requests_failing"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|answers_failing|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable|requests_failing|lapsed_endpoints_answered|dropped_endpoints_answered"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }
-      - alert: WindroseSiteDown
-        expr: >-
-          sum by (instance, site) (windrose_site_endpoints{verdict=~"down|flapping"}) > 0
-          unless on (instance, site) windrose_site_endpoints{verdict="up"} > 0
+      - alert: WindroseNote
+        expr: windrose_notes{kind=~"path_unreliable|tokens_differ|file_overruled"} > 0
         for: 1m
         labels: { severity: ticket }
-        annotations: { summary: "All endpoints at {{ $labels.site }} are down or flapping: see windrose status" }
+        annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }
+      - alert: WindroseSiteDown
+        expr: windrose_site_down > 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "Pools at {{ $labels.site }} have failed: see windrose status {{ $labels.site }}" }
       - alert: WindroseEndpointDown
         expr: windrose_service_endpoints{verdict="down"} > 0
         for: 5m

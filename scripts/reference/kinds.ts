@@ -16,21 +16,21 @@ export function kindBlocks(): Blocks {
     if (meaning === undefined) throw new Error(`the kind ${kind} needs a line in scripts/reference/meanings.ts`)
     return markCode(meaning)
   }
-  const sent = all.filter(({ message }) => message !== 'none')
-  const pages = sent.filter(({ isTicket }) => !isTicket)
-  const tickets = sent.filter(({ isTicket, isNote }) => isTicket && !isNote)
+  const sent = all.filter(({ sentTo }) => sentTo !== 'none')
+  const pages = sent.filter(({ sentTo }) => sentTo === 'all')
+  const tickets = sent.filter(({ sentTo, isNote }) => sentTo === 'tickets' && !isNote)
   const notes = all.filter(({ isNote }) => isNote)
   return {
     pages: printTable(
       ['`kind`', '`severity`', 'sent when'],
-      pages.map((one) => [one.link, `\`${one.message}\``, meaningOf(one)]),
+      pages.map((one) => [one.link, `\`${one.severity}\``, meaningOf(one)]),
     ),
     tickets: tickets.map(({ link }) => link).join(',\n'),
     notes: printTable(
       ['`kind`', 'ticket', 'meaning'],
       notes.map((one) => {
         const when = one.delayMs === 0 ? 'at once' : `after ${printSpan(one.delayMs)}`
-        return [...(one.message === 'none' ? [`\`${one.kind}\``, 'no'] : [one.link, when]), meaningOf(one)]
+        return [...(one.sentTo === 'none' ? [`\`${one.kind}\``, 'no'] : [one.link, when]), meaningOf(one)]
       }),
     ),
   }

@@ -2,12 +2,10 @@ export type Severity = 'page' | 'ticket'
 
 /** How people hear of one kind of problem, note or incident. Who hears of it depends on what each one is `about`. */
 export interface KindRules {
-  /** The severity at the receivers under `notify`. */
-  readonly message: Severity | 'none'
-  /** The severity in the Prometheus rules. Both severities are released, so they stay even where they differ. */
-  readonly rule: Severity | 'none'
-  /** A receiver with `problems: off` does not get it. */
-  readonly isTicket: boolean
+  /** At the receivers under `notify`, and in the rules for Prometheus. With `none`, neither has it. */
+  readonly severity: Severity | 'none'
+  /** Which receivers get a message: all, only those with `problems: ticket`, or none. */
+  readonly sentTo: 'all' | 'tickets' | 'none'
   /** For how long `status` must have had it before a message is sent. */
   readonly delayMs: number
   /** One cause may take this long to show everywhere. So a message also names what would be due within this time. */
@@ -21,30 +19,28 @@ export interface KindRules {
 }
 
 const PAGE: KindRules = {
-  message: 'page',
-  rule: 'page',
-  isTicket: false,
+  severity: 'page',
+  sentTo: 'all',
   delayMs: 0,
   groupBy: 'kind',
   isFoundLate: false,
 }
 /** A restart or a deploy is over within the delay, and is worth no ticket. */
 const TICKET: KindRules = {
-  message: 'ticket',
-  rule: 'ticket',
-  isTicket: true,
+  severity: 'ticket',
+  sentTo: 'tickets',
   delayMs: 60_000,
   groupBy: 'kind',
   isFoundLate: true,
 }
-const UNSENT: KindRules = { ...TICKET, message: 'none', rule: 'none' }
+const UNSENT: KindRules = { ...TICKET, severity: 'none', sentTo: 'none' }
 
 /** All kinds of problem, each with what to do about it. A kind is also a log event, and a label of `windrose_problems`. */
 export const PROBLEMS = {
   /** Receivers hear of it as `site_down` or `answers_failing`. */
   service_unhealthy: {
     ...PAGE,
-    message: 'none',
+    sentTo: 'none',
     remedy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --for 1h --reason TEXT',
   },
   /** The alarm has waited already. */
@@ -56,9 +52,9 @@ export const PROBLEMS = {
     ...PAGE,
     remedy: 'Repair or drain the named endpoints, or end the override that keeps clients on them.',
   },
+  /** If its clients have had an address before, `answers_failing` pages. */
   service_unresolved: {
     ...TICKET,
-    rule: 'page',
     remedy: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   },
   service_drained: { ...TICKET, remedy: 'Undrain the site or add endpoints elsewhere before you shut it down.' },
@@ -68,12 +64,10 @@ export const PROBLEMS = {
   alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
   lapsed_endpoints_answered: {
     ...PAGE,
-    rule: 'ticket',
     remedy: 'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
   },
   dropped_endpoints_answered: {
     ...PAGE,
-    rule: 'ticket',
     remedy: 'Let the source list healthy endpoints before the grace period ends.',
   },
   source_failing: { ...TICKET, remedy: 'Fix the source. Its last list of endpoints is still in use.' },
@@ -96,8 +90,7 @@ export const PROBLEMS = {
   clock_wrong: { ...TICKET, remedy: 'Fix NTP on that machine. Scheduled drains depend on its clock.' },
   cut_off: {
     ...PAGE,
-    message: 'ticket',
-    rule: 'ticket',
+    severity: 'ticket',
     groupBy: 'subject',
     isShownToTeams: true,
     remedy: "Check this server's network. The other servers decide until it is back.",
@@ -143,9 +136,9 @@ export const PROBLEMS = {
   },
   team_overruled: { ...TICKET, remedy: "Correct the team's files, and apply them: windrose apply FILE --team TEAM." },
   revision_not_saved: { ...TICKET, remedy: 'Free disk space in the state directory, or repair its disk.' },
+  /** If requests fail there, `pool_unreliable` or `requests_failing` pages. */
   site_full: {
     ...TICKET,
-    rule: 'page',
     isShownToTeams: true,
     remedy: 'Add capacity, or drain less important services.',
   },
@@ -217,7 +210,7 @@ export const PROBLEMS = {
   /** Problems of agents. */
   nothing_to_probe: {
     ...TICKET,
-    message: 'none',
+    sentTo: 'none',
     remedy: "Compare the agent's --namespace and --store with those of the servers.",
   },
 } satisfies Record<string, KindRules & { readonly remedy: string }>
@@ -233,11 +226,11 @@ const NOTES = {
   credential_expires: TICKET,
   path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
   /** It has taken a number of failed probes to find. */
-  path_unreliable: { ...TICKET, rule: 'none', delayMs: 15_000 },
+  path_unreliable: { ...TICKET, delayMs: 15_000 },
   unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
-  tokens_differ: { ...TICKET, rule: 'none' },
-  file_overruled: { ...TICKET, rule: 'none' },
+  tokens_differ: TICKET,
+  file_overruled: TICKET,
   team_unprotected: UNSENT,
   site_removed: UNSENT,
   endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },
@@ -246,9 +239,9 @@ const NOTES = {
 
 /** What receivers get of incidents. */
 const INCIDENTS = {
-  site_down: { ...PAGE, rule: 'ticket', groupBy: 'subject' },
+  site_down: { ...PAGE, groupBy: 'subject' },
   /** The other sites fail one after the other, and one page should name them all. */
-  isolated: { ...PAGE, rule: 'none', groupBy: 'subject', delayMs: 10_000 },
+  isolated: { ...PAGE, groupBy: 'subject', delayMs: 10_000 },
 } satisfies Record<string, KindRules>
 
 export type ProblemKind = keyof typeof PROBLEMS

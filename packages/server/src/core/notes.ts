@@ -13,7 +13,7 @@ export class Notes {
   /** `list` is called for each status. If the kind is a ticket, `tickets` is called at every beat. */
   add(kind: NoteKind, list: List, tickets: List = list): void {
     this.#shown.set(kind, list)
-    if (KINDS[kind].message !== 'none') this.#tickets.set(kind, tickets)
+    if (KINDS[kind].sentTo !== 'none') this.#tickets.set(kind, tickets)
   }
 
   get all(): readonly Note[] {

@@ -18,10 +18,7 @@ type Series = Readonly<Record<string, string>>
 const ALWAYS = (value: number): string => `${value}+0x30`
 const RISING = '0+60x30'
 const problem = (kind: string): Series => ({ [`windrose_problems{kind="${kind}"}`]: ALWAYS(1) })
-const FRA_DOWN: Series = {
-  'windrose_site_endpoints{site="fra",verdict="up"}': ALWAYS(0),
-  'windrose_site_endpoints{site="fra",verdict="down"}': ALWAYS(3),
-}
+const FRA_DOWN: Series = { 'windrose_site_down{site="fra"}': ALWAYS(1) }
 const SOURCE_FAILING = ['WindroseProblem', problem('source_failing')] as const
 const WEB = 'service="web"'
 
@@ -62,6 +59,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'a server or agent has too little processor time for its checks': [
     'WindroseProbesSkipped',
     { 'windrose_agent_probes_skipped_total{check="https",reason="too_many_running"}': RISING },
+  ],
+  'the path between two vantages loses packets': [
+    'WindroseNote',
+    { 'windrose_notes{kind="path_unreliable"}': ALWAYS(1) },
   ],
   'one store': ['WindroseStoreDown', { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) }],
   'a share of the requests to a site, as with packet loss': ['WindrosePoolsUnreliable', problem('pool_unreliable')],
@@ -119,7 +120,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
   'a geo database is broken': ['WindroseGeoDatabaseRefused', { windrose_geo_last_reload_successful: ALWAYS(0) }],
   'a lease expires while a server is unreachable or cut off': SOURCE_FAILING,
-  'the leases of all endpoints that a client may use expire': ['WindroseProblem', problem('lapsed_endpoints_answered')],
+  'the leases of all endpoints that a client may use expire': [
+    'WindroseLastEndpoints',
+    problem('lapsed_endpoints_answered'),
+  ],
   'a list drops most of its endpoints': SOURCE_FAILING,
   'a list replaces its healthy endpoints': SOURCE_FAILING,
   'a source cannot be read, or its list is refused': SOURCE_FAILING,

@@ -47,7 +47,7 @@ export class AlertWatch {
 
   /** The places that a notice about the whole alert speaks for; none if it speaks for the fleet. */
   seenFrom({ kind, incident }: Alert): readonly string[] {
-    if (KINDS[kind].message !== 'page') return []
+    if (KINDS[kind].severity !== 'page') return []
     const evidence =
       kind === 'site_down' && incident.upAt === undefined ? findEvidence(this.#fleet, incident) : undefined
     return evidence?.seenFrom ?? findIsolatedPlaces(this.#fleet)

@@ -195,7 +195,7 @@ export class Courier {
     const context: NoticeContext = {
       update,
       remarks: shared?.remarks ?? [],
-      severity: !isTicket && KINDS[alert.kind].message === 'page' ? 'page' : 'ticket',
+      severity: !isTicket && KINDS[alert.kind].severity === 'page' ? 'page' : 'ticket',
       harms: present.map((harm) => {
         const { kind, service, clients } = harm
         return { kind, service, clients, isNew: newKeys.has(harm.key), isFlapping: topic.harms.isFlapping(harm) }

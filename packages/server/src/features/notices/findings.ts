@@ -74,9 +74,9 @@ export class Findings {
       about.services?.every((one) => announced.has(one)) === true
     // An announced outage ends its pages. Its tickets stay open, but there are no new ones.
     const isSent = (one: Problem | Note): boolean => {
-      const { message } = KINDS[one.kind]
+      const { severity, sentTo } = KINDS[one.kind]
       const isAlarm = one.kind === 'answers_failing' || one.kind === 'requests_failing'
-      return message === 'ticket' || (message === 'page' && !isAlarm && !isAnnounced(one))
+      return sentTo !== 'none' && (severity === 'ticket' || (!isAlarm && !isAnnounced(one)))
     }
     const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom
     const byKind = groupBy(notes.filter(isReason), ({ kind }) => kind)

@@ -26,6 +26,13 @@ afterAll(async () => {
   receiver.close()
 })
 
+function samplesOf(metric: string, label: string): object {
+  const { samples } = [...server.metrics.collect()].find(({ name }) => name === metric)
+  return Object.fromEntries([...samples].map(({ labels, value }) => [labels[label], value]))
+}
+
+const siteDown = () => samplesOf('windrose_site_down', 'site')
+
 async function nextNotice(): Promise<Notice> {
   const requested = once(receiver, 'request')
   // Beats pass until it arrives. The short real pause is for the disk and the socket.
@@ -46,9 +53,17 @@ test('a message calls the site that is down by its title with the reason, the he
   expect(text).toMatch(`${heading} New: site Frankfurt is down for web: as told`)
   expect(text.startsWith(heading)).toBe(true)
   expect(link).toBe('https://ns1.example.com/#now')
+  expect(siteDown()).toEqual({ fra: 1, iad: 0, sin: 0 })
   const up = nextNotice()
   await server.report('192.0.2.1', Verdict.up)
   expect((await up).text).toMatch(
     /^All users reach a healthy site\. Resolved: site Frankfurt is up again for web, after/,
   )
+  expect(siteDown()).toEqual({ fra: 0, iad: 0, sin: 0 })
+})
+
+test('the metric of notes counts those that make a ticket', () => {
+  const note = { subject: 'fra', about: {}, message: '' }
+  server.notes.add('path_unreliable', () => [note, { ...note, isSymptom: true }])
+  expect(samplesOf('windrose_notes', 'kind')).toMatchObject({ path_unreliable: 1, tokens_differ: 0 })
 })

@@ -11,6 +11,7 @@ import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import type { Status } from '../status/status.ts'
 import { readTopic } from './alert.ts'
+import { ALERT_METRICS } from './alert-metrics.ts'
 import { AlertWatch } from './alert-watch.ts'
 import type { Reporting } from './courier.ts'
 import { Findings } from './findings.ts'
@@ -62,6 +63,7 @@ export function startNotices(
   // The next process would send a notice again whose response this one has not seen.
   server.lifecycle.onStop(() => within(server.host.clock, RESPONSE_MS, notifier.settled()))
   server.metrics.add(NOTICE_METRICS, notifier)
+  server.metrics.add(ALERT_METRICS, { server, incidents })
   return notifier
 }
 

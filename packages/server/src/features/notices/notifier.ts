@@ -96,7 +96,7 @@ export class Notifier {
     if (this.#isRecalling) return
     const { clock } = this.#server.fleet
     const due = [...findings].flatMap(([name, all]) => (all.some(({ isDue }) => isDue) ? name : []))
-    const paged = due.filter((name) => !KINDS[readTopic(name)!.kind].isTicket)
+    const paged = due.filter((name) => KINDS[readTopic(name)!.kind].sentTo === 'all')
     for (const channel of this.#channels(({ problems }) => (problems === 'ticket' ? due : paged), false)) {
       const own = this.#choose(channel, findings.get(channel.name) ?? [])
       this.#step(channel, followFindings(channel.about, channel.topic.alert, own, clock.timeMs()))
@@ -277,7 +277,7 @@ export class Notifier {
 
   /** The pages whose harm this server sees. */
   #pagesOf({ key, topic, sent }: Channel, alert: Alert): readonly OpenAlert[] {
-    if (KINDS[alert.kind].message !== 'page') return []
+    if (KINDS[alert.kind].severity !== 'page') return []
     const present = new Set(harmsIn(alert).flatMap((harm) => (harm.isOver ? [] : harm.key)))
     return (
       topic.review.lasting

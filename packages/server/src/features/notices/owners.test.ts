@@ -107,7 +107,7 @@ test('each kind of problem and note reaches the platform and the team that owns 
   server.fleet.clock.now = () => now() + 3_600_000
   await clock.advance(60_000)
   expect(OWNERS.map((one) => ({ ...one, told: told(one.kind), seeing: seeing(one.kind) }))).toEqual(OWNERS)
-  expect(sent.filter(({ kind, severity }) => severity !== KINDS[kind].message)).toEqual([])
+  expect(sent.filter(({ kind, severity }) => severity !== KINDS[kind].severity)).toEqual([])
 })
 
 test('no team hears of a service, site or zone that only the platform uses', async () => {

@@ -52,7 +52,7 @@ export function receivesFinding(
   { about: { services, team } }: Finding,
   configuration: Configuration,
 ): boolean {
-  if (KINDS[kind].isTicket && target.problems !== 'ticket') return false
+  if (KINDS[kind].sentTo === 'tickets' && target.problems !== 'ticket') return false
   if (!hasScope(target)) return true
   if (services !== undefined) return services.some((service) => receivesService(target, service, configuration))
   return team === undefined ? configuration.notify.every(hasScope) : team === target.team
