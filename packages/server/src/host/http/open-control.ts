@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import type { Server as HttpsServer } from 'node:https'
 import { join, resolve } from 'node:path'
 import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
@@ -105,8 +105,11 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
  */
 function writeApiFile(stateDir: string, urls: readonly string[]): boolean {
   const loopbackFirst = ['http:', 'https:'].flatMap((scheme) => urls.filter((url) => url.startsWith(scheme)))
+  const [file, text] = [join(stateDir, 'api'), `${process.pid} ${loopbackFirst.join(' ')}\n`]
   try {
-    writeFileSync(join(stateDir, 'api'), `${process.pid} ${loopbackFirst.join(' ')}\n`, { mode: 0o600 })
+    // In place, because a full disk may not give back a block that the file has given up.
+    writeFileSync(file, text, { mode: 0o600, flag: existsSync(file) ? 'r+' : 'w' })
+    truncateSync(file, Buffer.byteLength(text))
     return true
   } catch {
     return false
