@@ -1,8 +1,6 @@
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
 import { get } from 'node:http'
-import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
@@ -326,7 +324,7 @@ zones:
     await page.getByRole('link', { name: 'Now' }).click()
     await heading('fra is down')
     const text = server.read('windrose.yaml').replace(`fra: [${FRA}], `, '')
-    writeFileSync(join(server.folder, 'windrose.yaml'), text)
+    server.write('windrose.yaml', text)
     expect(await server.verb('reload')).toMatchObject({ code: 0 })
     expect((await server.verb('explain', code)).output).toContain(`A ${FRA}`)
     await ask()
