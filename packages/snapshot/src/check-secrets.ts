@@ -1,5 +1,6 @@
 import { type Configuration, isInNetworks, maySendSecret, teamOfService, templateOf } from '@windrose/config'
-import { leavesOf } from '@windrose/health'
+import { type CheckRule, leavesOf } from '@windrose/health'
+import { groupBy } from '@windrose/system'
 import type { AddedEndpoint } from './added-endpoint.ts'
 import { indexServices } from './open-pool.ts'
 
@@ -11,16 +12,54 @@ import { indexServices } from './open-pool.ts'
 
 /** The names of the checks that may send a secret to a new endpoint of a service, or of a host that a template allows. */
 export function secretChecksOf(configuration: Configuration, name: string): readonly string[] {
-  const { checks, services, templates, joinRules } = configuration
-  const secret = SECRET.get(checks) ?? new Set(checks.filter(maySendSecret).map((check) => check.name))
-  SECRET.set(checks, secret)
+  const { services, templates, joinRules } = configuration
+  const { secret, byName } = secretsOf(configuration)
   if (secret.size === 0) return []
   const index = indexServices(services).get(name)?.index ?? templateOf(templates, name)?.service
-  const rule = joinRules[index ?? -1]?.rule
-  return rule === undefined ? [] : leavesOf(rule).flatMap(({ check }) => (secret.has(check) ? check : []))
+  const joinRule = joinRules[index ?? -1]
+  if (joinRule === undefined) return []
+  const answeredBy = [name, ...joinRule.servedBy.map((one) => services[one]!.name)]
+  return [...checksIn(joinRule.rule, secret), ...answeredBy.flatMap((one) => [...(byName.get(one) ?? [])])]
 }
 
-const SECRET = new WeakMap<Configuration['checks'], ReadonlySet<string>>()
+interface Secrets {
+  /** The checks that may send a secret. */
+  readonly secret: ReadonlySet<string>
+  /** By service or host: those that reach its answers, because they probe a `cname` or `alias` that leads to its name. */
+  readonly byName: ReadonlyMap<string, ReadonlySet<string>>
+}
+
+const SECRETS = new WeakMap<Configuration['joinRules'], Secrets>()
+
+function secretsOf(configuration: Configuration): Secrets {
+  const { checks, joinRules, services, endpoints, steeredTargets } = configuration
+  const known = SECRETS.get(joinRules)
+  if (known !== undefined) return known
+  const secret = new Set(checks.filter(maySendSecret).map(({ name }) => name))
+  const links = secret.size === 0 ? [] : endpoints.filter(({ endpoint }) => steeredTargets.has(endpoint.label))
+  const linksOf = groupBy(
+    links.flatMap(({ endpoint, servedBy }) => servedBy.map((one) => ({ name: services[one]!.name, endpoint }))),
+    ({ name }) => name,
+  )
+  const byName = new Map<string, Set<string>>()
+  const follow = (label: string, check: string): void => {
+    const name = steeredTargets.get(label)
+    if (name === undefined || byName.get(name)?.has(check)) return
+    byName.set(name, new Set(byName.get(name)).add(check))
+    for (const { endpoint } of linksOf.get(name) ?? []) follow(endpoint.label, check)
+  }
+  for (const { endpoint, service, rule, checkAddress } of links) {
+    // Nobody probes the aliases of teams by name.
+    if (checkAddress !== undefined || teamOfService(configuration, services[service]!.name) !== undefined) continue
+    for (const check of checksIn(rule, secret)) follow(endpoint.label, check)
+  }
+  SECRETS.set(joinRules, { secret, byName })
+  return { secret, byName }
+}
+
+function checksIn(rule: CheckRule, wanted: ReadonlySet<string>): readonly string[] {
+  return leavesOf(rule).flatMap(({ check }) => (wanted.has(check) ? check : []))
+}
 
 /** Whether the configuration allows an address, by the networks of the service's team or of the UPDATE key that lists it. */
 export function isInGrantedNetworks(

@@ -73,15 +73,15 @@ describe('windrose keys token', () => {
     expect(() => makeToken({ name: 'nobody', team: '', file: file() })).toThrow('invalid team ""')
   })
 
-  test('warns that a registered address receives the secret of its check, and names --network if it is missing', () => {
+  test('says that a register token needs --network for a service whose check has a secret', () => {
     const warningOf = (name: string, role: Role, limits = {}): string => {
       const write = jest.mocked(process.stderr.write).mockClear()
       makeToken({ name, role, check: undefined, file: file(), ...limits })
       return write.mock.calls.join()
     }
-    expect(warningOf('a', 'register')).toMatch(/the check's secret; .*--network/)
-    expect(warningOf('b', 'register', { network: ['192.0.2.0/24'] })).toMatch(/the check's secret\n/)
-    expect(warningOf('c', 'read')).not.toContain("the check's secret")
+    expect(warningOf('a', 'register')).toMatch(/without --network.*secret/)
+    expect(warningOf('b', 'register', { network: ['192.0.2.0/24'] })).not.toContain('secret')
+    expect(warningOf('c', 'read')).not.toContain('secret')
   })
 
   test('shows a token once and keeps its hash; several are valid until each is revoked', () => {

@@ -49,6 +49,27 @@ test.each([
   expect(found).toEqual(isSecret ? ['login'] : [])
 })
 
+test.each([
+  ['{ alias: www.gslb.example.com }', 'web', true],
+  ['{ cname: www.gslb.example.com }', 'web', true],
+  ['{ alias: far.gslb.example.com }', 'web', true],
+  ['{ alias: one.apps.gslb.example.com }', 'one.apps.gslb.example.com', true],
+  ['{ alias: one.apps.gslb.example.com }', 'two.apps.gslb.example.com', false],
+  ['{ alias: www.gslb.example.com, check_address: 192.0.2.80 }', 'web', false],
+])('the secret of the endpoint %s reaches the addresses of %s: %s', async (endpoint, service, isReached) => {
+  const far = '  far: { policy: failover, pools: { fra: [{ cname: www.gslb.example.com }] } }\n'
+  const server = await openFixture(
+    withCheck(CONFIG, SECRET)
+      .replace('[192.0.2.80]', `[${endpoint}]`)
+      .replace('checks: [login], pools: { fra: [] }', 'pools: { fra: [] }')
+      .replace('services:\n', `services:\n${far}`)
+      .replace('api: api', 'api: api, far: far'),
+  )
+  const found = secretChecksOf(server.served.current.compiled.configuration, service)
+  await server.close()
+  expect(found).toEqual(isReached ? ['login'] : [])
+})
+
 describe('with tokens and keys', () => {
   let teams: TeamsFixture
   const apply = (check: string, networks = '') => teams.apply({ platform: withCheck(PLATFORM, check, networks) })

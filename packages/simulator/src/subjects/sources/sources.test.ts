@@ -2,7 +2,7 @@ import { beginHistory, faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { FLEET } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
+import { addressAt, layoutOf } from '../../world/layout.ts'
 import { ask, call, read } from '../../world/user.ts'
 import { passDays } from './days.ts'
 import { EndpointFile } from './files.ts'
@@ -122,6 +122,47 @@ describe('lists', () => {
       updates.add(24_000, 2, 'ns2')
     })
     expect(breach).toBeUndefined()
+  })
+
+  test('when a check gains a secret, all servers drop the address that nobody has allowed, also after a restart', async () => {
+    const seen = []
+    let addresses = []
+    const breach = await breachOf(60, (history, fail) => {
+      const { layout, settings } = history
+      addresses = [1, 2].map((host) => addressAt(layout, 'ams', 100, host))
+      const [allowed, other] = addresses
+      settings.checks.login = settings.checks.tcp
+      settings.services.api = { policy: 'all', checks: ['login'], pools: { ams: [] } }
+      settings.zone.steer.api = 'api'
+      settings.tokens.any = { role: 'register' }
+      const step = (atMs, text, run) => history.steps.push({ atMs, text, run })
+      const register = (atMs, server, token, address) =>
+        step(atMs, `${token} registers ${address}`, (world) => {
+          const request = { method: 'PUT', path: `services/api/pools/ams/endpoints/${address}`, token, body: {} }
+          void call(world, world.server(server), request).then(({ status }) => seen.push(status))
+        })
+      const look = (atMs) =>
+        step(atMs, 'clients ask', (world) => {
+          seen.push(world.servers.map((server) => ask(world, server, 'api').addresses.toSorted().join()))
+        })
+      register(5000, 'ns1', 'operator', allowed)
+      register(6000, 'ns1', 'any', other)
+      look(20_000)
+      step(21_000, 'the check gains a secret', (world) => {
+        world.configure({
+          ...settings,
+          checks: { ...settings.checks, login: { ...settings.checks.tcp, send: 'AUTH a' } },
+        })
+        for (const server of world.servers) void call(world, server, { method: 'POST', path: 'reload' })
+      })
+      fail({ kind: 'killed', at: 'ns2' }, 30_000, 2000)
+      register(45_000, 'ns2', 'any', allowed)
+      register(46_000, 'ns2', 'any', other)
+      look(55_000)
+    })
+    expect(breach).toBeUndefined()
+    const [both, [allowed]] = [addresses.join(), addresses]
+    expect(seen).toEqual([200, 200, [both, both], 200, 403, [allowed, allowed]])
   })
 
   test('a backup from a time when an endpoint was dead does not take it away', async () => {
