@@ -36,6 +36,8 @@ export interface Situation extends Moment {
   readonly passive: readonly ReadonlySet<string>[]
   /** By position: "up" if any place sees the target up. */
   readonly seenUp: Uint8Array
+  /** When the latest "up" for a target has arrived, in milliseconds of LivedClock. Infinity if this server votes so, or a push. */
+  readonly seenUpAt: (position: number) => number
   /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. False while it is cut off. */
   readonly hasFailed: (position: number) => boolean
   /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
@@ -98,7 +100,8 @@ export function writeEndpoint(
     const isContradicted =
       memory.isRecalled && mayContradict && (memory.isContradicted === true || counting.some(hasFailed))
     const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
-    const isSeenUp = !isUpState(state) && isUpState(stateOn(probed, seenUp))
+    // `AbsentEndpoints` has found that such an "up" is outdated.
+    const isSeenUp = !isUpState(state) && isUpState(stateOn(probed, seenUp)) && record.absence !== 'provisional'
     const written = endpointCell({
       state,
       memory,

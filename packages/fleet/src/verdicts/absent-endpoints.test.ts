@@ -20,7 +20,7 @@ function isAbsentAfter(steps, check = TCP) {
   const rowOf = (state) => new Uint8Array(2).fill(TargetState[state])
   for (const [
     now,
-    { verdict = 'down', vote = verdict, failure, seen = 'none', other = 'up', phase, isUnready },
+    { verdict = 'down', vote = verdict, failure, seen = 'none', seenAt = now, other = 'up', phase, isUnready },
   ] of steps) {
     index.table.health.cells[1] = healthCell(Verdict[other], 0, 0)
     const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
@@ -31,6 +31,7 @@ function isAbsentAfter(steps, check = TCP) {
       contact: { phase },
       states: [rowOf(vote)],
       seenUp: rowOf(seen),
+      seenUpAt: () => seenAt,
       failureOf: () => failure,
     })
   }
@@ -39,6 +40,7 @@ function isAbsentAfter(steps, check = TCP) {
 
 const silent = (more = {}) => ({ failure: SILENT, ...more })
 const ALL_DOWN = silent({ other: 'down' })
+const OUTVOTED = [1000, silent({ seen: 'up' })]
 const BURNT = [
   [1000, silent()],
   [1000 + MARGIN, silent()],
@@ -104,6 +106,20 @@ test.each([
   ],
   ['was absent, and has no reason now', 'stays absent', [...BURNT, [90_000, {}]], true],
   ['was absent, and is seen up somewhere', 'is no longer absent', [...BURNT, [90_000, silent({ seen: 'up' })]], false],
+  ['is seen up somewhere while another is up', 'is not absent', [OUTVOTED], false],
+  [
+    'was seen up only before the other failed',
+    'is absent',
+    [OUTVOTED, [2000, { ...ALL_DOWN, seen: 'up', seenAt: 900 }]],
+    true,
+  ],
+  [
+    'is still seen up after the other has failed',
+    'is not absent',
+    [OUTVOTED, [2000, { ...ALL_DOWN, seen: 'up' }]],
+    false,
+  ],
+  ['loses its last "up" just as the other fails', 'is absent', [OUTVOTED, [2000, ALL_DOWN]], true],
   ['was absent, and is up', 'is no longer absent', [...BURNT, [90_000, { verdict: 'up' }]], false],
   ['has failed every probe', 'is absent', [[0, { verdict: 'none', failure: REFUSED }]], true],
   ['has not been probed', 'is not absent', [[0, { verdict: 'none' }]], false],

@@ -25,6 +25,10 @@ interface Watched {
   readonly since: LivedTime
   /** Undefined while the reason of its failure has not arrived. */
   isSilent?: boolean | undefined
+  /** Those who vote it down get no packet back, whatever the others see. */
+  failsSilently?: boolean | undefined
+  /** When it last failed so while another endpoint was up. Undefined if it has been seen up since, or all others are silent too. */
+  leftAt?: LivedTime | undefined
   /** Since when it has been silent while another endpoint responds. */
   aloneSince?: LivedTime | undefined
 }
@@ -36,7 +40,8 @@ interface Watched {
  *   unreachable   it sends no packet back, as a burnt site does, while another endpoint responds
  *
  * An unreachable endpoint is left out at once if the other one is up. Otherwise that takes SILENT_MS, so that overload does not chase
- * clients from site to site. It stays out until it responds.
+ * clients from site to site. It stays out until it responds. An "up" from before the other one failed is no such response: it may
+ * be the last vote of a process that has stopped.
  *
  * The check of a template may not fit an application, and then only readiness tells the clusters apart. So an endpoint that is not
  * ready is *outranked* while a ready one fails its checks but responds.
@@ -67,11 +72,13 @@ export class AbsentEndpoints {
     this.#lookedAt = situation.now
     const { endpoints } = endpointIndex
     for (const [record, watched] of this.#watched) {
-      if (rows[watched.row] === record) watched.isSilent = isSilent(endpoints[watched.row]!, situation)
+      if (rows[watched.row] === record) readFailures(watched, endpoints[watched.row]!, situation)
       else this.#watched.delete(record)
     }
     const responds = (row: number): boolean => !this.#watched.get(rows[row]!)?.isSilent && !rows[row]!.absence
-    const look = { endpointIndex, situation, responderFor: findResponders(endpointIndex, responds) }
+    const isHeard = (row: number): boolean => !this.#watched.get(rows[row]!)?.failsSilently && !rows[row]!.absence
+    const [responderFor, refugeFor] = [findResponders(endpointIndex, responds), findResponders(endpointIndex, isHeard)]
+    const look = { endpointIndex, situation, responderFor, refugeFor }
     const isOutranked = findOutranked(endpointIndex, (row) => this.#watched.get(rows[row]!)?.isSilent === false)
     // All are judged by what the others were before this look.
     const found = [...this.#watched].map(([record, watched]) => ({
@@ -98,13 +105,17 @@ function findAbsence({ memory, absence }: EndpointRecord, watched: Watched, look
   // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
   if ((absence || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return absence ?? 'sure'
   if (watched.isSilent === undefined) return absence
+  const refuge = watched.failsSilently && !lacksContact(contact) ? look.refugeFor(endpoint) : undefined
+  if (refuge?.isUp) watched.leftAt = now
+  else if (refuge === undefined || isSeenUpAfter(watched.leftAt, endpoint, look.situation)) watched.leftAt = undefined
+  else if (!watched.isSilent && watched.leftAt !== undefined) return 'provisional'
   const responder = watched.isSilent && !lacksContact(contact) ? look.responderFor(endpoint) : undefined
   watched.aloneSince = responder && (watched.aloneSince ?? now)
   if (watched.isSilent && absence === 'sure') return absence
   // If all fall silent together, the probes are probably blocked, and clients should keep their usual sites.
   if (responder === undefined) return undefined
   const aloneMs = elapsedMs(watched.aloneSince ?? now, now)
-  const isAbsent = absence || responder.isUp || aloneMs >= SILENT_MS
+  const isAbsent = absence || watched.leftAt !== undefined || aloneMs >= SILENT_MS
   if (!isAbsent) return undefined
   return aloneMs < responder.lagMs ? 'provisional' : 'sure'
 }
@@ -119,6 +130,8 @@ interface Look {
   readonly endpointIndex: EndpointIndex
   readonly situation: Situation
   readonly responderFor: (endpoint: IndexedEndpoint) => Responder | undefined
+  /** The same without the endpoints that respond only by an outvoted "up". */
+  readonly refugeFor: Look['responderFor']
 }
 
 interface Responder {
@@ -127,10 +140,16 @@ interface Responder {
   readonly lagMs: number
 }
 
-function isSilent({ counting }: IndexedEndpoint, { seenUp, failureOf }: Situation): boolean | undefined {
-  if (counting.some((position) => isUpState(seenUp[position]!))) return false
+function readFailures(watched: Watched, { counting }: IndexedEndpoint, { seenUp, failureOf }: Situation): void {
   const failures = counting.flatMap((position) => failureOf(position) ?? [])
-  return failures.length === 0 ? undefined : failures.every((failure) => failure.isSilent)
+  const failsSilently = failures.length === 0 ? undefined : failures.every((failure) => failure.isSilent)
+  watched.isSilent = counting.some((position) => isUpState(seenUp[position]!)) ? false : failsSilently
+  watched.failsSilently = failsSilently ?? watched.failsSilently
+}
+
+function isSeenUpAfter(time: LivedTime | undefined, { counting }: IndexedEndpoint, situation: Situation): boolean {
+  const { seenUp, seenUpAt } = situation
+  return time !== undefined && counting.some((position) => isUpState(seenUp[position]!) && seenUpAt(position) > time)
 }
 
 /** While no failure is known, as after a change of the check, what was known stays. */

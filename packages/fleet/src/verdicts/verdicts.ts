@@ -185,7 +185,8 @@ export class Verdicts {
     }
     const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
     const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
-    this.#before = { ...this.#before, states, seenUp, hasFailed: () => false, failureOf: () => undefined }
+    const unread = { seenUpAt: () => LONG_AGO, hasFailed: () => false, failureOf: () => undefined }
+    this.#before = { ...this.#before, states, seenUp, ...unread }
     for (const { record, configured } of [...were, ...are]) this.#pools.touch(record.pool, configured)
     this.step(endpointIndex, this.#before, moved)
     // A rule changes with the addresses of an alias, and with readiness. The next step reports the change of verdict, if any.

@@ -15,6 +15,7 @@ import {
   TargetState,
   vantageView,
 } from '@windrose/health'
+import { minOf } from '@windrose/system'
 import { type Contact, hearsMost } from '../contact.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
@@ -100,7 +101,15 @@ export class VoteCounter {
     now: number,
   ): Pick<
     Situation,
-    'states' | 'passive' | 'seenUp' | 'hasFailed' | 'failureOf' | 'unreached' | 'scores' | 'hasEarlyVerdicts'
+    | 'states'
+    | 'passive'
+    | 'seenUp'
+    | 'seenUpAt'
+    | 'hasFailed'
+    | 'failureOf'
+    | 'unreached'
+    | 'scores'
+    | 'hasEarlyVerdicts'
   > {
     const { list, table, targets } = endpointIndex
     this.#peers = peers
@@ -132,6 +141,12 @@ export class VoteCounter {
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       passive,
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
+      seenUpAt: (position) => {
+        const seeing = voters.filter(({ states }) => isUpState(states[position]!))
+        const ages = seeing.map(({ key }) => peers.find((peer) => peer.key === key)?.ageMs)
+        const isPresent = ages.length === 0 || ages.includes(undefined)
+        return isPresent ? Number.POSITIVE_INFINITY : Math.floor(now - minOf(ages as number[]))
+      },
       hasFailed: (position) =>
         contact.trustsOwnResults &&
         !contact.keepsVerdicts &&
