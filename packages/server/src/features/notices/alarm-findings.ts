@@ -28,9 +28,10 @@ export class AlarmFindings {
       ...unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key] as const),
     ])
     const ofAlarms = alarms.map((alarm): Found => {
-      const { kind, service, pools = [] } = alarm
+      const { kind, service, family, area, pools = [] } = alarm
       const finding = ofAlarm(alarm)
-      if (kind === 'answers_failing') return { kind, finding }
+      const whole = area !== undefined && { partOf: harmKey(service, 'no_address', `${family} `) }
+      if (kind === 'answers_failing') return { kind, finding: { ...finding, ...whole } }
       const sameAs = [finding.key, ...pools.flatMap((pool) => this.#keyOfPool.get(pool) ?? [])]
       return { kind, finding: { ...finding, key: shareKey(service), kind: 'partial', sameAs, isAverage: true } }
     })

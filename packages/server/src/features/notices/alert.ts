@@ -22,6 +22,8 @@ export interface Finding extends Harm {
   readonly isDue: boolean
   /** The keys of harms that say the same. A receiver whose open page has one of them is not told again. */
   readonly sameAs?: readonly string[]
+  /** The key of a harm to more clients, whose words include these. An alert that has named it stays open for these too. */
+  readonly partOf?: string
   /** It is an average over minutes, so it outlasts those harms, and bridges the gaps of those that flap. */
   readonly isAverage?: boolean
   /** When it began, in epoch milliseconds, if that is known. */

@@ -155,9 +155,16 @@ export class Notifier {
       (site === undefined ? [...siblings.values()] : [siblings.get(site)]).some(
         (other) => other !== topic && sameAs.some((key) => other?.harms.covers(key, sender.now, isAverage)),
       )
-    return findings
-      .filter((one) => receivesFinding(target, about.kind, one, this.#configuration))
-      .filter((one) => (topic.isOpen(sent) && topic.harms.isKnown(one.key)) || (one.isDue && !isCovered(one)))
+    const isTold = (key: string): boolean => topic.isOpen(sent) && topic.harms.isKnown(key)
+    const own = findings.filter((one) => receivesFinding(target, about.kind, one, this.#configuration))
+    const chosen = new Set(own.filter((one) => isTold(one.key) || (one.isDue && !isCovered(one))))
+    const keys = new Set([...chosen].map(({ key }) => key))
+    // Another page has these clients, so they are no news. But the end of this one would say that they are served.
+    const parts = own.flatMap((one) => {
+      const key = one.partOf
+      return key !== undefined && !chosen.has(one) && !keys.has(key) && isTold(key) ? { ...one, key } : []
+    })
+    return [...chosen, ...parts]
   }
 
   /** No notice reports that one of several findings has ended. The next process would take its return for old news. */

@@ -1,0 +1,44 @@
+import { Coverage } from '../../coverage.ts'
+import { faultStep, WARM_MS } from '../../history.ts'
+import { play } from '../../play.ts'
+import { layoutOf } from '../../world/layout.ts'
+import { call } from '../../world/user.ts'
+import { noticesOf } from '../notices/notice.ts'
+import { AMS, FENCE, ORD, shopHistory, spell } from './shop.ts'
+
+const THREE = layoutOf(['ams', 'ord', 'sin'])
+
+test.each([3, 4, 5, 6])(
+  'C2: the last vote of a stopped server brings no clients back to a silent site when the other fails %d s later',
+  async (afterS) => {
+    const history = shopHistory({ layout: THREE }, 25_000, () => [
+      faultStep({ kind: 'stopped', at: 'ns3' }, WARM_MS + 1000),
+      spell([AMS], 'off', 1),
+      spell([ORD], 'erring', 1 + afterS),
+    ])
+    const coverage = new Coverage()
+    expect((await play(history, undefined, coverage)).breach).toBeUndefined()
+    expect(coverage.judged('C2 left')).toBeGreaterThan(20)
+  },
+)
+
+test("A7: the alarm's page for all clients of a service ends only when those behind its fence are served too", async () => {
+  const forceUp = (world) =>
+    call(world, world.server('ns1'), {
+      method: 'POST',
+      path: 'overrides',
+      body: { target: 'shop/ord', action: 'up', reason: 'test' },
+    })
+  const told = []
+  const look = (world) =>
+    told.push(noticesOf(world).flatMap(({ kind, status }) => (kind === 'answers_failing' ? status : [])))
+  const history = shopHistory({ fence: FENCE, layout: THREE }, 170_000, () => [
+    { atMs: WARM_MS, text: 'ord is forced up', run: forceUp },
+    spell([AMS], 'off', 2, 130),
+    spell([ORD], 'erring', 5, 60),
+    ...[130_000, 169_000].map((afterMs) => ({ atMs: WARM_MS + afterMs, text: '', run: look })),
+  ])
+  // The judges of clients do not know of the override.
+  expect((await play({ ...history, judges: [] })).breach).toBeUndefined()
+  expect(told).toEqual([['down'], ['down', 'up']])
+})
