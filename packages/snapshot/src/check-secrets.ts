@@ -8,6 +8,8 @@ import { indexServices } from './open-pool.ts'
  * A check's secret goes only to addresses that an administrator has allowed: by writing the address, name or source into the
  * configuration, by registering it, or by the networks of a token, an UPDATE key or a team. A list marks all other addresses, also
  * while their service has no secret, because a check may gain one.
+ *
+ * These functions take the configuration as it was compiled. In a merged one, an alias without addresses has lost its checks.
  */
 
 /** The names of the checks that may send a secret to a new endpoint of a service, or of a host that a template allows. */
@@ -19,7 +21,8 @@ export function secretChecksOf(configuration: Configuration, name: string): read
   const joinRule = joinRules[index ?? -1]
   if (joinRule === undefined) return []
   const answeredBy = [name, ...joinRule.servedBy.map((one) => services[one]!.name)]
-  return [...checksIn(joinRule.rule, secret), ...answeredBy.flatMap((one) => [...(byName.get(one) ?? [])])]
+  const reaching = answeredBy.flatMap((one) => [...(byName.get(one) ?? [])])
+  return [...new Set([...checksIn(joinRule.rule, secret), ...reaching])]
 }
 
 interface Secrets {
@@ -29,11 +32,11 @@ interface Secrets {
   readonly byName: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-const SECRETS = new WeakMap<Configuration['joinRules'], Secrets>()
+const SECRETS = new WeakMap<Configuration, Secrets>()
 
 function secretsOf(configuration: Configuration): Secrets {
-  const { checks, joinRules, services, endpoints, steeredTargets } = configuration
-  const known = SECRETS.get(joinRules)
+  const { checks, services, endpoints, steeredTargets } = configuration
+  const known = SECRETS.get(configuration)
   if (known !== undefined) return known
   const secret = new Set(checks.filter(maySendSecret).map(({ name }) => name))
   const links = secret.size === 0 ? [] : endpoints.filter(({ endpoint }) => steeredTargets.has(endpoint.label))
@@ -53,7 +56,7 @@ function secretsOf(configuration: Configuration): Secrets {
     if (checkAddress !== undefined || teamOfService(configuration, services[service]!.name) !== undefined) continue
     for (const check of checksIn(rule, secret)) follow(endpoint.label, check)
   }
-  SECRETS.set(joinRules, { secret, byName })
+  SECRETS.set(configuration, { secret, byName })
   return { secret, byName }
 }
 

@@ -44,7 +44,7 @@ test.each([
   ['{ type: tcp, port: 6379, send: PING }', false],
 ])('the check %s may send a secret: %s', async (check, isSecret) => {
   const server = await openFixture(withCheck(CONFIG, check))
-  const found = secretChecksOf(server.served.current.compiled.configuration, 'api')
+  const found = secretChecksOf(server.served.configured.configuration, 'api')
   await server.close()
   expect(found).toEqual(isSecret ? ['login'] : [])
 })
@@ -52,6 +52,7 @@ test.each([
 test.each([
   ['{ alias: www.gslb.example.com }', 'web', true],
   ['{ cname: www.gslb.example.com }', 'web', true],
+  ['{ alias: part.gslb.example.com }', 'web', true],
   ['{ alias: far.gslb.example.com }', 'web', true],
   ['{ alias: one.apps.gslb.example.com }', 'one.apps.gslb.example.com', true],
   ['{ alias: one.apps.gslb.example.com }', 'two.apps.gslb.example.com', false],
@@ -63,9 +64,9 @@ test.each([
       .replace('[192.0.2.80]', `[${endpoint}]`)
       .replace('checks: [login], pools: { fra: [] }', 'pools: { fra: [] }')
       .replace('services:\n', `services:\n${far}`)
-      .replace('api: api', 'api: api, far: far'),
+      .replace('api: api', 'api: api, far: far, part: web/fra'),
   )
-  const found = secretChecksOf(server.served.current.compiled.configuration, service)
+  const found = secretChecksOf(server.served.configured.configuration, service)
   await server.close()
   expect(found).toEqual(isReached ? ['login'] : [])
 })

@@ -188,7 +188,8 @@ export class SourceWriter {
     const lists = new Map<string, readonly ListedEndpoint[]>()
     const refused: ListingEffect['refused'][number][] = []
     const admit = admitLists(served, this.registry, author)
-    const isApproved = approveAddresses(configuration, this.registry, listing)
+    const configured = served.configured.configuration
+    const isApproved = approveAddresses(configured, this.registry, listing)
     const readList = (service: string, sent: readonly GivenEndpoint[]): readonly ListedEndpoint[] | ListingRefusal => {
       const key = listKey({ service, site, source })
       // A list can be emptied after its pool has left the configuration.
@@ -206,7 +207,7 @@ export class SourceWriter {
       const named = listing.edits?.get(service)?.named
       const leak = endpoints
         .filter(({ address, isUnapproved }) => isUnapproved && (named?.includes(address) ?? true))
-        .map((one) => findSecretLeak(configuration, { ...one, service, source }))
+        .map((one) => findSecretLeak(configured, { ...one, service, source }))
         .find(Boolean)
       if (leak !== undefined) return { kind: 'secret', problem: leak }
       const growth = listing.isDeclared ? 0 : endpoints.length - this.registry.endpointsOf(key).length

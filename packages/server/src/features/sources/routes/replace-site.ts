@@ -36,7 +36,8 @@ export async function replaceSite(
   }
   const lists = new Map<string, readonly GivenEndpoint[]>()
   const leftOut = new Map<string, RefusedAddresses>()
-  const isApproved = approveAddresses(configuration, server.sources.registry, {
+  const configured = server.served.configured.configuration
+  const isApproved = approveAddresses(configured, server.sources.registry, {
     ...from,
     isUnapproved: isUnapproved(caller),
   })
@@ -47,7 +48,7 @@ export async function replaceSite(
       const octets = readAddress(text)
       const address = octets && printAddress(octets)
       if (address === undefined || isApproved(service, address)) return undefined
-      return findSecretLeak(configuration, { service, source, address, isUnapproved: true })
+      return findSecretLeak(configured, { service, source, address, isUnapproved: true })
     }
     const { endpoints, refused } = sortOutAddresses(
       (one) => excessOf([one]) ?? findUnconnectable(one) ?? leakOf(one),
