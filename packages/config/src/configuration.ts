@@ -43,6 +43,8 @@ export interface Configuration {
   readonly services: readonly Service[]
   /** The indexes of the services that no name is steered to. They have clients only as part of another service. */
   readonly unsteered: readonly number[]
+  /** By the index of a service: the first name that is steered to it. */
+  readonly steeredNames: readonly (string | undefined)[]
   /**
    * The names of `cname` and `alias` endpoints that lead to a steered name, each with the name of its service. Undefined where that
    * is not known yet, because the zone has no copy.

@@ -149,7 +149,8 @@ export class Fleet {
     const onReceived = (): void => this.#saver.noteMinorChange()
     this.#uptimes = new PeerUptimes(clock)
     const timers = { start: options.startedAt, monotonicMs: clock.monotonicMs, uptimes: this.#uptimes }
-    this.#instructions = new Instructions({ parts: this.#parts, timeMs, timers, onReceived }, saved)
+    const context = { parts: this.#parts, timeMs, timers, onReceived }
+    this.#instructions = new Instructions(context, saved, endpointIndex.configuration)
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
@@ -167,6 +168,7 @@ export class Fleet {
     const before = this.#endpointIndex
     this.#endpointIndex = endpointIndex
     this.zones.adopt(endpointIndex.configuration)
+    const hasFollowed = this.#instructions.adopt(endpointIndex.configuration, changed)
     if (changed === undefined) this.#table.reset(endpointIndex, before)
     else this.#table.replaceRows(endpointIndex, before, changed)
     if (changed !== undefined && endpointIndex.list === before.list) {
@@ -174,7 +176,7 @@ export class Fleet {
       // No probe announces what a source reports of readiness.
       const hasTurned = (row: number): boolean =>
         isUnready(endpointIndex.endpoints[row]?.rule) !== isUnready(before.endpoints[row]?.rule)
-      if (changed.some(hasTurned)) this.step()
+      if (hasFollowed || changed.some(hasTurned)) this.step()
       else this.#findServiceProblems()
       return
     }
@@ -358,7 +360,6 @@ export class Fleet {
   get expectsDissent(): boolean {
     return this.#contact.awaitsPeers && this.#voteCounter.expectsDissent(this.#endpointIndex)
   }
-
   /** Number of targets without a state in this row, which this server has not probed yet either. Targets that push are not counted. */
   countUnseen(states: Uint8Array = this.votes.global): number {
     return countTargets(this.#endpointIndex, states, this.details()).unseen

@@ -55,6 +55,7 @@ export {
   stateBeforeLoss,
 } from './problems/survival.ts'
 export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
+export { followOverrides } from './renames/followed-overrides.ts'
 export { ProbeTally } from './samples/probe-tally.ts'
 export { ScoreVotes } from './samples/score-votes.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'

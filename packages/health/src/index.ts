@@ -112,7 +112,7 @@ export {
 } from './growing-set.ts'
 export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
-export { drainAfterFall, isDrainAfterFall } from './overrides/drain-after-fall.ts'
+export { drainAfterFall, isDrainAfterFall, movedTo } from './overrides/drain-after-fall.ts'
 export { isGlob, matchGlob } from './overrides/glob.ts'
 export {
   compileTarget,
@@ -120,7 +120,6 @@ export {
   findUnmatched,
   matchesOverride,
   matchOverrides,
-  printOverrideTarget,
   rankOverrides,
   splitEndpointId,
 } from './overrides/match.ts'
@@ -129,6 +128,7 @@ export {
   type FiringAlert,
   type Override,
   type OverrideTarget,
+  printOverrideTarget,
   type TeamOf,
 } from './overrides/override.ts'
 export { isOfPlatform, ownerOf } from './overrides/owner.ts'

@@ -1,6 +1,7 @@
 import type { SimulatedSideBody } from '@windrose/api'
 import { type Configuration, chooseHosts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
+import { followOverrides } from '@windrose/fleet'
 import type { MeasuredLoads } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
@@ -95,7 +96,7 @@ export async function presentFromFile(
 
 /**
  * Creates the two states: the present one, and one with the requested changes, in the candidate's configuration if there is one.
- * Endpoints keep their overrides, and their verdicts unless `trials` replace them.
+ * Endpoints keep their overrides, also under new names, and their verdicts unless `trials` replace them.
  */
 export async function compareStates(
   present: PresentState,
@@ -125,7 +126,15 @@ export async function compareStates(
   const changed = assume(evaluated, tried.assumed)
   const sidesUnder = (some: readonly Override[]): readonly [Side, Side] => [
     sideOf(present, compiled, underOverrides(known, some, nowMs)),
-    sideOf(present, other, underOverrides(changed, [...some, ...tried.drains], nowMs)),
+    sideOf(
+      present,
+      other,
+      underOverrides(
+        changed,
+        [...followOverrides(some, compiled.configuration, other.configuration), ...tried.drains],
+        nowMs,
+      ),
+    ),
   ]
   const [before, after] = sidesUnder(overrides)
   const forced = overrides.filter(({ action }) => action !== 'drain')

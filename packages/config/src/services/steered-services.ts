@@ -1,4 +1,4 @@
-import { equalNames, isWithin } from '@windrose/dns'
+import { equalNames, isWithin, printName } from '@windrose/dns'
 import { Found, linkZones } from '@windrose/zone'
 import type { Configuration } from '../configuration.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
@@ -9,9 +9,10 @@ import { followName } from './report-circles.ts'
 export function findWaysToServices(
   { services, templates, transfers }: Pick<Configuration, 'services' | 'templates' | 'transfers'>,
   zones: readonly ConfiguredZone[],
-): Pick<Configuration, 'unsteered' | 'steeredTargets' | 'missingTargets'> {
-  const unsteered = new Set(services.keys())
-  for (const { steered } of zones) for (const { service } of steered) unsteered.delete(service)
+): Pick<Configuration, 'unsteered' | 'steeredNames' | 'steeredTargets' | 'missingTargets'> {
+  const steeredNames = services.map((): string | undefined => undefined)
+  for (const { steered } of zones) for (const { service, owner } of steered) steeredNames[service] ??= printName(owner)
+  const unsteered = [...services.keys()].filter((service) => steeredNames[service] === undefined)
 
   const steeredTargets = new Map<string, string | undefined>()
   const names = services.flatMap(({ pools }) =>
@@ -27,5 +28,5 @@ export function findWaysToServices(
     else if (awaited.some(({ apex }) => isWithin(target, apex))) steeredTargets.set(label, undefined)
     else if (kind === Found.nxdomain) missingTargets.add(label)
   }
-  return { unsteered: [...unsteered], steeredTargets, missingTargets }
+  return { unsteered, steeredNames, steeredTargets, missingTargets }
 }

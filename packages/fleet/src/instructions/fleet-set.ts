@@ -32,6 +32,17 @@ export interface SavedSet<T extends Instruction> {
   readonly cleared: readonly Clearing[]
   /** The ids of entries that were cleared long ago, as `printRange` prints them. */
   readonly gone?: readonly string[]
+  /** Those of its `SetView`. */
+  readonly notes?: object
+}
+
+/** Shows the entries of a set as they apply on this server. Its notes are saved and exchanged together with the entries. */
+export interface SetView<T extends Instruction> {
+  /** Takes the entries that are in force or planned, and the unchecked notes of others. `noted`: only its notes have changed. */
+  update(standing: readonly T[], received: readonly unknown[]): 'moved' | 'noted' | undefined
+  /** One or more entries with the same id. */
+  show(one: T): readonly T[]
+  readonly notes: object | undefined
 }
 
 export interface SetChange<T extends Instruction> extends Partial<SavedSet<T>> {
@@ -59,6 +70,7 @@ interface ReadSet<T extends Instruction> {
   readonly set: GrowingSet<T>
   readonly tentative: ReadonlyMap<string, T>
   readonly ends: PublishedEnds | undefined
+  readonly notes: unknown
 }
 
 /**
@@ -73,16 +85,27 @@ export class FleetSet<T extends Instruction> {
   readonly #part: SharedPart<ReadSet<T>>
   readonly #isOne: TypeGuard<T>
   readonly #tidy: typeof tidySet<T>
+  readonly #view: SetView<T> | undefined
+  /** The notes of an earlier process of this server, until the view has got them. */
+  #recalled: unknown
   readonly #followers: (() => void)[] = []
   #set: GrowingSet<T> = EMPTY_SET
   #tentative: ReadonlyMap<string, T> = new Map()
   #inForce: readonly T[] = []
   #planned: readonly T[] = []
-  /** The time for which these two lists were made. */
+  #shown: { readonly inForce: readonly T[]; readonly planned: readonly T[] } = { inForce: [], planned: [] }
+  /** The time for which these lists were made. */
   #refreshedAt = 0
 
   /** `name` is that of the part in which servers exchange the set. Malformed entries are ignored. */
-  constructor(context: SetContext, name: PartName, isOne: TypeGuard<T>, tidy: typeof tidySet<T> = tidySet) {
+  constructor(
+    context: SetContext,
+    name: PartName,
+    isOne: TypeGuard<T>,
+    tidy: typeof tidySet<T> = tidySet,
+    view?: SetView<T>,
+  ) {
+    this.#view = view
     this.#context = context
     this.#countdowns = new Countdowns(context.timers?.monotonicMs ?? context.timeMs)
     this.#tidy = tidy
@@ -90,17 +113,22 @@ export class FleetSet<T extends Instruction> {
     this.#part = context.parts.share(name, {
       read: (body) => this.#read(body),
       onReceived: (body, { key }) => this.#receive(body, key),
-      onRecalled: ({ set }) => this.#merge(set, context.timeMs()),
+      onRecalled: (body) => this.#recall(body, context.timeMs()),
     })
   }
 
   get inForce(): readonly T[] {
-    return this.#inForce
+    return this.#shown.inForce
   }
 
   /** Entries that begin later. */
   get planned(): readonly T[] {
-    return this.#planned
+    return this.#shown.planned
+  }
+
+  /** An entry of `set` as `inForce` and `planned` have it. */
+  show(one: T): readonly T[] {
+    return this.#view?.show(one) ?? [one]
   }
 
   get set(): GrowingSet<T> {
@@ -114,11 +142,13 @@ export class FleetSet<T extends Instruction> {
     const planned = this.#planned.filter((one) => !isPartial(one))
     const made = all.filter((one) => !isPartial(one) && !planned.includes(one))
     const tentative = [...this.#tentative.values()]
+    const notes = this.#view?.notes
     const rare = {
       ...(planned.length === 0 ? {} : { planned }),
       ...(partial.length === 0 ? {} : { partial }),
       ...(tentative.length === 0 ? {} : { tentative }),
       ...(gone.length === 0 ? {} : { gone: gone.map(printRange) }),
+      ...(notes && { notes }),
     }
     return { made, cleared: [...this.#set.cleared.values()], ...rare }
   }
@@ -142,7 +172,8 @@ export class FleetSet<T extends Instruction> {
 
   /** Loads what this server knew before its restart. */
   begin(saved: unknown, timeMs: number): void {
-    const { set, tentative } = this.#read(saved)
+    const { set, tentative, notes } = this.#read(saved)
+    this.#recalled = notes
     this.#tentative = tentative
     this.#take(set, timeMs)
     this.#refresh(timeMs)
@@ -158,7 +189,18 @@ export class FleetSet<T extends Instruction> {
 
   /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
   merge(published: unknown, timeMs: number): boolean {
-    return this.#merge(this.#read(published).set, timeMs)
+    return this.#recall(this.#read(published), timeMs)
+  }
+
+  /** Asks the view again. Returns whether it shows other entries now. */
+  review(): boolean {
+    const change = this.#updateView()
+    if (change === 'moved') this.#show()
+    if (change !== undefined) {
+      this.#publish(change === 'moved')
+      this.#context.onReceived()
+    }
+    return change === 'moved'
   }
 
   /** All entries that another server has, by its key. */
@@ -175,15 +217,16 @@ export class FleetSet<T extends Instruction> {
     const ended = before.filter((one) => isExpired(this.#set.made.get(one.id) ?? one, timeMs))
     const isDue = set !== this.#set || ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
     if (!isDue && timeMs >= this.#refreshedAt) return []
+    const expired = ended.flatMap((one) => this.show(one).map((shown) => ['expired', shown] as const))
     this.#refresh(timeMs)
     const ids = new Set(before.map(({ id }) => id))
     const begun = this.#inForce.filter(({ id }) => !ids.has(id))
     if (begun.length > 0) this.#publish(true)
-    return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
+    return [...expired, ...begun.flatMap((one) => this.show(one).map((shown) => ['began', shown] as const))]
   }
 
   #read(saved: unknown): ReadSet<T> {
-    const { made, planned, partial, tentative, cleared, gone, ends } = LISTS.parse(fieldsOf(saved))
+    const { made, planned, partial, tentative, cleared, gone, ends, notes } = LISTS.parse(fieldsOf(saved))
     return {
       set: {
         made: byId([...made, ...planned, ...partial], this.#isOne),
@@ -192,6 +235,7 @@ export class FleetSet<T extends Instruction> {
       },
       tentative: byId(tentative, this.#isOne),
       ends,
+      notes,
     }
   }
 
@@ -201,6 +245,13 @@ export class FleetSet<T extends Instruction> {
     const hasEnds = lead !== undefined && this.#countdowns.learn(ends!, lead, set)
     if (this.#merge(set, this.#context.timeMs())) this.#context.onReceived()
     else if (hasEnds) this.#publish(true)
+    this.review()
+  }
+
+  #recall({ set, notes }: ReadSet<T>, timeMs: number): boolean {
+    this.#recalled = notes
+    const hasChanged = this.#merge(set, timeMs)
+    return (notes !== undefined && this.review()) || hasChanged
   }
 
   #leadFor(ends: PublishedEnds | undefined, key: string): Lead | undefined {
@@ -254,6 +305,20 @@ export class FleetSet<T extends Instruction> {
     this.#refreshedAt = timeMs
     this.#inForce = listInForce(mergeSets(this.#set, { ...EMPTY_SET, made: this.#tentative }), timeMs)
     this.#planned = listPlanned(this.#set, timeMs)
+    this.#updateView()
+    this.#show()
+  }
+
+  #updateView(): ReturnType<SetView<T>['update']> {
+    if (this.#view === undefined) return undefined
+    const received = [this.#recalled, ...this.#part.all().map(({ body }) => body.notes)]
+    this.#recalled = undefined
+    return this.#view.update([...this.#inForce, ...this.#planned], received)
+  }
+
+  #show(): void {
+    const show = (one: T): readonly T[] => this.show(one)
+    this.#shown = { inForce: this.#inForce.flatMap(show), planned: this.#planned.flatMap(show) }
     for (const onChange of this.#followers) onChange()
   }
 }
@@ -272,6 +337,7 @@ const LISTS = z.object({
   cleared: LIST,
   gone: LIST,
   ends: PUBLISHED_ENDS,
+  notes: z.unknown().optional(),
 })
 
 function byId<T extends { readonly id: string }>(

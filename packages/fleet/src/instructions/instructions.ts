@@ -1,5 +1,9 @@
 import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/health'
 import type { Log } from '@windrose/system'
+import { FollowedOverrides } from '../renames/followed-overrides.ts'
+import type { LaidOut } from '../renames/layout.ts'
+import type { RestoredFleet } from '../state/read-saved-fleet.ts'
+import { GLOBAL } from '../verdicts/records/pool-record.ts'
 import { tidyAlertEnds, tidyOverrides } from './alert-versions.ts'
 import { FleetSet, type SavedSet, type SetContext } from './fleet-set.ts'
 import { isAlertEnd, isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
@@ -23,9 +27,11 @@ export class Instructions {
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
   readonly resolved: FleetSet<AlertEnd>
+  readonly #followed: FollowedOverrides
 
-  constructor(context: SetContext, saved: UncheckedSets | undefined) {
-    this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides)
+  constructor(context: SetContext, saved: RestoredFleet | undefined, configuration: LaidOut) {
+    this.#followed = new FollowedOverrides(configuration, Object.keys(saved?.verdicts?.[GLOBAL] ?? {}))
+    this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides, this.#followed)
     this.challenges = new FleetSet(context, 'challenges', isChallenge)
     this.revoked = new FleetSet(context, 'revoked', isRevocation)
     this.resolved = new FleetSet(context, 'resolved', isAlertEnd, tidyAlertEnds)
@@ -47,9 +53,15 @@ export class Instructions {
     return NAMES.map((name) => this[name].merge(sets[name], timeMs)).includes(true)
   }
 
+  /** Switches to another configuration, or to other endpoints in `changed` rows. True if an override has followed its addresses. */
+  adopt(configuration: LaidOut, changed?: readonly number[]): boolean {
+    return this.#followed.adopt(configuration, changed) && this.overrides.review()
+  }
+
   /** Begins and ends the entries whose time has come. */
   passTime(timeMs: number, log: Log): void {
     for (const [event, override] of this.overrides.passTime(timeMs)) logOverride(log, event, override)
+    if (this.#followed.passTime(timeMs)) this.overrides.review()
     this.challenges.passTime(timeMs)
     this.resolved.passTime(timeMs)
   }

@@ -3,6 +3,7 @@ import {
   type Challenge,
   type Clearing,
   type Override,
+  type OverrideTarget,
   printOverrideTarget,
   type Revocation,
 } from '@windrose/health'
@@ -20,7 +21,7 @@ export function logOverride(
   log.info(fields, `${action} of ${name} ${event} (${author}: ${reason})`)
 }
 
-const TARGET = z.union([
+export const TARGET: z.ZodType<OverrideTarget> = z.union([
   z.object({ kind: z.literal('site'), site: z.string() }),
   z.object({ kind: z.literal('team'), team: z.string(), site: z.string() }),
   z.object({ kind: z.literal('service'), service: z.string() }),

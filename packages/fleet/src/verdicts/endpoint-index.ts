@@ -30,7 +30,7 @@ export type IndexedConfiguration = Pick<
   | 'templates'
   | 'hosts'
 > &
-  Partial<Pick<Configuration, 'checks' | 'unsteered' | 'zones' | 'transfers'>>
+  Partial<Pick<Configuration, 'checks' | 'unsteered' | 'steeredNames' | 'zones' | 'transfers'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
 export interface EndpointIndex {

@@ -32,6 +32,8 @@ function open(...peers) {
   const peerOf = (key) => world.peers.find((one) => one.key === key)
   const overrides = {
     set,
+    inForce: [],
+    show: (drain) => [drain],
     at: () => set,
     tentative: (key) => byId(key === undefined ? world.tentative : peerOf(key).drains),
     setTentative: (tentative) => Object.assign(world, { tentative }),

@@ -2,6 +2,7 @@ import {
   BEAT_MS,
   drainAfterFall,
   elapsedMs,
+  isDrainAfterFall,
   type LivedTime,
   LONG_AGO,
   laterOf,
@@ -76,7 +77,7 @@ export class ManualFailback {
     const tentative: Override[] = []
     for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
       if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
-      const pool = printOverrideTarget(drain.target)
+      const pool = this.#poolsOf(drain)[0]!
       const objector = this.#findObjector(drain, situation)
       if (objector === undefined) (hearsAll ? shared : tentative).push(drain)
       else if (this.#failed?.has(pool) === true) tentative.push(drain)
@@ -105,11 +106,17 @@ export class ManualFailback {
     this.#hasChanged = false
     if (lacksContact(contact)) return []
     return fallen.flatMap(([name, pool]) => {
-      const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
+      // A drain that has followed a rename has the id of the former name.
+      if (this.#overrides.inForce.some((one) => one.made && isHoldOf(name, one))) return []
+      const drain = drainAfterFall(pool, this.#overrides.set, timeMs, (one) => !this.#poolsOf(one).includes(name))
       if (drain === undefined) return []
       this.#log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
       return [{ drain, isDisputed: pool.isDisputed }]
     })
+  }
+
+  #poolsOf(drain: Override): readonly string[] {
+    return this.#overrides.show(drain).map(({ target }) => printOverrideTarget(target))
   }
 
   #adopted(situation: FailbackSituation): readonly Override[] {
@@ -146,4 +153,8 @@ export class ManualFailback {
       return !this.#overrides.tentative(key).has(id) && !this.#overrides.at(key).made.has(id)
     })
   }
+}
+
+function isHoldOf(pool: string, override: Override): boolean {
+  return isDrainAfterFall(override) && printOverrideTarget(override.target) === pool
 }

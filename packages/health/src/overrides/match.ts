@@ -1,7 +1,7 @@
 import { isExpired } from '../growing-set.ts'
 import { isDrainAfterFall } from './drain-after-fall.ts'
 import { compileGlob, isGlob } from './glob.ts'
-import type { Override, OverrideTarget, TeamOf } from './override.ts'
+import { type Override, type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
 import { isOfPlatform } from './owner.ts'
 
 /**
@@ -114,22 +114,6 @@ export function findUnmatched(
   const byTarget = new Map(overrides.map((one) => [printOverrideTarget(one.target), one]))
   const matched = new Set(endpointIds.flatMap(matchOverrides([...byTarget.values()], teamOf)))
   return overrides.filter(({ target }) => !matched.has(byTarget.get(printOverrideTarget(target))!))
-}
-
-/** Prints a target in the form that readOverrideTarget reads: `site:fra`, `service:web`, `web/fra`, `web/fra/192.0.2.10`. */
-export function printOverrideTarget(target: OverrideTarget): string {
-  switch (target.kind) {
-    case 'site':
-      return `site:${target.site}`
-    case 'team':
-      return `team:${target.team}/${target.site}`
-    case 'service':
-      return `service:${target.service}`
-    case 'pool':
-      return `${target.service}/${target.site}`
-    case 'endpoint':
-      return `${target.service}/${target.site}/${target.endpoint}`
-  }
 }
 
 export interface EndpointParts {

@@ -18,6 +18,8 @@ export interface Override extends Instruction {
   readonly reason: string
   /** The override belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
   readonly author: string
+  /** Only where a server shows it under the new names of its addresses: the entry that servers exchange and store. */
+  readonly made?: Override
 }
 
 /** What was wrong in the target of a deploy before it began. */
@@ -61,6 +63,22 @@ export type OverrideTarget =
   | { readonly kind: 'service'; readonly service: string }
   | { readonly kind: 'pool'; readonly service: string; readonly site: string }
   | { readonly kind: 'endpoint'; readonly service: string; readonly site: string; readonly endpoint: string }
+
+/** Prints a target in the form that readOverrideTarget reads: `site:fra`, `service:web`, `web/fra`, `web/fra/192.0.2.10`. */
+export function printOverrideTarget(target: OverrideTarget): string {
+  switch (target.kind) {
+    case 'site':
+      return `site:${target.site}`
+    case 'team':
+      return `team:${target.team}/${target.site}`
+    case 'service':
+      return `service:${target.service}`
+    case 'pool':
+      return `${target.service}/${target.site}`
+    case 'endpoint':
+      return `${target.service}/${target.site}/${target.endpoint}`
+  }
+}
 
 /** The team that owns a service; undefined for the platform. */
 export type TeamOf = (service: string) => string | undefined

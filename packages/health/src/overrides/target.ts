@@ -1,7 +1,7 @@
 import { suggestName } from '@windrose/dns'
 import { isGlob, matchGlob } from './glob.ts'
-import { compileTarget, printOverrideTarget, splitEndpointId } from './match.ts'
-import type { OverrideTarget, TeamOf } from './override.ts'
+import { compileTarget, splitEndpointId } from './match.ts'
+import { type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
 
 /** The names that an override may refer to. */
 export interface OverridableNames {

@@ -1,6 +1,7 @@
 import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
 import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
+import { followOverrides } from '@windrose/fleet'
 import {
   type AddedEndpoint,
   type ChainRisk,
@@ -213,7 +214,7 @@ function planOrphans(before: Configuration, after: Configuration, referrers: Ref
   const keyOf = ({ kind, name, message }: OrphanBody): string => (kind === 'token' ? message : `${kind} ${name}`)
   const were = new Set(findOrphans(before, referrers).map(keyOf))
   const warned = new Set(findIneffective(before, referrers).map(({ message }) => message))
-  return findIneffective(after, referrers)
+  return findIneffective(after, { ...referrers, overrides: followOverrides(referrers.overrides, before, after) })
     .filter((orphan) => !were.has(keyOf(orphan)) && !warned.has(orphan.message))
     .map(({ kind, name, message }) => ({ kind, name, message }))
 }

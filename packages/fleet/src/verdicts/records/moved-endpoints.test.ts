@@ -40,6 +40,8 @@ test('a site that is renamed while it is drained and down awaits no failback', a
   reload({ muc: [1], iad: [2] })
   await server.pass(30)
   server.see('up')
+  expect(server.answeredSite()).toBe('iad')
+  await server.fleet.clear({ id: 'work', by: 'ci', at: EPOCH })
   expect(server.answeredSite()).toBe('muc')
 })
 

@@ -1,5 +1,5 @@
 import { FAMILIES, treeOf } from '@windrose/guarantees'
-import { type EndpointMemory, isForgotten, type LivedTime, LONG_AGO, NO_MEMORY } from '@windrose/health'
+import { type EndpointMemory, isForgotten, type LivedTime, NO_MEMORY } from '@windrose/health'
 import type { Family, Service } from '@windrose/steering'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
@@ -14,7 +14,7 @@ type Configured = IndexedConfiguration['endpoints'][number]
  * stays the same object for as long as its id is in the configuration.
  *
  *   an endpoint of a source comes, goes or is renamed   nothing is kept, because that address is most often another machine
- *   another endpoint's service or site is renamed       it keeps its record, without the drains, which name the former id
+ *   another endpoint's service or site is renamed       it keeps its record
  *   another endpoint is removed                         only its verdicts are kept, because it may come back
  *   a pool is renamed                                   it keeps its record
  *   an address moves to a pool that has no falls        it brings those of its former pool along
@@ -155,7 +155,7 @@ export class Records {
     const { id, source } = endpoint
     const pool = this.poolAt(services[service]!, sites[site]!.name)!
     const recall = (): EndpointRecord =>
-      former ? { ...former, ...UNDRAINED, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
+      former ? { ...former, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
     const record = source === undefined ? recall() : newEndpoint(endpoint, pool)
     this.removed.delete(id)
     this.#endpoints.set(id, record)
@@ -205,5 +205,4 @@ function inherit(pool: PoolRecord, former: PoolRecord, isRenamed: boolean): void
 }
 
 const NOT_RENAMED: ReadonlyMap<string, string> = new Map()
-const UNDRAINED: Partial<EndpointRecord> = { keptOutUntil: LONG_AGO, maintenanceUntil: undefined }
 const REMOVED_MAX = 1000

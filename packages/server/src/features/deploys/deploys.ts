@@ -36,7 +36,7 @@ export function startDeploys(
 
   function findDrain(id: string): Override {
     const drain = fleet.overrides.set.made.get(id)
-    if (drain?.action === 'drain' && drain.percent === undefined) return drain
+    if (drain?.action === 'drain' && drain.percent === undefined) return fleet.overrides.show(drain)[0]!
     throw new ApiError(404, `no full drain with the id "${id}": "windrose override list" shows the ids`)
   }
 

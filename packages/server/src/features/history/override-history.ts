@@ -1,22 +1,41 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
-import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets, type Override } from '@windrose/health'
+import {
+  type Clearing,
+  type GrowingSet,
+  isCleared,
+  isExpired,
+  mergeSets,
+  movedTo,
+  type Override,
+  type OverrideTarget,
+  printOverrideTarget,
+} from '@windrose/health'
+import { groupBy } from '@windrose/system'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 
 type OverrideLine = HistoryLine & { readonly kind: 'override'; readonly override: Override }
 type ClearingLine = HistoryLine & { readonly kind: 'clearing'; readonly clearing: Clearing }
+/** The targets of an override after a rename. Empty if it is back at its own. */
+type RenamedLine = HistoryLine & {
+  readonly kind: 'renamed'
+  readonly id: string
+  readonly targets: readonly OverrideTarget[]
+}
 
 /** The overrides of the last week, and their ends. */
 export class OverrideHistory {
   readonly #files: HistoryFiles
-  readonly #overrides: Pick<FleetSet<Override>, 'set'>
+  readonly #overrides: Pick<FleetSet<Override>, 'set' | 'inForce'>
   /** A caller whose alerts flap must leave room for the events of others. */
   readonly #daily = new Quota(DAY_MS)
   /** The ids of drains that had no room. Their ends need none. */
   readonly #unrecorded = new Set<string>()
   #known: GrowingSet<Override>
+  /** By id: the day and the targets of the last line of the kind `renamed`. */
+  #renamed: ReadonlyMap<string, string> = new Map()
 
-  constructor(files: HistoryFiles, overrides: Pick<FleetSet<Override>, 'set'>) {
+  constructor(files: HistoryFiles, overrides: Pick<FleetSet<Override>, 'set' | 'inForce'>) {
     this.#files = files
     this.#overrides = overrides
     this.#known = overrides.set
@@ -24,6 +43,7 @@ export class OverrideHistory {
 
   /** Records what has changed since the last call. `week` ends now. */
   poll(week: TimeRange): void {
+    this.#pollRenamed(week.to)
     const [before, { set }] = [this.#known, this.#overrides]
     if (set === before) return
     this.#known = set
@@ -48,6 +68,30 @@ export class OverrideHistory {
     // This server was away while these were cleared, and has only learnt their ids.
     const folded = [...made.keys()].filter((id) => !known.cleared.has(id) && isCleared(known, id))
     return mergeSets(known, { made, cleared: new Map(folded.map((id) => [id, { id, by: '', at: 0 }])) })
+  }
+
+  /** These overrides under the names that their addresses had at a time. */
+  async renamedAt(overrides: readonly Override[], at: number): Promise<readonly Override[]> {
+    const renamed = new Map<string, readonly OverrideTarget[]>()
+    for await (const { id, targets } of this.#files.read<RenamedLine>('renamed', { from: at - DAY_MS, to: at }))
+      renamed.set(id, targets)
+    return overrides.flatMap((one) => {
+      const targets = renamed.get(one.id) ?? []
+      return targets.length === 0 ? one : targets.map((target) => movedTo(one, target))
+    })
+  }
+
+  /** Each day gets its own lines, because an override may outlast the week. */
+  #pollRenamed(at: number): void {
+    const shown = this.#overrides.inForce.filter(({ id, made }) => made !== undefined || this.#renamed.has(id))
+    const renamed = new Map<string, string>()
+    for (const [id, some] of groupBy(shown, (one) => one.id)) {
+      const targets = some.some(({ made }) => made !== undefined) ? some.map(({ target }) => target) : []
+      const text = [Math.floor(at / DAY_MS), ...targets.map(printOverrideTarget)].join(' ')
+      if (text !== this.#renamed.get(id)) this.#files.add({ kind: 'renamed', at, id, targets } satisfies RenamedLine)
+      if (targets.length > 0) renamed.set(id, text)
+    }
+    this.#renamed = renamed
   }
 
   /** Whether drains that were made on the day of this time, or the day before, may be missing. */

@@ -19,12 +19,13 @@ export async function recallState(
   const { made, cleared } = await history.overrides()
   const clearedThen = new Map([...cleared].filter(([, clearing]) => clearing.at <= at))
   const madeThen = new Map([...made].filter(([, override]) => override.createdAt <= at))
+  const overrides = await history.renamedAt(listInForce({ made: madeThen, cleared: clearedThen }, at), at)
   const { added, isPresent, isComplete } = await history.lists.endpointsAt(at)
   const then = await history.servedAt(at)
   const { files, notes } = await recallFiles(present.compiled.configuration.revision, then?.revision, history)
   const gap = (await history.running.gaps({ ...history.week, signal })).find(({ from, to }) => from < at && at < to)
   return {
-    present: { ...present, added, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
+    present: { ...present, added, overrides },
     verdicts: await recallVerdicts(present.compiled.configuration.endpoints, history, at, signal),
     shares: await history.sharesAt(at),
     // Other endpoints need a configuration without the present ones.

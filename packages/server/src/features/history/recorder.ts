@@ -176,6 +176,11 @@ export class History {
     return this.#overrides.read(this.week)
   }
 
+  /** These overrides under the names that their addresses had at a time. */
+  renamedAt(overrides: readonly Override[], at: number): Promise<readonly Override[]> {
+    return this.#overrides.renamedAt(overrides, at)
+  }
+
   /** Whether drains by alerts may be missing from `overrides` at this time. */
   lacksOverridesAt(at: number): Promise<boolean> {
     return this.#overrides.hasGapAt(at)

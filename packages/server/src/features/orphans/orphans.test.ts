@@ -11,6 +11,7 @@ const FIRST = CONFIG.replace('services:\n', 'services:\n  app: { policy: all, po
   'plain: plain }\n    templates: { "*.apps": app }',
 )
 const RENAMED = FIRST.replaceAll('plain', 'simple')
+const REPLACED = RENAMED.replaceAll(/192\.0\.2\./g, '198.51.100.')
 const HOST = 'shop.apps.gslb.example.com'
 
 let [server, api, clock] = [] as unknown as [ServerFixture, TestApi, TestClock]
@@ -54,7 +55,7 @@ async function problems(afterMs = 7000) {
   return server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'orphaned' ? message : []))
 }
 
-test('the plan, the reload and the status name what a rename orphans, until the name returns', async () => {
+test('the plan, the reload and the status name what a replaced service leaves behind, until the name returns', async () => {
   const now = await drain('plain/fra')
   const planned = await drain('plain', { from: new Date(clock.wallMs() + 3_600_000).toISOString() })
   await put('plain/pools/sin/sources/asg', { endpoints: ['192.0.2.9'] })
@@ -67,21 +68,45 @@ test('the plan, the reload and the status name what a rename orphans, until the 
   ]
   const limit = 'is limited to the service "plain", which the configuration does not have'
   const all = [...others, `token "scaler" ${limit}`]
-  expect(await plan(RENAMED)).toEqual(all)
-  expect(await plan(RENAMED, 'Bearer token-of-a-reader')).toEqual(others)
-  expect(await reload(RENAMED)).toEqual(expect.arrayContaining(all))
+  expect(await plan(REPLACED)).toEqual(all)
+  expect(await plan(REPLACED, 'Bearer token-of-a-reader')).toEqual(others)
+  expect(await reload(REPLACED)).toEqual(expect.arrayContaining(all))
   expect(server.lines.filter(({ event }) => event === 'override_unmatched')).toHaveLength(2)
   expect(await problems(3000)).toEqual([])
   expect(await problems()).toEqual([...others, `a token ${limit}`])
-  expect(await plan(RENAMED.replace('ttl: 60s', 'ttl: 20s'))).toEqual([])
+  expect(await plan(REPLACED.replace('ttl: 60s', 'ttl: 20s'))).toEqual([])
   await reload(FIRST)
   expect(await problems(1000)).toEqual([])
 })
 
+test('a rename orphans only a forced "up", and the new names end the drains', async () => {
+  await drain('plain/fra')
+  await drain('plain', { from: new Date(clock.wallMs() + 3_600_000).toISOString() })
+  const up = await drain('plain/sin', { action: 'up' })
+  const orphans = [`override ${up} (up plain/sin) matches no endpoint: there is no service "plain"`]
+  expect(await plan(RENAMED)).toEqual(orphans)
+  await reload(RENAMED)
+  expect(await problems()).toEqual(orphans)
+  const { overrides, planned } = (await api.call('GET', '/api/v1/overrides', AUTHORIZED)).json()
+  expect([...overrides, ...planned].map(({ target }) => target)).toEqual(['simple/fra', 'plain/sin', 'service:simple'])
+  for (const target of ['simple/fra', 'simple']) expect(await remove(`overrides/${target}`)).toBe(200)
+  expect([...server.fleet.overrides.inForce, ...server.fleet.overrides.planned].map(({ id }) => id)).toEqual([up])
+})
+
+test('a drain follows the addresses of a source when they register under the new name', async () => {
+  const emptied = FIRST.replace('sin: [192.0.2.4]', 'sin: []')
+  await reload(emptied)
+  await put('plain/pools/sin/endpoints/192.0.2.9')
+  await drain('plain/sin')
+  await reload(emptied.replaceAll('plain', 'simple'))
+  await put('simple/pools/sin/endpoints/192.0.2.9')
+  expect(server.fleet.overrides.inForce.map(({ target }) => target)).toMatchObject([{ service: 'simple', site: 'sin' }])
+})
+
 test.each([
-  ['service', RENAMED],
-  ['site', FIRST.replaceAll('sin', 'hkg')],
-  ['pool', FIRST.replace('[fra, sin]', '[fra, iad]').replace('sin: [192', 'iad: [192')],
+  ['service', REPLACED],
+  ['site', FIRST.replaceAll('sin', 'hkg').replace('[192.0.2.4]', '[192.0.2.5]')],
+  ['pool', FIRST.replace('[fra, sin]', '[fra, iad]').replace('sin: [192.0.2.4', 'iad: [192.0.2.5')],
 ])('the drains and lists of a removed %s can be removed', async (_, text) => {
   await drain('plain/sin')
   await put('plain/pools/sin/sources/asg', { endpoints: ['192.0.2.9'] })

@@ -2,16 +2,16 @@ import type { ReloadBody } from '@windrose/api/routes/status'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 
-test('a reload that renames a drained site warns that the drain matches no endpoint', async () => {
+test('a reload that renames a site that is forced up warns that the override matches no endpoint', async () => {
   const server = await openFixture()
   const api = await openApi(server)
   const made = await api.post('/api/v1/overrides', {
     target: 'fra',
-    action: 'drain',
+    action: 'up',
     reason: 'update',
     author: 'alice',
   })
-  const message = `override ${made.json().override.id} (drain site:fra) matches no endpoint: there is no site "fra"`
+  const message = `override ${made.json().override.id} (up site:fra) matches no endpoint: there is no site "fra"`
   const messages = async (): Promise<readonly string[]> => {
     const { warnings } = (await api.post('/api/v1/reload')).json() as ReloadBody
     return warnings.map((warning) => warning.message)

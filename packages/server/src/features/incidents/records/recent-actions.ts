@@ -54,7 +54,9 @@ export class RecentActions {
 
   /** Those at other sites count too, because they decide where the clients can go. */
   #overridesOf(hurt: ReadonlySet<string>): GrowingSet<Override> {
-    const { set } = this.#fleet.overrides
+    const { overrides } = this.#fleet
+    const made = new Map([...overrides.set.made].map(([id, one]) => [id, overrides.show(one)[0]!]))
+    const set = { ...overrides.set, made }
     // An override that names the service counts even if its endpoint has gone.
     const others = [...set.made.values()].filter(({ target }) => !('service' in target && hurt.has(target.service)))
     if (others.length === 0) return set

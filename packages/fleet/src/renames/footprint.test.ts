@@ -1,0 +1,169 @@
+import { type Override, printOverrideTarget, readOverrideTarget } from '@windrose/health'
+import { groupBy } from '@windrose/system'
+import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
+import type { LaidOut } from './layout.ts'
+
+/** The addresses by `service/site`. A service that is written `name=steered` has that steered name, and `name@team` that team. */
+type Pools = Record<string, readonly (number | string)[]>
+
+function configure(pools: Pools): LaidOut {
+  const all = Object.entries(pools).map(([key, addresses]) => {
+    const [, name, steered, team, site] = /^([^=@/]+)(?:=([^@/]+))?(?:@([^/]+))?\/(.+)$/.exec(key)!
+    return { name, steered, team, site, addresses }
+  })
+  const groups = [...groupBy(all, ({ name }) => name).values()]
+  return {
+    sites: [...new Set(all.map(({ site }) => site))].map((name) => ({ name })),
+    services: groups.map((some, index) => ({
+      name: some[0].name,
+      index,
+      pools: some.map(({ site }) => ({ siteName: site })),
+    })),
+    steeredNames: groups.map(([{ steered }]) => steered),
+    endpoints: all.flatMap(({ name, site, addresses }) =>
+      addresses.map((one) => ({ endpoint: { id: `${name}/${site}/${one}` } })),
+    ),
+    teams: ['shop', 'mail'].map((name) => ({
+      name,
+      services: all.flatMap((one) => (one.team === name ? one.name : [])),
+    })),
+    templates: [],
+    hosts: [],
+  }
+}
+
+function overrideOf(text: string, { sites, services, endpoints }: LaidOut, more = {}): Override {
+  const names = (some) => some.map(({ name }) => name)
+  const known = { sites: names(sites), services: names(services), teams: ['shop'], teamOf: () => 'shop' }
+  const { target } = readOverrideTarget(text, { ...known, endpoints: endpoints.map(({ endpoint }) => endpoint.id) })
+  return { id: text, target, action: 'drain', reason: '', author: 'al', createdAt: 0, ...more }
+}
+
+const printAll = (shown: readonly Override[]): string =>
+  shown.map(({ target }) => printOverrideTarget(target)).join(' ')
+
+/** The targets after each change. A server that restarts, and a plan, must find the same as one that reloads. */
+function follow(text: string, first: Pools, changes: readonly Pools[], more = {}): readonly string[] {
+  let before = configure(first)
+  const made = overrideOf(text, before, more)
+  const server = new FollowedOverrides(before)
+  server.update([made], [])
+  return changes.map(configure).map((after) => {
+    const restarted = new FollowedOverrides(after)
+    restarted.update([made], [JSON.parse(JSON.stringify(server.notes ?? null))])
+    const planned = followOverrides(server.show(made), before, after)
+    server.adopt(after)
+    server.update([made], [])
+    before = after
+    expect([restarted.show(made), planned]).toEqual([server.show(made), server.show(made)])
+    return printAll(server.show(made))
+  })
+}
+
+const DB = { 'db/fra': [1, 2], 'db/iad': [3] }
+const range = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i)
+
+test.each([
+  ['db/fra', 'a renamed service', { 'sql/fra': [1, 2], 'sql/iad': [3] }, 'sql/fra'],
+  ['db/fra', 'a renamed site', { 'db/muc': [1, 2], 'db/iad': [3] }, 'db/muc'],
+  ['db/fra/2', 'a rename of both', { 'sql/muc': [1, 2], 'sql/iad': [3] }, 'sql/muc/2'],
+  ['db', 'a rename of both', { 'sql/muc': [1, 2], 'sql/iad': [3] }, 'service:sql'],
+  ['fra', 'a rename of both', { 'sql/muc': [1, 2], 'sql/iad': [3] }, 'site:muc'],
+  ['*/fra', 'a renamed site', { 'db/muc': [1, 2], 'db/iad': [3] }, '*/muc'],
+  ['db/fra', 'a rename that also changes addresses', { 'sql/fra': [2, 4, 5], 'sql/iad': [3] }, 'sql/fra'],
+  ['db/fra', 'a swap of two sites', { 'db/fra': [3], 'db/iad': [1, 2] }, 'db/iad'],
+  ['db/fra', 'a rename whose old name is used again', { 'old/fra': [1, 2], 'db/fra': [7] }, 'old/fra'],
+  ['fra', 'a split', { 'db/fra1': [1], 'db/fra2': [2], 'db/iad': [3] }, 'site:fra1 site:fra2'],
+  ['fra', 'a merge, without the addresses that were there', { 'db/iad': [1, 2, 3] }, 'db/iad/1 db/iad/2'],
+])('a drain of %s follows %s, and the way back', (text, _, pools, expected) => {
+  const made = printAll([overrideOf(text, configure(DB))])
+  expect(follow(text, DB, [pools, DB])).toEqual([expected, made])
+})
+
+test('a forced "down" follows two renames in a row, and a forced "up" none', () => {
+  const changes = [{ 'sql/fra': [1] }, { 'sql/fra': [1, 8] }, { 'sql/fra': [8] }, { 'pg/muc': [8] }]
+  expect(follow('db/fra', { 'db/fra': [1] }, changes, { action: 'down' }).at(-1)).toBe('pg/muc')
+  expect(follow('db/fra', { 'db/fra': [1] }, changes, { action: 'up' }).at(-1)).toBe('db/fra')
+})
+
+test('a drain stays with a pool that gets other addresses, or gives one away', () => {
+  const changes = [
+    { 'db/fra': [1], 'db/iad': [2, 3] },
+    { 'db/fra': [9], 'db/iad': [2, 3] },
+  ]
+  expect(follow('db/fra', DB, changes)).toEqual(['db/fra', 'db/fra'])
+})
+
+test('a drain does not follow addresses that were removed into a service that gets them later', () => {
+  expect(follow('db/fra', DB, [{ 'db/iad': [3] }, { 'db/iad': [3], 'new/fra': [1, 2] }])).toEqual(['db/fra', 'db/fra'])
+})
+
+test('a drain that has followed a service does not return to another one with the old name when its own is removed', () => {
+  const changes = [{ 'old/fra': [1, 2], 'db/fra': [7] }, { 'db/fra': [7] }]
+  expect(follow('db/fra', DB, changes)).toEqual(['old/fra', 'old/fra'])
+})
+
+test.each([
+  ['is renamed', { 'www=w/fra': [1], 'api=a/fra': [1] }, 'www/fra'],
+  ['is renamed with its steered name', { 'www=x/fra': [1], 'api=a/fra': [1] }, 'www/fra'],
+  ['is removed', { 'api=a/fra': [1] }, 'web/fra'],
+  ['is removed while the site is renamed', { 'api=a/muc': [1] }, 'web/fra'],
+  ['has its site renamed', { 'web=w/muc': [1], 'api=a/muc': [1] }, 'web/muc'],
+  ['is renamed together with the other', { 'rest=a/fra': [1], 'www=w/fra': [1] }, 'www/fra'],
+  ['is removed while the other is renamed', { 'rest=a/fra': [1] }, 'web/fra'],
+])('a drain does not reach another service behind the same ingress when its own %s', (_, pools, expected) => {
+  expect(follow('web/fra', { 'web=w/fra': [1], 'api=a/fra': [1] }, [pools])).toEqual([expected])
+})
+
+test('a drain finds its service among a thousand behind one ingress', () => {
+  const crowd = Object.fromEntries(range(0, 1000).map((i) => [`s${i}=n${i}/fra`, [1]]))
+  expect(follow('web/fra', { ...crowd, 'web=w/fra': [1] }, [{ ...crowd, 'www=w/fra': [1] }, crowd])).toEqual([
+    'www/fra',
+    'www/fra',
+  ])
+})
+
+test("a team's drain follows only to services of that team", () => {
+  const [first, more] = [{ 'web@shop/fra': [1] }, { author: 'ci (team shop)' }]
+  expect(follow('web/fra', first, [{ 'www@shop/fra': [1] }], more)).toEqual(['www/fra'])
+  expect(follow('web/fra', first, [{ 'www@mail/fra': [1] }], more)).toEqual(['web/fra'])
+  expect(follow('web/fra', first, [{ 'www/fra': [1] }], more)).toEqual(['web/fra'])
+  expect(follow('team:shop/fra', first, [{ 'web@shop/muc': [1] }], more)).toEqual(['team:shop/muc'])
+})
+
+test('the drain of a site with 5,000 endpoints is noted in a kilobyte, and follows', () => {
+  const at = (site: string): Pools => ({ [`web/${site}`]: range(0, 5000), 'web/iad': [9999] })
+  const server = new FollowedOverrides(configure(at('fra')))
+  server.update([overrideOf('fra', configure(at('fra')))], [])
+  expect(JSON.stringify(server.notes).length).toBeLessThan(1024)
+  expect(follow('fra', at('fra'), [at('muc')])).toEqual(['site:muc'])
+})
+
+test('5,000 drains of single endpoints all follow, and leave room in the notes for a hold', () => {
+  const at = (site: string): LaidOut => configure({ [`web/${site}`]: range(0, 5000) })
+  const hold = overrideOf('web/fra', at('fra'), { author: 'windrose' })
+  const drains = range(0, 5000).map((i) => ({
+    ...hold,
+    id: `alert-${i}`,
+    target: { ...hold.target, kind: 'endpoint', endpoint: `${i}` },
+  }))
+  const server = new FollowedOverrides(at('fra'))
+  server.update(drains, [])
+  server.update([...drains, hold], [])
+  server.adopt(at('muc'))
+  server.update([...drains, hold], [])
+  expect(drains.every((one) => server.show(one)[0].target.site === 'muc')).toBe(true)
+  expect(JSON.stringify(server.notes).length).toBeLessThan(300_000)
+  expect(Object.keys(server.notes)).toContain(hold.id)
+})
+
+test('the next version of the drain of alerts stands where the last one stood', () => {
+  const first = overrideOf('db/fra', configure(DB))
+  const next = { ...first, id: 'next', alerts: { replaces: [first.id] } }
+  const server = new FollowedOverrides(configure(DB))
+  server.update([first], [])
+  server.adopt(configure({ 'sql/fra': [1, 2] }))
+  server.update([first], [])
+  server.update([next], [])
+  expect(printAll(server.show(next))).toBe('sql/fra')
+})
