@@ -80,7 +80,7 @@ zones: { gslb.example: { records: gslb.example.zone, steer: { www: web } } }
   }
 })
 
-test("a plan from a folder that was never pulled names the colleague's change that it undoes", async () => {
+test("a plan from a folder that was never pulled names the colleague's change that it undoes, and apply needs --force", async () => {
   const server = await startServer({
     'windrose.yaml': `revisions: on\nhealth: { control: [] }${fleet('192.0.2.1')}`,
     'gslb.example.zone': ZONE,
@@ -101,7 +101,11 @@ test("a plan from a folder that was never pulled names the colleague's change th
     expect(await run('plan', 'bob', '192.0.2.1')).not.toContain('undoes')
     expect(await run('plan', 'ann', '192.0.2.1, 192.0.2.2, 192.0.2.3')).not.toContain('undoes')
     expect(await run('plan', 'ann', '192.0.2.1, 192.0.2.3', '--markdown')).toMatch(canary)
-    expect(await run('apply', 'ann', '192.0.2.1', '--yes', '--reason', 'proof')).toMatch(canary)
+    expect(await server.verb('apply', join(server.folder, 'ann', 'gslb.yaml'), '--yes')).toMatchObject({
+      code: 1,
+      output: expect.stringMatching(/not applied: .* would undo apply \w+ by .+: canary .*--force/),
+    })
+    expect(await run('apply', 'ann', '192.0.2.1', '--yes', '--force', '--reason', 'proof')).toMatch(canary)
     expect(await run('plan', 'bob', '192.0.2.1')).toMatch(/undoes .*: proof .*\n +record proof.* TXT 60 "ann" removed/)
     await server.verb('rollback', '--yes')
     expect(await run('plan', 'ann', '192.0.2.1')).toContain('undoes changes of rollback')

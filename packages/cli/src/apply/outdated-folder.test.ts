@@ -105,10 +105,61 @@ describe('a folder that was applied, but not pulled', () => {
     const [rollouts, plan] = make()
     expect(historyOf(rollouts).findObjection(plan)).toBeUndefined()
   })
+})
 
-  test('in git, it undoes what it likes', () => {
-    mkdirSync(join(root, '.git'))
-    expect(historyOf([A, rollout(2, 'b')]).findObjection(undoing('r2'))).toBeUndefined()
+describe('a folder without a record', () => {
+  const git = (cwd, ...args) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd, stdio: 'pipe' })
+  const commit = (text) => {
+    writeFileSync(file, text)
+    git(dir, 'add', '.')
+    git(dir, 'commit', '-m', text)
+  }
+  const objectionTo = (latest, from = file) => {
+    const undoes = { rollout: rollout(2, 'b', latest), changes: ['record ns1 added'], caller: 'ci' }
+    const fleet = { head: 'r2', servers: [], rollouts: [undoes.rollout, A] }
+    return new FolderHistory(from, fleet).findObjection({ changed: true, undoes })
+  }
+  const clone = (name, ...more) => {
+    git(root, 'clone', ...more, `file://${dir}`, name)
+    return join(root, name, 'gslb.yaml')
+  }
+
+  test("does not undo a colleague's change, and is told to pull", () => {
+    expect(objectionTo({ author: 'bob' })).toEqual({
+      isRefused: true,
+      message: expect.stringMatching(/would undo apply r2 by bob .*record ns1 added.*config pull.*--force/),
+    })
+  })
+
+  test("in git, does not undo a colleague's change, even if it has the commit or was pulled since", () => {
+    git(dir, 'init')
+    commit('one')
+    const latest = { author: 'bob', origin: originOf(file) }
+    expect(objectionTo(latest).message).toMatch(/would undo apply r2 by bob .*git pull.*--force/)
+    writeBase(dir, { server: 'fra/ns1', rollout: rollout(2, 'b'), isPulled: true })
+    expect(objectionTo(latest).isRefused).toBe(true)
+  })
+
+  test('reverts what its author has applied from its history, and nothing else that came with the same token', () => {
+    git(dir, 'init')
+    commit('one')
+    const stale = clone('stale')
+    commit('two')
+    const origin = originOf(file)
+    writeFileSync(file, 'not committed')
+    const uncommitted = originOf(file)
+    commit('revert')
+    expect(objectionTo({ origin }, clone('full'))).toBeUndefined()
+    expect(objectionTo({ origin }, clone('shallow', '--depth', '1'))).toBeUndefined()
+    expect(objectionTo({ origin }, stale).isRefused).toBe(true)
+    expect(objectionTo({ origin: uncommitted }, clone('other')).isRefused).toBe(true)
+  })
+
+  test('undoes what its author has applied from the same path on another runner, or has rolled back', () => {
+    expect(objectionTo({ origin: originOf(file).replace(/^[^:]*/, 'runner7') })).toBeUndefined()
+    expect(objectionTo({ kind: 'rollback', origin: undefined })).toBeUndefined()
+    expect(objectionTo({ origin: 'laptop:/home/bob/gslb.yaml' }).isRefused).toBe(true)
   })
 })
 

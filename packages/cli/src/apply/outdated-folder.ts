@@ -1,10 +1,11 @@
 import { hostname } from 'node:os'
 import { dirname } from 'node:path'
 import type { PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
-import { type FolderBase, readBase, writeBase } from '@windrose/provisioning'
+import { type FolderBase, isInGit, readBase, writeBase } from '@windrose/provisioning'
 import { CommandFailure, printNote, userName } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { originOf } from './refuse-undoing.ts'
+import { hasCommit } from './git-history.ts'
+import { compareOrigin } from './refuse-undoing.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
 /** What an apply may undo, and what to do. */
@@ -13,7 +14,7 @@ interface Objection {
   readonly isRefused: boolean
 }
 
-/** Compares the record of a folder with the rollouts of its owner. */
+/** Compares a folder, its record and its plan with the rollouts of its owner. */
 export class FolderHistory {
   readonly #file: string
   readonly #fleet: RolloutsBody
@@ -56,8 +57,10 @@ export class FolderHistory {
   }
 
   findObjection(plan: Pick<PlanBody, 'changed' | 'undoes'>): Objection | undefined {
-    if (!plan.changed || this.#missed.length === 0) return undefined
-    return this.#base!.isPulled ? this.#objectToPull() : this.#objectToCopy(plan)
+    if (!plan.changed) return undefined
+    if (this.#missed.length > 0) return this.#base!.isPulled ? this.#objectToPull() : this.#objectToCopy(plan)
+    // The record shows that the folder has had the latest change. But git can bring back older files beside that record.
+    return this.#base === undefined || isInGit(dirname(this.#file)) ? this.#objectToUndoing(plan) : undefined
   }
 
   /** The rollouts from elsewhere since the record, the newest first. */
@@ -72,7 +75,7 @@ export class FolderHistory {
   }
 
   #isOwn({ origin }: RolloutBody): boolean {
-    return origin === originOf(this.#file)
+    return compareOrigin(origin, this.#file).isSameFile
   }
 
   #objectToPull(): Objection {
@@ -101,11 +104,26 @@ export class FolderHistory {
     return this.#refusal(`is older than ${printTitles(others)}, and would undo: ${printFirst(undoes.changes, 3)}`)
   }
 
+  /** A pipeline may revert its own commit from another runner. Colleagues may share a token, so the author alone proves nothing. */
+  #objectToUndoing({ undoes }: Pick<PlanBody, 'undoes'>): Objection | undefined {
+    if (undoes === undefined) return undefined
+    const { rollout, changes, caller = userName() } = undoes
+    const { isSamePath, commit } = compareOrigin(rollout.origin, this.#file)
+    const isFromHere =
+      rollout.origin === undefined || ((commit ? hasCommit(this.#file, commit) : undefined) ?? isSamePath)
+    if (rollout.author === caller && isFromHere) return undefined
+    const what = `would undo ${printTitles([rollout])}: ${printFirst(changes, 3)}`
+    const dir = dirname(this.#file)
+    if (!isInGit(dir)) return this.#refusal(what)
+    const advice = 'Bring that change into your files, with "git pull" or from "windrose config show"'
+    return { message: `${dir} ${what}. ${advice}. If your files shall undo it, add --force`, isRefused: true }
+  }
+
   #refusal(what: string): Objection {
     const [dir, team] = [dirname(this.#file), this.#team === undefined ? '' : ` --team ${this.#team}`]
     const message =
       `${dir} ${what}. Run "windrose config pull ${dir}${team}", which saves your edited files, and edit them again. ` +
-      `If your files ${this.#base!.isPulled ? 'have that change already, or ' : ''}shall undo it, add --force`
+      `If your files ${this.#base?.isPulled ? 'have that change already, or ' : ''}shall undo it, add --force`
     return { message, isRefused: true }
   }
 }
@@ -117,7 +135,7 @@ function isForeign({ rollout, server }: FolderBase, { servers, rollouts }: Rollo
   return rollouts.every(({ id }) => id !== rollout.id) && (oldest?.generation ?? 0) <= rollout.generation
 }
 
-function printTitles(rollouts: readonly RolloutBody[]): string {
+function printTitles(rollouts: readonly NonNullable<PlanBody['undoes']>['rollout'][]): string {
   return printFirst(
     rollouts.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`),
     3,

@@ -4,12 +4,32 @@ import type { RolloutsBody } from '@windrose/api'
 import { CommandFailure } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
+import { commitOf } from './git-history.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
-/** A file of this machine as a rollout records it. */
+/** A file of this machine as a rollout records it: `HOST:PATH`, and `@COMMIT` if git has the file as it is. */
 export function originOf(file: string): string {
-  return printableText(`${hostname()}:${placeOf(file)}`, 500)
+  const commit = commitOf(file)
+  return commit === undefined ? printPlace(file) : `${printPlace(file)}@${commit.slice(0, COMMIT_DIGITS)}`
 }
+
+/** How the origin of a rollout relates to a file of this machine. */
+export function compareOrigin(
+  origin: string | undefined,
+  file: string,
+): { readonly isSameFile: boolean; readonly isSamePath: boolean; readonly commit: string | undefined } {
+  const [, place = '', commit] = ORIGIN.exec(origin ?? '') ?? []
+  const pathOf = (text: string): string => text.slice(text.indexOf(':') + 1)
+  const own = printPlace(file)
+  return { isSameFile: place === own, isSamePath: pathOf(place) === pathOf(own), commit }
+}
+
+function printPlace(file: string): string {
+  return printableText(`${hostname()}:${placeOf(file)}`, 499 - COMMIT_DIGITS)
+}
+
+const COMMIT_DIGITS = 12
+const ORIGIN = new RegExp(`^(.*?)(?:@([0-9a-f]{${COMMIT_DIGITS}}))?$`)
 
 /** The file with the fleet settings of a server of this machine. */
 interface OwnFile extends LocalServer {
@@ -25,7 +45,12 @@ export function refuseUndoing({ fleetFile, pulled, isCopy, since }: OwnFile, { h
   if (pulled !== undefined && inForce.content.startsWith(pulled)) return
   // After a rollback, an earlier rollout has the origin. A rebuilt server has the name and the path, but not the file, of the old one.
   const sources = rollouts.filter(({ content }) => content === inForce.content)
-  if (sources.some(({ origin, startedAt }) => origin === originOf(fleetFile) && Date.parse(startedAt) >= since)) return
+  if (
+    sources.some(
+      ({ origin, startedAt }) => compareOrigin(origin, fleetFile).isSameFile && Date.parse(startedAt) >= since,
+    )
+  )
+    return
   const origin = sources.find((one) => one.origin !== undefined)?.origin
   const pull = isCopy
     ? `"windrose config pull ${dirname(fleetFile)}" first, and edit the file again`

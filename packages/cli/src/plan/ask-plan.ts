@@ -4,7 +4,7 @@ import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type Te
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems, userName } from '@windrose/terminal'
-import { originOf } from '../apply/refuse-undoing.ts'
+import { compareOrigin } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
@@ -51,7 +51,7 @@ function withoutOwnUndoing(body: PlanBody, file: string): PlanBody {
   const { undoes, ...rest } = body
   if (undoes === undefined) return body
   const { rollout, caller = userName() } = undoes
-  return rollout.author === caller && rollout.origin === originOf(file) ? rest : body
+  return rollout.author === caller && compareOrigin(rollout.origin, file).isSameFile ? rest : body
 }
 
 /** The keys that the file sets, unless the server says that it has the same values. */

@@ -1,7 +1,5 @@
-import { dirname } from 'node:path'
 import type { PlanBody } from '@windrose/api'
 import { outlineFile, packRevision, packTeam } from '@windrose/config'
-import { readBase } from '@windrose/provisioning'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress, withForeignTexts } from '@windrose/terminal'
 import { printAlignedPercent, printCount } from '@windrose/text'
@@ -102,7 +100,6 @@ async function readHistory(
   team: string | undefined,
 ): Promise<FolderHistory | undefined> {
   const { fleetFile = file } = (team === undefined && outlineFile(file)) || {}
-  if (readBase(dirname(fleetFile)) === undefined) return undefined
   const all = await client.call('GET /api/v1/rollouts').catch(() => undefined)
   return all && new FolderHistory(fleetFile, ownerView(all, team), team)
 }

@@ -21,7 +21,7 @@ const [IGNORE, BASE] = [join(FOLDER, '.gitignore'), join(FOLDER, 'base.json')]
 /** The relative paths that `writeBase` writes to. */
 export const BASE_FILES: readonly string[] = [IGNORE, BASE]
 
-/** Undefined without a record that counts. In git, only that of a pull does: a revert undoes a change on purpose. */
+/** Undefined without a record that counts. In git, only that of a pull does: git brings changes that leave no record. */
 export function readBase(dir: string): FolderBase | undefined {
   try {
     const { identity, server, team, rollout } = JSON.parse(readFileSync(join(dir, BASE), 'utf8'))
@@ -52,7 +52,8 @@ function identityOf(dir: string): string {
   return `${ino} ${birthtimeNs}`
 }
 
-function isInGit(dir: string): boolean {
+/** Whether a folder is in a working tree of git. */
+export function isInGit(dir: string): boolean {
   const [path, parent] = [resolve(dir), dirname(resolve(dir))]
   return existsSync(join(path, '.git')) || (parent !== path && isInGit(parent))
 }
