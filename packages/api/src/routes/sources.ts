@@ -29,6 +29,10 @@ export const ListingBody = named('ListingBody', () =>
         .exactOptional()
         .describe('refused addresses in entries of "lists"; the other addresses of their services count'),
       expiresAt: time.exactOptional().describe('when the endpoints are removed, unless they are listed again'),
+      ignoredWeight: z
+        .string()
+        .exactOptional()
+        .describe('when one endpoint is added with a weight: why that weight has no effect'),
       kept: endpointIds()
         .exactOptional()
         .describe(

@@ -43,7 +43,9 @@ export async function retireSource(input: InputOf<typeof SOURCE_RETIRE>): Promis
   if (!json) print(body.removed.map((id) => `removed ${id}`).join('\n'))
 }
 
-/** `windrose endpoint add` */
+const ENDPOINT = '/api/v1/services/{service}/pools/{site}/endpoints/{address}'
+
+/** `windrose endpoint add`. It fails if the weight that was asked for has no effect. */
 export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<void> {
   const client = clientOf(input)
   const { id, weight = '1', for: span, json } = input
@@ -52,7 +54,14 @@ export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<
     throw new CommandFailure(`--weight ${weight}: expected a whole number from 0 to 65535`, ExitCode.usage)
   }
   const request = { ...readEndpoint(id), weight: +weight, for: span, author: userName() }
-  const body = await client.call('PUT /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
+  const body = await client.call(`PUT ${ENDPOINT}`, request)
+  if (input.weight !== undefined && body.ignoredWeight !== undefined) {
+    // A renewal stands: an endpoint that serves must not expire because of its weight.
+    const isNew = body.added.length > 0
+    if (isNew) await client.call(`DELETE ${ENDPOINT}`, { ...readEndpoint(id), author: userName() })
+    const outcome = isNew ? `${id} was not added` : `${id} was renewed`
+    throw new CommandFailure(`${outcome}: --weight ${weight} has no effect, because ${body.ignoredWeight}`)
+  }
   const until = body.expiresAt === undefined ? '' : ` until ${printTime(body.expiresAt)}`
   if (json) printJson(body)
   else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
@@ -64,7 +73,7 @@ export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Pr
   const client = clientOf(input)
   const { id, json } = input
   const request = { ...readEndpoint(id), author: userName() }
-  const body = await client.call('DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
+  const body = await client.call(`DELETE ${ENDPOINT}`, request)
   const { removed, kept = [], warnings } = body
   if (json) printJson(body)
   if (removed.length === 0 && kept.length > 0) {

@@ -1,5 +1,5 @@
 import type { ListingBody } from '@windrose/api'
-import { findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
+import { findIgnoredWeight, findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
 import { findOutsideNetworks, indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { authorOf } from '../../../control/access/caller.ts'
@@ -128,6 +128,26 @@ function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | '
       return isOverruled ? `${id} keeps the weight ${holder.weight}: ${ownerOf(holder)} has it` : []
     }),
   )
+}
+
+/** Why an endpoint that was just listed does not get clients by this weight; undefined if it does. */
+export function explainWeight(
+  { served }: WithSources,
+  { service: name, site }: Pick<SourceList, 'service' | 'site'>,
+  { address, weight }: { readonly address: string; readonly weight: number },
+): string | undefined {
+  const service = indexServices(served.current.compiled.configuration.services).get(name)
+  // The host of a template gets its service a moment later.
+  if (service === undefined) return undefined
+  for (const { siteName, endpoints } of service.pools) {
+    const holder = endpoints.find(({ label }) => label === address)
+    if (holder === undefined) continue
+    if (siteName !== site) return `${ownerOf(holder)} has this address at ${siteName}; remove it there first`
+    if (holder.weight === weight) return findIgnoredWeight(service, holder)
+    return `${ownerOf(holder)} has this endpoint with the weight ${holder.weight}; change the weight there`
+  }
+  const team = teamOfService(served.current.compiled.configuration, name)
+  return team && findOutsideNetworks(team, address)
 }
 
 function warnOfOutside(

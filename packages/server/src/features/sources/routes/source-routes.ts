@@ -14,7 +14,7 @@ import { answeredOf, type ListState } from '../lists/list-state.ts'
 import { latestReport, reportKey, reportService } from '../lists/site-report.ts'
 import { type ListedEndpoint, listKey } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
-import { givenEndpoints, isOperator, replacePool } from './replace-lists.ts'
+import { explainWeight, givenEndpoints, isOperator, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
 
 const POOL = '/api/v1/services/{service}/pools/{site}'
@@ -46,7 +46,9 @@ export function addSourceRoutes(server: WithSources): void {
 
   routes.add(`PUT ${ENDPOINT}`, async ({ address: text, weight, for: forMs, ...pool }, { caller }) => {
     const { address, source } = readEndpoint(text)
-    return replacePool(server, caller, { ...pool, source, endpoints: [{ address, weight }], forMs })
+    const body = await replacePool(server, caller, { ...pool, source, endpoints: [{ address, weight }], forMs })
+    const ignoredWeight = weight === undefined ? undefined : explainWeight(server, pool, { address, weight })
+    return { ...body, ...(ignoredWeight !== undefined && { ignoredWeight }) }
   })
 
   routes.add(`DELETE ${ENDPOINT}`, async ({ address: text, ...pool }, { caller }) => {
