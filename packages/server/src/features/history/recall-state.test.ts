@@ -58,6 +58,22 @@ test('a past answer is explained with the verdicts and overrides of that time', 
   expect(past!.notes).toEqual([])
 })
 
+test('a past answer is explained with a drain under the name that its site had then', async () => {
+  for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
+  await api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'update', author: 'alice' })
+  const times: string[] = []
+  for (const site of ['fra', 'muc', 'fra']) {
+    server.writeConfig(CONFIG.replaceAll('fra', site))
+    await api.post('/api/v1/reload')
+    await clock.advance(3000)
+    times.push(new Date(clock.wallMs() + 10_000).toISOString())
+    skip(20_000)
+  }
+  await api.clear('fra')
+  const answers = await Promise.all(times.map((at) => answeredAt(`client=192.0.2.0/24&at=${at}`)))
+  expect(answers.map(({ response }) => response.answers[0]!.split(' ').at(-1))).toEqual(Array(3).fill('192.0.2.2'))
+})
+
 test('a past answer is explained with the configuration, endpoints and networks of that time', async () => {
   const until = `${new Date(clock.wallMs() + 120_000).toISOString().slice(0, 16)}Z`
   const office = `geo: { networks: [{ prefix: 81.2.69.0/24, sites: [iad], until: ${until} }], `

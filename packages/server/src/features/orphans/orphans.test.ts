@@ -11,7 +11,7 @@ const FIRST = CONFIG.replace('services:\n', 'services:\n  app: { policy: all, po
   'plain: plain }\n    templates: { "*.apps": app }',
 )
 const RENAMED = FIRST.replaceAll('plain', 'simple')
-const REPLACED = RENAMED.replaceAll(/192\.0\.2\./g, '198.51.100.')
+const REPLACED = RENAMED.replaceAll(/192\.0\.2\.([34])/g, '192.0.2.2$1')
 const HOST = 'shop.apps.gslb.example.com'
 
 let [server, api, clock] = [] as unknown as [ServerFixture, TestApi, TestClock]
@@ -91,6 +91,15 @@ test('a rename orphans only a forced "up", and the new names end the drains', as
   expect([...overrides, ...planned].map(({ target }) => target)).toEqual(['simple/fra', 'plain/sin', 'service:simple'])
   for (const target of ['simple/fra', 'simple']) expect(await remove(`overrides/${target}`)).toBe(200)
   expect([...server.fleet.overrides.inForce, ...server.fleet.overrides.planned].map(({ id }) => id)).toEqual([up])
+})
+
+test('the plan of a rename moves no client back to a drained pool', async () => {
+  await drain('plain/fra')
+  const reply = await api.post('/api/v1/plan', {
+    config: 'new.yaml',
+    files: { 'new.yaml': RENAMED, 'gslb.zone': ZONE },
+  })
+  expect(reply.json()).toMatchObject({ changed: true, moved: 0, moves: [] })
 })
 
 test('a drain follows the addresses of a source when they register under the new name', async () => {

@@ -142,12 +142,23 @@ export function settingsOf({ layout, settings: first }: History, { number, chang
   settings.zone.steer['applied'] = 'shop'
   delete settings.more['guarantees']
   if (lacksLegacy(number)) delete settings.services['legacy']
+  const { [renamedIn(0)]: store } = settings.services
+  if (store !== undefined) {
+    delete settings.services[renamedIn(0)]
+    settings.services[renamedIn(number)] = store
+    settings.zone.steer['store'] = renamedIn(number)
+  }
   return { ...settings, records: first.records.map((line) => line.replace('edition TXT 0', `edition TXT ${number}`)) }
 }
 
 /** Every other edition also removes the service of `orphans.ts`. */
 export function lacksLegacy(edition: number): boolean {
   return edition % 2 === 1
+}
+
+/** The name of the service of `renames.ts` in an edition. */
+export function renamedIn(edition: number): string {
+  return `store${edition % 3}`
 }
 
 /** Undefined if the server does not answer. */

@@ -6,6 +6,7 @@ import { layoutOf } from '../../world/layout.ts'
 import { resolve } from '../../world/resolver.ts'
 import { read } from '../../world/user.ts'
 import { addFenced, editionAt, PATIENT } from './editions.ts'
+import { addRenames } from './renames.ts'
 import { addBrownOut, addChurn, addRemovals, addRollouts } from './rollouts.ts'
 
 /** Plays a history under the judges. Returns the outcome of each attempt, and the editions that each server has answered with. */
@@ -39,6 +40,23 @@ test('machines that keep registering hold no rollout up, and no guarantee refuse
     operators.rollBack(30_000, 'ns3')
   }
   expect(await outcomeOf(40_000, write, true)).toEqual({ phases: ['done', 'done'], editions: ['010', '010', '010'] })
+})
+
+test('a drain follows two renames and a rollback, also on a server that is rebuilt meanwhile', async () => {
+  let answers = []
+  const { phases } = await outcomeOf(62_000, (operators, history) => {
+    addRenames(history, { pick: ([first]) => first, between: (least) => least })
+    operators.apply(15_000, 'ns1', 'only records')
+    history.steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, 25_000, 3000))
+    operators.apply(40_000, 'ns3', 'only records')
+    operators.rollBack(50_000, 'ns1')
+    const run = ({ servers }) => {
+      answers = servers.map((one) => ['store', 'twin'].map((name) => resolve(one, name, Rtype.A).records.join()))
+    }
+    history.steps.push({ atMs: 61_000, text: '', run })
+  })
+  expect(phases).toEqual(['done', 'done', 'done'])
+  expect(answers.map(([store, twin]) => store === twin)).toEqual([false, false, false])
 })
 
 test('a check becomes more patient during a brown-out, and no edition takes the last address behind a fence', async () => {

@@ -19,6 +19,7 @@ import {
 import { RolloutJudge } from './judge.ts'
 import { Operators } from './operators.ts'
 import { addOrphans } from './orphans.ts'
+import { addRenames } from './renames.ts'
 import { addLastTrial, addSecondary } from './secondary.ts'
 
 /** Applies and rollbacks, good and bad, through any server: R1 to R8, C5, C7 and S6. It uses subnets 70 and 71 of each site. */
@@ -44,6 +45,7 @@ export const ROLLOUTS: Subject = {
     const hasSecondary = draw.fork('secondary').chance(0.6)
     if (hasSecondary) addSecondary(history)
     if (draw.fork('has orphans').chance(0.4)) addOrphans(history, draw.fork('orphans'))
+    if (draw.fork('has renames').chance(0.5)) addRenames(history, draw.fork('renames'))
     if (draw.chance(0.3)) addChurn(history, draw.pick(history.layout.servers).name)
     for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000; ) {
       atMs += draw.pick(SCENES)(history, operators, draw, atMs) + draw.between(0, 12_000)
