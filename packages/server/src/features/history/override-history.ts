@@ -43,7 +43,7 @@ export class OverrideHistory {
 
   /** Records what has changed since the last call. `week` ends now. */
   poll(week: TimeRange): void {
-    this.#pollRenamed(week.to)
+    this.pollRenamed(week.to)
     const [before, { set }] = [this.#known, this.#overrides]
     if (set === before) return
     this.#known = set
@@ -74,15 +74,15 @@ export class OverrideHistory {
   async renamedAt(overrides: readonly Override[], at: number): Promise<readonly Override[]> {
     const renamed = new Map<string, readonly OverrideTarget[]>()
     for await (const { id, targets } of this.#files.read<RenamedLine>('renamed', { from: at - DAY_MS, to: at }))
-      renamed.set(id, targets)
+      if (!renamed.has(id)) renamed.set(id, targets)
     return overrides.flatMap((one) => {
       const targets = renamed.get(one.id) ?? []
       return targets.length === 0 ? one : targets.map((target) => movedTo(one, target))
     })
   }
 
-  /** Each day gets its own lines, because an override may outlast the week. */
-  #pollRenamed(at: number): void {
+  /** Records which overrides have followed a rename. Each day gets its own lines, because an override may outlast the week. */
+  pollRenamed(at: number): void {
     const shown = this.#overrides.inForce.filter(({ id, made }) => made !== undefined || this.#renamed.has(id))
     const renamed = new Map<string, string>()
     for (const [id, some] of groupBy(shown, (one) => one.id)) {

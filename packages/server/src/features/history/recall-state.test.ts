@@ -65,7 +65,6 @@ test('a past answer is explained with a drain under the name that its site had t
   for (const site of ['fra', 'muc', 'fra']) {
     server.writeConfig(CONFIG.replaceAll('fra', site))
     await api.post('/api/v1/reload')
-    await clock.advance(3000)
     times.push(new Date(clock.wallMs() + 10_000).toISOString())
     skip(20_000)
   }

@@ -88,6 +88,8 @@ export class History {
     this.#joinings = new HistoryFiles(server, join(folder, 'first-verdicts'))
     this.#configurations = new KeptConfigurations(host, join(folder, 'configurations'))
     this.#overrides = new OverrideHistory(this.files, fleet.overrides)
+    fleet.overrides.follow(() => this.#overrides.pollRenamed(this.#now()))
+    this.#overrides.pollRenamed(this.#now())
   }
 
   /** Records what no other code reports: configurations of other servers, problems, loads, and the shares of full sites. */

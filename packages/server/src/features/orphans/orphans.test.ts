@@ -97,7 +97,7 @@ test('the plan of a rename moves no client back to a drained pool', async () => 
   await drain('plain/fra')
   const reply = await api.post('/api/v1/plan', {
     config: 'new.yaml',
-    files: { 'new.yaml': RENAMED, 'gslb.zone': ZONE },
+    files: { 'new.yaml': RENAMED.replace('simple: simple', 'plain: simple'), 'gslb.zone': ZONE },
   })
   expect(reply.json()).toMatchObject({ changed: true, moved: 0, moves: [] })
 })
