@@ -1,9 +1,15 @@
 import type { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
-import { AUTHORITY, readAuthority, readCertificates, withoutCertificates } from '../folder/authorities.ts'
+import {
+  AUTHORITY,
+  endRenewal,
+  isRenewing,
+  readAuthority,
+  readCertificates,
+  withoutCertificates,
+} from '../folder/authorities.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { type Step, step } from '../steps/step.ts'
-import { AuthorityChange } from '../sync/renewal.ts'
 import { type ClusterFleet, SECRET_FILE } from './cluster-folder.ts'
 import { readSecret } from './secret-file.ts'
 
@@ -36,8 +42,8 @@ export interface Round {
 
 /** Stays in the present round, unless the operator has confirmed it. Throws a CommandFailure. */
 export async function findRound({ dir, clusters }: ClusterFleet, isConfirmed: boolean): Promise<Round> {
-  const [authority, change] = [await readAuthority(dir), AuthorityChange.of(dir)]
-  if (change === undefined) return { authority, steps: [] }
+  const authority = await readAuthority(dir)
+  if (!isRenewing(dir)) return { authority, steps: [] }
   const retiring = readCertificates(join(dir, AUTHORITY.retiring))
   const hasOld = clusters.some(({ vantage }) => {
     const file = join(dir, vantage, SECRET_FILE)
@@ -49,7 +55,7 @@ export async function findRound({ dir, clusters }: ClusterFleet, isConfirmed: bo
   if (hasOld) return { authority, retiring, steps: [ROUNDS.retire] }
   return {
     authority: { ...authority, cert: withoutCertificates(authority.cert, retiring) },
-    finish: () => change.finish(false),
+    finish: () => endRenewal(dir, false),
     steps: [
       step('That ends the renewal. Back up this folder, and let the clients of the APIs drop the old authority.'),
     ],

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { AUTHORITY_NAME, createPrivateAuthority, openPrivateAuthority, type PrivateAuthority } from './authority.ts'
 import type { NewFile } from './write-new-files.ts'
@@ -33,6 +34,18 @@ export async function beginRenewal(trusted: readonly X509Certificate[]): Promise
     { path: AUTHORITY.key, text: key, isSecret: true },
     { path: AUTHORITY.retiring, text: trusted.filter(isOurs).join('') },
   ]
+}
+
+/** Whether `fleet renew` or `fleet recover` has begun a renewal that has not ended. */
+export function isRenewing(dir: string): boolean {
+  return existsSync(join(dir, AUTHORITY.retiring))
+}
+
+/** With `keepsOld`, the folder goes on trusting the retired authorities. */
+export function endRenewal(dir: string, keepsOld: boolean): void {
+  const [file, retiring] = [join(dir, AUTHORITY.cert), readCertificates(join(dir, AUTHORITY.retiring))]
+  if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), retiring))
+  for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(dir, path), { force: true })
 }
 
 export function isOurs({ subject = '' }: X509Certificate): boolean {

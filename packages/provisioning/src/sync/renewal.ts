@@ -1,12 +1,13 @@
 import type { X509Certificate } from 'node:crypto'
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
-import { readTextFile } from '@windrose/terminal'
 import {
   AUTHORITY,
+  endRenewal,
   isAmong,
   isOurs,
+  isRenewing,
   readAuthority,
   readCertificates,
   withoutCertificates,
@@ -25,9 +26,9 @@ export class AuthorityChange {
   readonly #retiring: readonly X509Certificate[]
   readonly #fresh: readonly X509Certificate[]
 
-  /** Undefined unless `fleet renew` or `fleet recover` has begun one. */
+  /** Undefined outside a renewal. */
   static of(dir: string): AuthorityChange | undefined {
-    return existsSync(join(dir, AUTHORITY.retiring)) ? new AuthorityChange(dir) : undefined
+    return isRenewing(dir) ? new AuthorityChange(dir) : undefined
   }
 
   private constructor(dir: string) {
@@ -72,9 +73,7 @@ export class AuthorityChange {
   }
 
   finish(keepsOld: boolean): void {
-    const file = join(this.#dir, AUTHORITY.cert)
-    if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), this.#retiring))
-    for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(this.#dir, path), { force: true })
+    endRenewal(this.#dir, keepsOld)
   }
 }
 
