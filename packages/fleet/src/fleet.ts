@@ -15,7 +15,6 @@ import {
 } from '@windrose/health'
 import { PART_UPGRADES } from '@windrose/migrations'
 import { Replicator } from '@windrose/store'
-import { Throttle } from '@windrose/system'
 import { AuxiliaryTargets } from './auxiliary-targets.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
 import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './contact.ts'
@@ -38,6 +37,7 @@ import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { Roster } from './state/roster.ts'
 import { StateSaver } from './state/state-saver.ts'
+import { paceSteps } from './step-pace.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { recallDown } from './twins/recall-down.ts'
 import type { EndpointIndex } from './verdicts/endpoint-index.ts'
@@ -110,11 +110,7 @@ export class Fleet {
       state: () => makeSavedFleet(this, this.#instructions, this.#prober, this.#replicator),
     })
     this.verdicts = new Verdicts(endpointIndex, saved ?? {}, now())
-    // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
-    const soon = (run: () => void): (() => void) => {
-      const throttle = new Throttle(timing, STEP_MS, run)
-      return () => (this.#endpointIndex.targets.length < MANY_TARGETS ? run() : throttle.ask())
-    }
+    const soon = (run: () => void): (() => void) => paceSteps(timing, () => this.#endpointIndex.targets.length, run)
     const stepSoon = soon(() => this.step())
     this.#stepAfterPush = soon(() => {
       this.#pushSharing.publish(this.#endpointIndex, true)
@@ -395,6 +391,3 @@ export class Fleet {
     await Promise.all([this.#replicator.stop(this.#announcer.farewell(hasSuccessor)), this.#prober.stop()])
   }
 }
-
-const STEP_MS = 50
-const MANY_TARGETS = 500
