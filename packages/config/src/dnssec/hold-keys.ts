@@ -43,5 +43,7 @@ export function holdKeys(
   if ('problem' in found || !found.some(isNamed)) return { folder, keys: [] }
   // Without its other dates, the key is active. A newer active key still signs the zone's data.
   const times = Number.isFinite(until) ? { Delete: until } : {}
-  return { folder, keys: found.map((key) => (isNamed(key) ? { ...key, times } : key)) }
+  // The configured keys stay, because the parent may have got their DS record while the server was stopped.
+  const others = own.filter((key) => !found.some(({ dnskey }) => Buffer.compare(dnskey, key.dnskey) === 0))
+  return { folder, keys: [...found.map((key) => (isNamed(key) ? { ...key, times } : key)), ...others] }
 }

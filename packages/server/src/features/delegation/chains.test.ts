@@ -99,7 +99,7 @@ test.each([
   ['a key whose dates have passed', () => writeKeys([WITHDRAWN, NEW]), 'old new holds'],
   ['no other key than that', () => writeKeys([WITHDRAWN]), 'old holds'],
   ['a zone that has lost its setting "dnssec"', () => fixture.writeConfig(UNSIGNED), 'old holds'],
-  ['another folder with another key', inOtherFolder, 'old holds'],
+  ['another folder with another key', inOtherFolder, 'old new holds'],
   ['a key that was replaced', () => writeKeys([NEW]), 'new pages'],
   ['an empty folder', () => writeKeys([]), 'pages'],
   ['no folder', () => rmSync(pathOf('keys'), { recursive: true }), 'pages'],
