@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { findInlineSecrets } from './inline-secrets.ts'
+import { findInlineSecrets, maySendSecret } from './inline-secrets.ts'
 
 const find = (body) => findInlineSecrets('f', JSON.stringify({ checks: { c: { type: 'http', body } } }))
 
@@ -26,4 +26,13 @@ test('a secret is refused and not quoted in any form, and an empty value passes'
 
 test('any text makes one problem at most', () => {
   fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (text) => find(text).length <= 1))
+})
+
+test.each([
+  ['/healthcheck-frontend-v2', false],
+  ['/api/orders_service_health_2024', false],
+  ['/health/3f2b8c1e-9a4d-4e7b-b6f0-5c8d2a1e7f93', true],
+  ['/health/k8Fz3QmW7xLp2RtY9vBn', true],
+])('a check of %s may send a secret: %s', (path, expected) => {
+  expect(maySendSecret({ type: 'http', path })).toBe(expected)
 })

@@ -74,7 +74,8 @@ function rate([key, header = '']: readonly string[], value: string): Severity {
 function rateText(text: string): Severity {
   const assigned = [...text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED)].map(rateAssigned)
   if (assigned.includes('error') || CREDENTIALS.test(text)) return 'error'
-  const isRandom = (word: string): boolean => word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word)
+  const isRandom = (word: string): boolean =>
+    word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word) && !JOINED_WORDS.test(word)
   const isSuspect = assigned.includes('warning') || SUSPECT.test(text) || text.split(/[^\w+-]/).some(isRandom)
   return isSuspect ? 'warning' : undefined
 }
@@ -100,6 +101,8 @@ const HARMLESS_VALUE = /^(?:\d{1,3}|yes|no|on|off|[[{].*)$/i
 const ASSIGNED = /(\/?)(?<![\w-])([\w-]+)[\s\\"']*([=:])(?:\s*["'])?[ \t\\"']*(?=([^\s\\"'&,}<]{0,6}))/g
 /** The start of an XML element that holds text. */
 const ELEMENT = /<([\w:-]+)(?:\s[^<>]*)?>\s*(?:<!\[CDATA\[)?(?=[^\s<])/g
+/** A name such as `healthcheck-frontend-v2`. */
+const JOINED_WORDS = /^[a-z]+\d{0,2}(?:[-_](?:[a-z]+\d{0,2}|\d{1,4}))+$/
 const CREDENTIALS = /\bBearer [\w.~+/-]{8}/
 /** Names that also have harmless uses, such as `X-Cache-Key`, `?code=200` and `AUTH TLS`. */
 const SUSPECT =
