@@ -233,7 +233,7 @@ export const MODEL: readonly Row[] = [
       'notify.headers.*': 'file',
       server: 'query_log query_log.file query_log.one_in check_delegation check_ds check_name_servers',
     },
-    state: { override: 'id deploy drill outage alerts reason createdAt' },
+    state: { override: 'id deploy drill outage alerts reason createdAt made' },
   },
   {
     // Only for `distinct_by`: the sites of a group are lost one by one.
