@@ -122,7 +122,7 @@ test('each server opens its metrics on no public address, and has the URL for pa
     `slack=${url}`,
   )
   expect(output).not.toContain(url)
-  for (const [name, address] of Object.entries({ ns1: '10.0.1.53', ns2: '127.0.0.1' })) {
+  for (const [name, address] of Object.entries({ ns1: '127.0.0.1', ns2: '127.0.0.1' })) {
     const urlFile = join(dir, name, 'windrose/notify.url')
     expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({
       configuration: {

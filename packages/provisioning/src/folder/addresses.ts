@@ -22,9 +22,9 @@ export function apiOf(server: DesignedServer): string {
   return withPort(addressOf(server), API_PORT)
 }
 
-/** The metrics need no token, so they get a private address of the server, or else loopback. */
+/** The metrics need no token, so they get a private address of the server, or else loopback. NAT makes an address public. */
 export function metricsOf(server: DesignedServer): string {
-  const own = fromInside(server).addresses.find(({ address }) => isPrivateAddress(readAddress(address)!))
+  const own = fromInside(server).addresses.find((_, i) => isPrivateAddress(readAddress(server.addresses[i]!.address)!))
   return withPort(own?.address ?? '127.0.0.1', METRICS_PORT)
 }
 
