@@ -67,7 +67,7 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: D
     )
     await offer('Place of an agent, such as sin (Enter for none): ', (text) => ({ agent: text.split(/[\s,]+/) }))
   }
-  if (given.zoneFile === undefined && !given.newZone && designed.length > 0 && isWholeDomain(zone)) {
+  if (given.zoneFile === undefined && !given.newZone && isWholeDomain(zone)) {
     await offer(`Zone file with the present records of ${zone} (Enter if it is not in use): `, (zoneFile) => ({
       zoneFile,
     }))

@@ -194,7 +194,7 @@ test.each([
   [{ zone: 'example.co.uk' }, true],
   [{ zone: 'example.com', newZone: true }, false],
   [{ zone: 'example.com', servers: ['127.0.0.1:5301'] }, false],
-  [{ zone: 'example.com', servers: [] }, false],
+  [{ zone: 'example.com', servers: [] }, true],
   [{ zone: 'gslb.example.com' }, false],
   [{ zone: 'gslb.example' }, false],
 ])('without a zone file, init refuses %j: %s', (flags, isRefused) => {

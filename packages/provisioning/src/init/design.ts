@@ -135,8 +135,8 @@ function chooseSteered(zone: string, host: string | undefined, nameServers: read
 }
 
 /** Throws a usage error if delegating to the servers would lose the present records of a domain. */
-export function refuseLostRecords({ zone, taken, servers, isTrial }: Design, { newZone }: Partial<InitAnswers>): void {
-  if (newZone || taken !== undefined || servers.length === 0 || isTrial || !isWholeDomain(zone)) return
+export function refuseLostRecords({ zone, taken, isTrial }: Design, { newZone }: Partial<InitAnswers>): void {
+  if (newZone || taken !== undefined || isTrial || !isWholeDomain(zone)) return
   throw usage(
     `nothing written: ${zone} looks like a whole domain, which would lose its mail and all its other names. Export its records, and add --zone-file FILE. If it has no records, add --new-zone`,
   )
