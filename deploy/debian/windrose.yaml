@@ -19,5 +19,5 @@ zones:
     records: gslb.example.zone
     steer: { www: web, whoami: whoami }
 
-# Drains, verdicts, and the token for changes.
+# Drains, verdicts, and the token of the control API.
 state_dir: /var/lib/windrose

@@ -71,7 +71,11 @@ export const FLEET_RECOVER = defineVerb({
 export const FLEET_RENEW = defineVerb({
   name: 'renew',
   description: 'make a new certificate authority, with which "fleet sync" renews the certificates of all machines',
-  options: { ...FOLDER_OPTION, ...JSON_OPTION },
+  options: {
+    '--finish': 'for clusters: drop the old authority, when all have their new certificates',
+    ...FOLDER_OPTION,
+    ...JSON_OPTION,
+  },
   examples: [''],
 })
 

@@ -156,7 +156,8 @@ test('a renewal replaces the key of the authority in three rounds, in each of wh
     )
   const confirm = () => sync({ dir, clientsTrustCa: true })
   const [first, key] = [look(), read('operator/ca.key')]
-  for (const begin of [() => renew({ dir }), confirm, confirm]) {
+  const finish = () => renew({ dir, finish: true })
+  for (const begin of [() => renew({ dir }), confirm, finish]) {
     const before = look()
     await quietly(() => sync({ dir, clientsTrustCa: true, dryRun: true }))
     await quietly(begin)
@@ -166,6 +167,8 @@ test('a renewal replaces the key of the authority in three rounds, in each of wh
       for (const server of [...before, ...after]) expect(verifies(client, server)).toBe(true)
     // Only a confirmation begins the next round.
     await quietly(() => sync({ dir }))
+    if (begin === confirm) await quietly(confirm)
+    else if (begin !== finish) await expect(quietly(finish)).rejects.toThrow('still have their old certificates')
     expect(look()).toEqual(after)
   }
   expect(look().map((client) => verifies(client, first[0]))).toEqual([false, false])

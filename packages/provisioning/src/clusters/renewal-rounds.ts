@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
+import { CommandFailure } from '@windrose/terminal'
 import {
   AUTHORITY,
   endRenewal,
@@ -19,15 +20,16 @@ import { readSecret } from './secret-file.ts'
  * only the operator can say that a round has reached all of them.
  */
 
-const CONFIRM = 'windrose fleet sync --clients-trust-ca'
-
-/** The steps that begin the second round and the third. */
+/** The steps that begin the second round and the third. Their commands differ, so that one that is repeated skips no round. */
 export const ROUNDS: Readonly<Record<'certify' | 'retire', Step>> = {
   certify: step(
     'When all clusters and agents run with these files, and all clients of the APIs have the new operator/ca.crt, replace the certificates:',
-    CONFIRM,
+    'windrose fleet sync --clients-trust-ca',
   ),
-  retire: step('When all clusters run with their new certificates, drop the old authority:', CONFIRM),
+  retire: step(
+    'When all clusters run with their new certificates, drop the old authority:',
+    'windrose fleet renew --finish',
+  ),
 }
 
 /** What `fleet sync` does about the certificates. */
@@ -40,8 +42,11 @@ export interface Round {
   readonly steps: readonly Step[]
 }
 
-/** Stays in the present round, unless the operator has confirmed it. Throws a CommandFailure. */
-export async function findRound({ dir, clusters }: ClusterFleet, isConfirmed: boolean): Promise<Round> {
+/** Stays in the present round, unless the operator asks for the `next` one. Throws a CommandFailure. */
+export async function findRound(
+  { dir, clusters }: ClusterFleet,
+  next: keyof typeof ROUNDS | undefined,
+): Promise<Round> {
   const authority = await readAuthority(dir)
   if (!isRenewing(dir)) return { authority, steps: [] }
   const retiring = readCertificates(join(dir, AUTHORITY.retiring))
@@ -51,8 +56,12 @@ export async function findRound({ dir, clusters }: ClusterFleet, isConfirmed: bo
     const served = readCertificates(file, `${secret['api.crt'] ?? ''}${secret['store.crt'] ?? ''}`)
     return served.some((one) => retiring.some(({ publicKey }) => one.verify(publicKey)))
   })
-  if (!isConfirmed) return { authority, steps: [hasOld ? ROUNDS.certify : ROUNDS.retire] }
-  if (hasOld) return { authority, retiring, steps: [ROUNDS.retire] }
+  if (hasOld && next === 'retire')
+    throw new CommandFailure(
+      'the clusters still have their old certificates: "windrose fleet sync" names the next step',
+    )
+  if (hasOld && next === 'certify') return { authority, retiring, steps: [ROUNDS.retire] }
+  if (next !== 'retire') return { authority, steps: [hasOld ? ROUNDS.certify : ROUNDS.retire] }
   return {
     authority: { ...authority, cert: withoutCertificates(authority.cert, retiring) },
     finish: () => endRenewal(dir, false),

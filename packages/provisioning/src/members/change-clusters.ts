@@ -42,11 +42,11 @@ interface SyncInput extends Input {
   readonly clientsTrustCa?: boolean | undefined
 }
 
-/** `windrose fleet sync`. */
-export async function syncClusters(input: SyncInput): Promise<void> {
+/** `windrose fleet sync`, and with `endsRenewal`, `windrose fleet renew --finish`. */
+export async function syncClusters(input: SyncInput, endsRenewal = false): Promise<void> {
   const fleet = readClusterFolder(input.dir)
   const { dir } = fleet
-  const round = await findRound(fleet, input.clientsTrustCa ?? false)
+  const round = await findRound(fleet, endsRenewal ? 'retire' : input.clientsTrustCa ? 'certify' : undefined)
   const derived = await deriveClusters(fleet, round.authority, round.retiring)
   const changed = input.dryRun
     ? listChanged(dir, derived.files).map(({ path }) => path)

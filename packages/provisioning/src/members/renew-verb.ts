@@ -3,24 +3,27 @@ import { join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
-import { AUTHORITY, beginRenewal, isOurs, readCertificates } from '../folder/authorities.ts'
+import { AUTHORITY, beginRenewal, isOurs, isRenewing, readCertificates } from '../folder/authorities.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { report } from '../steps/report.ts'
 import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
-import { renewClusters } from './change-clusters.ts'
+import { renewClusters, syncClusters } from './change-clusters.ts'
 
 interface RenewInput {
   readonly dir: string
   readonly json?: boolean
+  readonly finish?: boolean
 }
 
 /** `windrose fleet renew`. The certificates of `init` end together with their authority, so a renewal replaces that too. */
-export async function renew({ dir, json }: RenewInput): Promise<void> {
+export async function renew({ dir, json, finish }: RenewInput): Promise<void> {
   const fleet = isClusterFolder(dir) ? undefined : readFolder(dir)
   const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
   if (fleet?.isTrial)
     throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
-  if (existsSync(join(dir, AUTHORITY.retiring)) && existsSync(key))
+  if (finish && fleet === undefined) return syncClusters({ dir, json }, true)
+  if (finish) throw new CommandFailure('--finish is for clusters: "windrose fleet sync" ends a renewal on machines')
+  if (isRenewing(dir) && existsSync(key))
     throw new CommandFailure('a renewal has begun already: "windrose fleet sync" goes on with it')
   const trusted = readCertificates(cert)
   if (!trusted.some(isOurs))

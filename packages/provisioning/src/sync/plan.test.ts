@@ -285,3 +285,7 @@ test('a server with a mistyped address leaves at once, and its successor keeps i
     ['ns3.gslb.example. 300 IN A 203.0.113.35'],
   ])
 })
+
+test('a renewal of machines takes no --finish', async () => {
+  await expect(quietly(renew, { finish: true })).rejects.toThrow('--finish is for clusters')
+})
