@@ -10,6 +10,12 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %d breaks no promise', async (seed) =>
   expect((await play(drawHistory(seed))).breach).toBeUndefined()
 })
 
+test('seed 603 starts, although the only pool of its service app is another service', async () => {
+  const history = drawHistory(603, ['health', 'alarm'])
+  expect(Object.values(history.settings.services.app.pools)).toEqual([{ service: 'inner' }])
+  expect((await play({ ...history, endMs: 2000 })).breach).toBeUndefined()
+})
+
 test('each fault that can be planted names one place in the source', () => {
   expect(
     [...faults, ...parts].filter(({ file, right }) => readFileSync(file, 'utf8').split(right).length !== 2),

@@ -70,7 +70,9 @@ export function addApp(history: History, draw: Draw): Steered {
     [`${addressAt(layout, fence.clients, 255, 0)}/24`]: { sites: fence.sites, fence: 'on' },
     default: [],
   }
-  steer(history, 'app', { policy: areas ? [{ geo: { areas } }, policy] : policy, checks: [check], pools, capacity })
+  // A service without endpoints of its own may have no `checks`.
+  const checks = Object.values(pools).some(Array.isArray) && { checks: [check] }
+  steer(history, 'app', { policy: areas ? [{ geo: { areas } }, policy] : policy, ...checks, pools, capacity })
   return {
     name: 'app',
     allowedAt: (site) => (site === fence?.clients ? fence.sites : sites).flatMap((one) => own.get(one)!),
