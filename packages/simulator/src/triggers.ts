@@ -1,3 +1,4 @@
+import { Draw } from './draw.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
@@ -22,6 +23,7 @@ import { addTeam } from './subjects/pipelines/pipelines.ts'
 import { trespassStep } from './subjects/pipelines/trespass.ts'
 import { writtenRegret } from './subjects/regret/histories.ts'
 import { rolesHistory } from './subjects/roles/roles.ts'
+import { addRenames } from './subjects/rollouts/renames.ts'
 import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
 import { shareFleet, withRecovery, withScenes } from './subjects/shares/histories.ts'
 import { DEAD, withStandby } from './subjects/shares/written.ts'
@@ -135,6 +137,12 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     history.steps.push(faultStep({ kind: 'stopped', at: 'ns1' }, 6000, 2000))
     addRollouts(history).apply(25_000, 'ns1', 'another check that passes')
     return { ...history, endMs: 35_000 }
+  },
+  'renamed-service': () => {
+    const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
+    addRollouts(history).apply(WARM_MS + 5000, 'ns1', 'only records')
+    addRenames(history, new Draw(1))
+    return { ...history, endMs: WARM_MS + 15_000 }
   },
   'blocked-control': () =>
     pagesOfWeb(['ams', 'ord', 'sin'], [BLOCKED, faultStep({ kind: 'dead', at: 'ord' }, WARM_MS + 5000)]),
