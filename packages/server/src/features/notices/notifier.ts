@@ -190,7 +190,7 @@ export class Notifier {
       pages: sharesPages(target, about.kind) ? channel.pages : [],
       isOld: upAt !== undefined && timeMs - upAt > RECENT_MS,
       unresolved: this.sent.unresolved(key),
-      firesElsewhere: this.#firing.isElsewhere(key),
+      firesElsewhere: this.#firing.isElsewhere(key) || mayLookDown(sender, about),
     })
     const { keepsAlerts, mergesAlerts, forgetsAlerts, isMail } = formatOf(target)
     if (keepsAlerts) this.#review(channel)
@@ -328,6 +328,11 @@ function listMailed(target: NotifyTarget, topics: ReadonlyMap<string, Topic> = n
 
 interface Changed extends Pick<Draft, 'change'> {
   readonly alert: Alert
+}
+
+/** The majority that a server does not hear may not reach its site either. It then relies on the page of that site. */
+function mayLookDown({ isInMinority, isOnlyServer, vantage }: Sender, { kind, subject }: Channel['about']): boolean {
+  return isInMinority && !isOnlyServer && kind === 'site_down' && subject === vantage
 }
 
 /** Whether the checks of a server have caught up with its start, and with the end of a cut. */

@@ -24,7 +24,7 @@ export interface TopicMoment extends SharingMoment {
   readonly canSend: boolean
   /** The last "down" that the receiver may have got, unless an end has followed. */
   readonly unresolved: SentNotice | undefined
-  /** Another server still sees harm. */
+  /** Another server still sees harm, or may see it without being heard. */
   readonly firesElsewhere: boolean
 }
 

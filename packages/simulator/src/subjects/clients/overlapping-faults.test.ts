@@ -42,3 +42,20 @@ test("A7: the alarm's page for all clients of a service ends only when those beh
   expect((await play({ ...history, judges: [] })).breach).toBeUndefined()
   expect(told).toEqual([['down'], ['down', 'up']])
 })
+
+test('A7: an isolated server leaves the page of its own site open, because the others cannot reach that site', async () => {
+  const told = []
+  const look = (world) =>
+    told.push(
+      noticesOf(world).flatMap(({ kind, subject, status }) =>
+        kind === 'site_down' && subject === 'ams' ? status : [],
+      ),
+    )
+  const history = shopHistory({ layout: THREE }, 140_000, () => [
+    spell([AMS], 'erring', 1, 40),
+    faultStep({ kind: 'isolated', at: 'ams' }, WARM_MS + 15_000, 65_000),
+    ...[79_000, 139_000].map((afterMs) => ({ atMs: WARM_MS + afterMs, text: '', run: look })),
+  ])
+  expect((await play(history)).breach).toBeUndefined()
+  expect(told).toEqual([['down'], ['down', 'up']])
+})
