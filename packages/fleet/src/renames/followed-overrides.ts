@@ -1,20 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isOfPlatform, movedTo, type Override, type OverrideTarget, ownerOf, splitEndpointId } from '@windrose/health'
 import { groupBy } from '@windrose/system'
-import * as z from 'zod'
-import { goodFields } from '../entries/foreign-data.ts'
 import { isAlertDrain } from '../instructions/alert-versions.ts'
 import type { SetView } from '../instructions/fleet-set.ts'
-import { TARGET } from '../instructions/read-instruction.ts'
-import { type Footprint, findTargets, followsRenames, takeFootprint } from './footprint.ts'
+import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'
 import { type LaidOut, Layout, namesOf } from './layout.ts'
-
-/** Where one override stands at one server. */
-interface Trail {
-  /** The number of renames that it has followed. A server prefers the trail of one that has seen more. */
-  readonly renames: number
-  readonly footprints: readonly Footprint[]
-}
+import { readTrails, type Trail, writeTrails } from './trail-notes.ts'
 
 /**
  * Shows each override under the names that its addresses have in this server's configuration (R6). The entry that servers exchange
@@ -89,7 +80,7 @@ export class FollowedOverrides implements SetView<Override> {
     this.#before = undefined
     const ids = new Set(followed.map(({ id }) => id))
     for (const id of this.#trails.keys()) if (!ids.has(id)) this.#trails.delete(id)
-    const waiting = [...this.#trails.values()].flatMap(({ footprints }) => footprints.filter((one) => this.#waits(one)))
+    const waiting = [...this.#trails.values()].flatMap(({ footprints }) => footprints.filter(({ heirs }) => heirs))
     this.#awaited = new Set(waiting.flatMap(({ sample }) => sample.map((id) => splitEndpointId(id).endpoint)))
     return change
   }
@@ -106,15 +97,7 @@ export class FollowedOverrides implements SetView<Override> {
 
   /** The overrides must still fit into their part, so the trails of teams and alerts are the first to be left out. */
   get notes(): object | undefined {
-    let octets = 0
-    const kept = [...this.#trails]
-      .sort(([, a], [, b]) => PRIORITIES.get(a)! - PRIORITIES.get(b)!)
-      .filter(([id, trail]) => {
-        if (!OCTETS.has(trail)) OCTETS.set(trail, id.length + JSON.stringify(trail).length)
-        octets += OCTETS.get(trail)!
-        return octets <= NOTES_OCTETS
-      })
-    return kept.length === 0 ? undefined : Object.fromEntries(kept)
+    return writeTrails([...this.#trails].sort(([, a], [, b]) => PRIORITIES.get(a)! - PRIORITIES.get(b)!))
   }
 
   #follow(made: Override, own: Trail | undefined, offered: readonly Trail[]): Trail {
@@ -130,29 +113,26 @@ export class FollowedOverrides implements SetView<Override> {
       if (targets.length === 0) continue
       // Servers with different configurations take each other's trails, and must not count each other up.
       const isRename = (trail === last || this.#atStop !== undefined) && !isDeepStrictEqual(targets, targetsOf(trail))
-      const footprints = targets.map((target) => {
-        const known = trail.footprints.find((one) => one.target === target)
-        return known?.isOfSource ? retake(known, layout) : takeFootprint(target, layout)
-      })
+      const ofSources = new Map(trail.footprints.flatMap((one) => (one.isOfSource ? [[one.target, one]] : [])))
+      const footprints = targets.map((target) =>
+        ofSources.has(target) ? retake(ofSources.get(target)!, layout) : takeFootprint(target, layout),
+      )
       return { renames: trail.renames + Number(isRename), footprints }
     }
-    const { renames, footprints } = trails[0]!
-    return { renames, footprints: footprints.map((one) => (one.isOfSource ? one : { ...one, isLost: true })) }
+    const { renames, footprints } =
+      trails.find((trail) => trail.footprints.some(({ sample }) => sample.length > 0)) ?? trails[0]!
+    return { renames, footprints: footprints.map((one) => keepFootprint(one, layout)) }
   }
 
   #isPlaced({ footprints }: Trail): boolean {
-    return footprints.some((one) => !one.isLost && !this.#waits(one))
-  }
-
-  #waits({ target, isOfSource }: Footprint): boolean {
-    return isOfSource === true && !this.#layout.has(namesOf(target))
+    return footprints.some((one) => !one.isLost && one.heirs === undefined)
   }
 }
 
 /** A target that has no addresses now keeps those that it had last. */
 function retake(footprint: Footprint, layout: Layout): Footprint {
   const fresh = takeFootprint(footprint.target, layout)
-  return fresh.size === 0 ? footprint : fresh
+  return fresh.sample.length === 0 ? keepFootprint(footprint, layout) : fresh
 }
 
 function targetsOf({ footprints }: Trail): readonly OverrideTarget[] {
@@ -177,28 +157,5 @@ export function followOverrides(shown: readonly Override[], from: LaidOut, to: L
   })
 }
 
-const FOOTPRINT = z.object({
-  target: TARGET,
-  sample: z.array(z.string()),
-  size: z.number(),
-  count: z.number(),
-  others: z.array(z.string()).optional(),
-  isCrowded: z.boolean().optional(),
-  steered: z.string().optional(),
-  othersSteered: z.array(z.string()).optional(),
-  isOfSource: z.boolean().optional(),
-  isLost: z.boolean().optional(),
-})
-const TRAILS = goodFields<Trail>(z.object({ renames: z.int().min(0), footprints: z.array(FOOTPRINT).min(1) }))
-
-function readTrails(notes: unknown): ReadonlyMap<string, Trail> {
-  if (typeof notes !== 'object' || notes === null) return new Map()
-  if (!READ.has(notes)) READ.set(notes, new Map(Object.entries(TRAILS.parse(notes))))
-  return READ.get(notes)!
-}
-
-const READ = new WeakMap<object, ReadonlyMap<string, Trail>>()
-const OCTETS = new WeakMap<Trail, number>()
 const PRIORITIES = new WeakMap<Trail, number>()
-const NOTES_OCTETS = 256 * 1024
 const REFRESH_MS = 30_000

@@ -1,9 +1,12 @@
-import { type Override, printOverrideTarget, readOverrideTarget } from '@windrose/health'
+import { type Override, ownerOf, printOverrideTarget, readOverrideTarget } from '@windrose/health'
 import { groupBy } from '@windrose/system'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
 import type { LaidOut } from './layout.ts'
 
-/** The addresses by `service/site`. A service that is written `name=steered` has that steered name, and `name@team` that team. */
+/**
+ * The addresses by `service/site`. A service that is written `name=steered` has that steered name, and `name@team` that team.
+ * A source lists the addresses that begin with `pod`.
+ */
 type Pools = Record<string, readonly (number | string)[]>
 
 function configure(pools: Pools): LaidOut {
@@ -21,7 +24,9 @@ function configure(pools: Pools): LaidOut {
     })),
     steeredNames: groups.map(([{ steered }]) => steered),
     endpoints: all.flatMap(({ name, site, addresses }) =>
-      addresses.map((one) => ({ endpoint: { id: `${name}/${site}/${one}` } })),
+      addresses.map((one) => ({
+        endpoint: { id: `${name}/${site}/${one}`, label: `${one}`, ...(/^pod/.test(one) && { source: 'k8s' }) },
+      })),
     ),
     teams: ['shop', 'mail'].map((name) => ({
       name,
@@ -80,6 +85,120 @@ test.each([
   expect(follow(text, DB, [pools, DB])).toEqual([expected, made])
 })
 
+const BIG = { 'web/fra': range(0, 33), 'web/iad': range(100, 40) }
+const TWO = { 'web/fra': [1, 2], 'web/iad': [3, 4] }
+const each = (pool: string, addresses: readonly number[]): string => addresses.map((one) => `${pool}/${one}`).join(' ')
+
+test.each([
+  ['fra', 'a large site is removed but for one address', BIG, { 'web/iad': [0, ...range(100, 40)] }, 'web/iad/0'],
+  [
+    'fra',
+    'a large site joins a small one',
+    { ...BIG, 'web/iad': [99] },
+    { 'web/iad': [...range(0, 33), 99] },
+    each('web/iad', range(0, 33)),
+  ],
+  ['fra', 'its site is replaced but for one address', TWO, { 'web/muc': [8, 9], 'web/iad': [1, 3, 4] }, 'web/iad/1'],
+  [
+    'web/fra',
+    'a merge comes with a new pool',
+    TWO,
+    { 'web/iad': [1, 2, 3, 4], 'blog/iad': [7] },
+    'web/iad/1 web/iad/2',
+  ],
+  ['fra', 'two sites merge under a new name', TWO, { 'web/eu': [1, 2, 3, 4], 'web/syd': [7] }, 'web/eu/1 web/eu/2'],
+])('a drain of %s spares the addresses that served when %s', (text, _, first, pools, expected) => {
+  expect(follow(text, first, [pools])).toEqual([expected])
+})
+
+test('a drain spares the addresses that served under its old name when its own come back there', () => {
+  const away = { 'old/fra': [1, 2], 'db/fra': [7] }
+  expect(follow('db/fra', DB, [away, { 'db/fra': [1, 2, 7] }]).at(-1)).toBe('db/fra/1 db/fra/2')
+  const [made, server] = [overrideOf('db/fra', configure(DB)), new FollowedOverrides(configure(DB))]
+  for (const pools of [DB, away, { 'db/fra': [7] }, { 'db/fra': [1, 7] }]) {
+    server.adopt(configure(pools))
+    server.update([made], [])
+  }
+  expect(printAll(server.show(made))).toBe('db/fra/1')
+})
+
+test('a drain takes a renamed pool with its new addresses, whatever else is removed', () => {
+  expect(follow('web/fra', TWO, [{ 'www/fra': [1, 2, 9] }])).toEqual(['www/fra'])
+})
+
+test.each([
+  ['another pool is removed', { 'web/fra': [1, 2, 'pod1'], 'old/fra': [7] }, { 'www/fra': [1, 2] }],
+  ['the old name is used again', { 'web/fra': [1, 2, 'pod1'] }, { 'www/fra': [1, 2], 'web/fra': [7] }],
+  ['a source lists most', { 'web/fra': ['pod', 1, ...range(0, 200).map((i) => `pod${i}`)] }, { 'www/fra': [1] }],
+])('configured addresses beside those of a source follow a rename when %s', (_, first, pools) => {
+  expect(follow('web/fra', first, [pools])).toEqual(['www/fra'])
+})
+
+test('configured addresses follow a rename although a source keeps its own under the old name', () => {
+  const changes = [{ 'www/fra': [1], 'web/fra': ['pod1'] }]
+  expect(follow('web/fra', { 'web/fra': [1, 'pod1'] }, changes)).toEqual(['web/fra www/fra'])
+})
+
+describe('the drain of a pool of a source', () => {
+  const API = { 'api/fra': ['pod5'] }
+  /** Each change is a new configuration, but the last one is a new list of the source. */
+  function register(...changes: readonly Pools[]): string {
+    const first = configure({ ...API, 'web/fra': ['pod1', 'pod2'], 'old/fra': [7] })
+    const [made, server] = [overrideOf('web/fra', first), new FollowedOverrides(first)]
+    server.update([made], [])
+    for (const [i, after] of changes.map(configure).entries()) {
+      server.adopt(after, i < changes.length - 1 ? undefined : [...after.endpoints.keys()])
+      server.passTime(0)
+      server.update([made], [])
+    }
+    return printAll(server.show(made))
+  }
+
+  test('follows when its addresses register under the new name', () => {
+    expect(register({ ...API, 'www/fra': [] }, { ...API, 'www/fra': ['pod1', 'pod3'] })).toBe('www/fra')
+  })
+
+  test.each([
+    ['that was there before', [API, { ...API, 'blog/fra': [9] }, { 'api/fra': ['pod5', 'pod1'], 'blog/fra': [9] }]],
+    ['that came later', [API, { ...API, 'blog/fra': [] }, { ...API, 'blog/fra': ['pod1'] }]],
+    [
+      'beside its new name',
+      [
+        { ...API, 'www/fra': [] },
+        { 'api/fra': ['pod5', 'pod1'], 'www/fra': [] },
+      ],
+    ],
+  ])('does not follow an address that is used again in a pool %s', (_, changes) => {
+    expect(register(...changes)).toBe('web/fra')
+  })
+
+  test('spares the addresses that have served in the pool that replaced it', () => {
+    const changes = [[], ['pod8'], ['pod8', 'pod1']].map((pods) => ({ 'blog/fra': pods }))
+    expect(register(...changes)).toBe('blog/fra/pod1')
+  })
+})
+
+test('500 drains among 1,000 services are all noted', () => {
+  const pools = range(0, 3000).map((i) => [`s${i % 1000}/site${Math.floor(i / 1000)}`, [2 * i, 2 * i + 1]])
+  const configuration = configure(Object.fromEntries(pools))
+  const drain = overrideOf('s0/site0', configuration)
+  const server = new FollowedOverrides(configuration)
+  server.update(
+    range(0, 500).map((i) => ({ ...drain, id: `d${i}`, target: { ...drain.target, service: `s${i}` } })),
+    [],
+  )
+  expect(Object.keys(server.notes.trails)).toHaveLength(500)
+  expect(JSON.stringify(server.notes).length).toBeLessThan(128 * 1024)
+})
+
+test('a hold whose addresses join another pool stays a hold, and names that pool', () => {
+  const [before, after] = [configure(TWO), configure({ 'web/iad': [1, 3, 4] })]
+  const shown = followOverrides([overrideOf('web/fra', before, { author: 'windrose' })], before, after)
+  expect(shown.map((one) => [printAll([one]), ownerOf(one), one.reason.split(': ').at(-1)])).toEqual([
+    ['web/iad/1', 'hold', 'windrose failback web/iad'],
+  ])
+})
+
 test('a forced "down" follows two renames in a row, and a forced "up" none', () => {
   const changes = [{ 'sql/fra': [1] }, { 'sql/fra': [1, 8] }, { 'sql/fra': [8] }, { 'pg/muc': [8] }]
   expect(follow('db/fra', { 'db/fra': [1] }, changes, { action: 'down' }).at(-1)).toBe('pg/muc')
@@ -131,11 +250,11 @@ test("a team's drain follows only to services of that team", () => {
   expect(follow('team:shop/fra', first, [{ 'web@shop/muc': [1] }], more)).toEqual(['team:shop/muc'])
 })
 
-test('the drain of a site with 5,000 endpoints is noted in a kilobyte, and follows', () => {
+test('the drain of a site with 5,000 endpoints is noted in eight octets for each, and follows', () => {
   const at = (site: string): Pools => ({ [`web/${site}`]: range(0, 5000), 'web/iad': [9999] })
   const server = new FollowedOverrides(configure(at('fra')))
   server.update([overrideOf('fra', configure(at('fra')))], [])
-  expect(JSON.stringify(server.notes).length).toBeLessThan(1024)
+  expect(JSON.stringify(server.notes).length).toBeLessThan(8 * 5000 + 1024)
   expect(follow('fra', at('fra'), [at('muc')])).toEqual(['site:muc'])
 })
 
@@ -154,7 +273,7 @@ test('5,000 drains of single endpoints all follow, and leave room in the notes f
   server.update([...drains, hold], [])
   expect(drains.every((one) => server.show(one)[0].target.site === 'muc')).toBe(true)
   expect(JSON.stringify(server.notes).length).toBeLessThan(300_000)
-  expect(Object.keys(server.notes)).toContain(hold.id)
+  expect(Object.keys(server.notes.trails)).toContain(hold.id)
 })
 
 test('the next version of the drain of alerts stands where the last one stood', () => {

@@ -1,19 +1,20 @@
 import { type Override, type OverrideTarget, printOverrideTarget, splitEndpointId } from '@windrose/health'
 import { groupBy, teamOfAuthor } from '@windrose/system'
-import { type Layout, type Member, type Names, namesOf } from './layout.ts'
+import { type Digest, digestHas, digestOf } from './digest.ts'
+import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
 
 /**
  * What a target covered in one configuration. That is enough to find its addresses in any other one, so it does not matter whether a
- * server has seen the rename, was stopped meanwhile, or has never had the old names. Its size does not grow with the target.
+ * server has seen the rename, was stopped meanwhile, or has never had the old names.
  */
 export interface Footprint {
   readonly target: OverrideTarget
-  /** The ids of its members, or of `SAMPLE_MAX` of them. */
+  /** The ids of its members, or of `SAMPLE_MAX` from the configuration and as many from sources. */
   readonly sample: readonly string[]
-  /** The number of its members. */
-  readonly size: number
-  /** `Layout.count`. If that has fallen, the addresses may have joined a site, service or pool that existed before. */
-  readonly count: number
+  /** The addresses of all its members, if the sample lacks some. */
+  readonly covered?: Digest | undefined
+  /** `Layout.digest` of the last layout that it was compared with. Without it, every address counts as one that has served. */
+  readonly known?: Digest | undefined
   /** The other sites, services or pools that had one of these addresses too, as `service/site` with an empty part for what is no name. */
   readonly others?: readonly string[] | undefined
   /** There were too many `others` to list. */
@@ -23,6 +24,8 @@ export interface Footprint {
   readonly othersSteered?: readonly string[] | undefined
   /** A source listed some of the addresses. They may register under the new name later. */
   readonly isOfSource?: boolean | undefined
+  /** The sites, services and pools that came with the change that removed its name. Its addresses may register only there. */
+  readonly heirs?: Digest | undefined
   /** The addresses have left the configuration. A service that gets them later is another one. */
   readonly isLost?: boolean | undefined
 }
@@ -35,8 +38,7 @@ export function followsRenames({ action, target }: Override): boolean {
 
 export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint {
   const [names, members] = [namesOf(target), layout.within(target)]
-  const length = Math.min(members.length, SAMPLE_MAX)
-  const spread = Array.from({ length }, (_, i) => members[Math.floor((i * members.length) / length)]!)
+  const spread = [false, true].flatMap((kind) => sampleOf(members.filter(({ isOfSource }) => isOfSource === kind)))
   const [own, isInScope] = [unitOf(names, names), layout.matcher(scopeOf(target))]
   const others = new Set<string>()
   const exclusive = spread.filter(({ endpoint }) => {
@@ -55,13 +57,31 @@ export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint
   return {
     target,
     sample: sample.map(({ id }) => id),
-    size: members.length,
-    count: layout.count(names),
+    ...(sample.length < members.length && { covered: digestOf(members.map(({ endpoint }) => endpoint)) }),
+    ...(layout.digest !== undefined && { known: layout.digest }),
     ...(others.size > 0 && !isCrowded && { others: [...others], othersSteered }),
     ...(isCrowded && exclusive.length === 0 && { isCrowded }),
     ...(steered !== undefined && { steered }),
     ...(sample.some(({ isOfSource }) => isOfSource) && { isOfSource: true }),
   }
+}
+
+function sampleOf(members: readonly Member[]): readonly Member[] {
+  const length = Math.min(members.length, SAMPLE_MAX)
+  return Array.from({ length }, (_, i) => members[Math.floor((i * members.length) / length)]!)
+}
+
+/** A footprint whose addresses a layout does not have. The first layout without its name decides where they may still appear. */
+export function keepFootprint(footprint: Footprint, layout: Layout): Footprint {
+  const { known: _, heirs: __, isLost, ...rest } = footprint
+  const kept = { ...rest, ...(layout.digest !== undefined && { known: layout.digest }) }
+  if (footprint.isOfSource && layout.has(namesOf(footprint.target))) return kept
+  const heirs = footprint.isOfSource && !isLost ? heirsOf(footprint, layout) : ''
+  return heirs === '' ? { ...kept, isLost: true } : { ...kept, heirs }
+}
+
+function heirsOf({ target, heirs, known }: Footprint, layout: Layout): Digest {
+  return heirs ?? (known === undefined || layout.has(namesOf(target)) ? '' : layout.unitsSince(known))
 }
 
 /**
@@ -73,8 +93,23 @@ export function findTargets(
   footprints: readonly Footprint[],
   layout: Layout,
 ): readonly OverrideTarget[] {
+  const sampled = new Set(footprints.flatMap(({ sample }) => sample.map((id) => splitEndpointId(id).endpoint)))
+  const digests = footprints.flatMap(({ covered }) => covered ?? [])
+  const wasCovered = ({ endpoint }: Member): boolean =>
+    sampled.has(endpoint) || digests.some((covered) => digestHas(covered, endpoint))
+  const known = footprints[0]?.known
+  /** Whether a target has no address that has served, and that nobody has drained. */
+  const isFree = (target: OverrideTarget): boolean =>
+    layout.within(target).every((one) => wasCovered(one) || (known !== undefined && !digestHas(known, one.endpoint)))
+  const narrow = (target: OverrideTarget): readonly OverrideTarget[] =>
+    isFree(target)
+      ? [target]
+      : layout
+          .within(target)
+          .filter(wasCovered)
+          .map(({ service, site, endpoint }) => ({ kind: 'endpoint', service, site, endpoint }))
   const found = footprints.flatMap((footprint) => {
-    const moved = findMoved(made, footprint, layout)
+    const moved = findMoved(made, footprint, layout).flatMap(narrow)
     return moved.length > 0 || !exists(footprint, layout) ? moved : footprint.target
   })
   // The way back from a split or a merge ends at the target that the operator has named.
@@ -83,8 +118,9 @@ export function findTargets(
     const members = layout.within(target)
     return members.length > 0 && members.every(isWithinMade)
   }
-  const hasMoved = found.some((target) => footprints.every((footprint) => footprint.target !== target))
-  if (hasMoved && found.every(isBack)) return [made.target]
+  const former = new Set(footprints.map(({ target }) => target))
+  const hasMoved = found.some((target) => !former.has(target))
+  if (hasMoved && found.every(isBack) && isFree(made.target)) return [made.target]
   return [...new Map(found.map((target) => [printOverrideTarget(target), target])).values()]
 }
 
@@ -93,32 +129,28 @@ function exists({ target }: Footprint, layout: Layout): boolean {
   return target.kind === 'endpoint' ? layout.within(target).length > 0 : layout.has(namesOf(target))
 }
 
-/** Where the addresses are now. Empty if the target still has one of them, or if they are gone. */
+/** Where the addresses are now. Empty if the target still has a configured one, or if they are gone. */
 function findMoved(made: Override, footprint: Footprint, layout: Layout): readonly OverrideTarget[] {
-  const { target, sample, size } = footprint
-  const hasOne = (some: OverrideTarget): boolean => {
+  const { target, sample } = footprint
+  const keptBy = (some: OverrideTarget): readonly Member[] => {
     const [matches, { service }] = [layout.matcher(some), namesOf(some)]
-    return sample.some((id) => layout.holders(splitEndpointId(id).endpoint, service).some(matches))
+    return sample.flatMap((id) => layout.holders(splitEndpointId(id).endpoint, service).filter(matches))
   }
-  if (hasOne(target)) return []
-  if (footprint.isLost) return hasOne(made.target) ? [made.target] : []
+  const kept = keptBy(target)
+  if (kept.some(({ isOfSource }) => !isOfSource || !footprint.isOfSource)) return []
+  if (footprint.isLost) return kept.length === 0 && keptBy(made.target).length > 0 ? [made.target] : []
   const names = namesOf(target)
-  const isRenamed = !layout.has(names) && layout.count(names) >= footprint.count
+  const heirs = footprint.isOfSource ? heirsOf(footprint, layout) : undefined
   // An address that a source has given up is most often another machine when it comes again.
-  if (footprint.isOfSource && !isRenamed) return []
-  const successors = sample.flatMap((id) => findSuccessors(id, made, footprint, layout))
-  const groups = [...groupBy(successors, (member) => unitOf(member, names)).values()]
-  const most = groups.reduce((max, { length }) => Math.max(max, length), 0)
-  const isSampled = sample.length < size
-  return groups.flatMap((members): readonly OverrideTarget[] => {
-    const whole = withNames(target, members[0]!)
-    const share = (members.length * size) / sample.length / layout.within(whole).length
-    const isWhole = share >= (isSampled ? SAMPLED_SHARE : 1) || (members.length === most && (isRenamed || isSampled))
-    // The addresses have joined others, which nobody has drained.
-    return isWhole
-      ? [whole]
-      : members.map(({ service, site, endpoint }) => ({ kind: 'endpoint', service, site, endpoint }))
-  })
+  const mayFollow = (member: Member): boolean =>
+    heirs === undefined ||
+    (!member.isOfSource && footprint.heirs === undefined) ||
+    digestHas(heirs, unitOf(member, names))
+  const successors = sample.flatMap((id) => findSuccessors(id, made, footprint, layout)).filter(mayFollow)
+  const units = [...groupBy(successors, (member) => unitOf(member, names)).values()]
+  const moved = units.map(([one]) => withNames(target, one!))
+  // A source may go on listing its addresses under the old name.
+  return moved.length > 0 && kept.length > 0 ? [target, ...moved] : moved
 }
 
 /** The members that an endpoint has become. There are several only if nothing tells them apart. */
@@ -141,11 +173,6 @@ function findSuccessors(id: string, made: Override, footprint: Footprint, layout
   return ofSite.length > 0 ? ofSite : unclaimed
 }
 
-/** The site, service or pool of a member, whichever `names` are one of. */
-function unitOf({ service, site }: Names, names: Names): string {
-  return `${names.service === undefined ? '' : service}/${names.site === undefined ? '' : site}`
-}
-
 function withNames(target: OverrideTarget, { service, site }: Pick<Member, 'service' | 'site'>): OverrideTarget {
   const names = namesOf(target)
   return { ...target, ...(names.service !== undefined && { service }), ...(names.site !== undefined && { site }) }
@@ -158,5 +185,3 @@ function scopeOf(target: OverrideTarget): OverrideTarget {
 
 const SAMPLE_MAX = 32
 const OTHERS_MAX = 32
-/** A sample only estimates the share. */
-const SAMPLED_SHARE = 0.75

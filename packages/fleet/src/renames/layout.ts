@@ -2,6 +2,7 @@ import { teamsIn, templateOf } from '@windrose/config'
 import { compileTarget, isGlob, type OverrideTarget, splitEndpointId, type TeamOf } from '@windrose/health'
 import { groupBy } from '@windrose/system'
 import type { IndexedConfiguration } from '../verdicts/endpoint-index.ts'
+import { type Digest, digestHas, digestOf } from './digest.ts'
 
 /** An address, an alias or a CNAME in a pool. The addresses of an alias count as the alias. */
 export interface Member {
@@ -26,6 +27,11 @@ export function namesOf(target: OverrideTarget): Names {
   }
 }
 
+/** The site, service or pool of a member, whichever `names` are one of. */
+export function unitOf({ service, site }: Names, names: Names): string {
+  return `${names.service === undefined ? '' : service}/${names.site === undefined ? '' : site}`
+}
+
 export type LaidOut = Pick<
   IndexedConfiguration,
   'endpoints' | 'services' | 'sites' | 'teams' | 'templates' | 'hosts' | 'steeredNames'
@@ -37,7 +43,9 @@ export class Layout {
   readonly #configuration: LaidOut
   readonly #ids: readonly string[] | undefined
   readonly #indexes = new Map<keyof typeof KEYS, ReadonlyMap<string, readonly Member[]>>()
+  readonly #added = new Map<Digest, Digest>()
   #members: readonly Member[] | undefined
+  #digest: Digest | undefined
   #names: ReturnType<typeof readNames> | undefined
 
   /** With `ids`, it has these endpoints in place of those of the configuration. */
@@ -76,11 +84,18 @@ export class Layout {
     return site === undefined ? services.has(service) : pools.has(`${service}/${site}`)
   }
 
-  /** How many sites, services or pools there are, whichever these names are one of. The hosts of templates do not count. */
-  count({ service, site }: Names): number {
-    const { sites, declared } = this.#known
-    if (service === undefined) return sites.size
-    return site === undefined ? declared.services : declared.pools
+  /** Its addresses, sites, services and pools. Undefined if they are too many to note. */
+  get digest(): Digest | undefined {
+    const [addresses, { units }] = [this.#index('endpoint'), this.#known]
+    if (addresses.size + units.length <= DIGESTED_MAX) this.#digest ??= digestOf([...addresses.keys(), ...units])
+    return this.#digest
+  }
+
+  /** Its sites, services and pools that an earlier layout did not have. */
+  unitsSince(earlier: Digest): Digest {
+    if (!this.#added.has(earlier))
+      this.#added.set(earlier, digestOf(this.#known.units.filter((unit) => !digestHas(earlier, unit))))
+    return this.#added.get(earlier)!
   }
 
   steeredName(service: string): string | undefined {
@@ -98,13 +113,19 @@ export class Layout {
   }
 
   #find(index: keyof typeof KEYS, key: string): readonly Member[] {
+    return this.#index(index).get(key) ?? []
+  }
+
+  #index(index: keyof typeof KEYS): ReadonlyMap<string, readonly Member[]> {
     this.#members ??= readMembers(
       this.#ids?.map((id) => ({ id })) ?? this.#configuration.endpoints.map(({ endpoint }) => endpoint),
     )
     if (!this.#indexes.has(index)) this.#indexes.set(index, groupBy(this.#members, KEYS[index]))
-    return this.#indexes.get(index)!.get(key) ?? []
+    return this.#indexes.get(index)!
   }
 }
+
+const DIGESTED_MAX = 32_768
 
 const KEYS = {
   endpoint: ({ endpoint }: Member): string => endpoint,
@@ -127,7 +148,8 @@ function readNames({ sites, services, hosts }: LaidOut): {
   readonly sites: ReadonlySet<string>
   readonly services: ReadonlyMap<string, number>
   readonly pools: ReadonlySet<string>
-  readonly declared: { readonly services: number; readonly pools: number }
+  /** As `unitOf` prints them, without the hosts of templates. */
+  readonly units: readonly string[]
 } {
   const poolsOf = (some: LaidOut['services']): readonly string[] =>
     some.flatMap(({ name, pools }) => pools.flatMap(({ nested, siteName }) => (nested ? [] : `${name}/${siteName}`)))
@@ -136,6 +158,6 @@ function readNames({ sites, services, hosts }: LaidOut): {
     sites: new Set(sites.map(({ name }) => name)),
     services: new Map(services.map(({ name, index }) => [name, index])),
     pools: new Set(poolsOf(services)),
-    declared: { services: declared.length, pools: poolsOf(declared).length },
+    units: [...sites.map(({ name }) => `/${name}`), ...declared.map(({ name }) => `${name}/`), ...poolsOf(declared)],
   }
 }

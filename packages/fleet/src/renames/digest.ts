@@ -1,0 +1,27 @@
+import { hash } from 'node:crypto'
+
+/** A set of texts in four characters each: their sorted hashes. With 10,000 texts, it mistakes one in 1,700 others for one of them. */
+export type Digest = string
+
+export function digestOf(texts: readonly string[]): Digest {
+  return [...new Set(texts.map(hashOf))].sort().join('')
+}
+
+export function digestHas(digest: Digest, text: string): boolean {
+  const wanted = hashOf(text)
+  let [low, high] = [0, Math.floor(digest.length / WIDTH)]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    const found = digest.slice(middle * WIDTH, (middle + 1) * WIDTH)
+    if (found === wanted) return true
+    if (found < wanted) low = middle + 1
+    else high = middle
+  }
+  return false
+}
+
+function hashOf(text: string): string {
+  return hash('sha256', text, 'base64url').slice(0, WIDTH)
+}
+
+const WIDTH = 4
