@@ -112,7 +112,7 @@ export {
 } from './growing-set.ts'
 export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
-export { drainAfterFall, isDrainAfterFall, movedTo } from './overrides/drain-after-fall.ts'
+export { drainAfterFall, isDrainAfterFall, movedTo, printHeldPool } from './overrides/drain-after-fall.ts'
 export { isGlob, matchGlob } from './overrides/glob.ts'
 export {
   compileTarget,

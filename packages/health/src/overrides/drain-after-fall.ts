@@ -38,10 +38,16 @@ export function movedTo(made: Override, target: OverrideTarget): Override {
 }
 
 function reasonFor(target: OverrideTarget): string {
-  return `the pool failed and has "failback: manual"; to use it again: windrose failback ${printOverrideTarget(target)}`
+  return `the pool failed and has "failback: manual"; to use it again: windrose failback ${printHeldPool(target)}`
 }
 
-export function isDrainAfterFall({ action, author, target, percent }: Override): boolean {
+/** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
+export function printHeldPool(target: OverrideTarget): string {
+  return target.kind === 'endpoint' ? `${target.service}/${target.site}` : printOverrideTarget(target)
+}
+
+export function isDrainAfterFall(override: Override): boolean {
+  const { action, author, target, percent } = override.made ?? override
   return action === 'drain' && author === AUTHOR && target.kind === 'pool' && percent === undefined
 }
 

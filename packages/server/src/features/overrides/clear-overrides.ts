@@ -6,6 +6,7 @@ import {
   isDrainAfterFall,
   matchOverrides,
   type Override,
+  printHeldPool,
   printOverrideTarget,
 } from '@windrose/health'
 import { teamOfAuthor } from '@windrose/system'
@@ -32,8 +33,9 @@ export async function clearOverrides(
   const by = authorOf(caller, asked.by)
   const meant = findMeant(server, asked, caller?.team)
   const refusals = meant.map((one) => findRefusal(served.current.compiled.configuration, caller, one))
-  const cleared = meant.filter((_, i) => refusals[i] === undefined)
-  if (cleared.length === 0) throw new ApiError(403, refusals[0]!)
+  const refused = new Set(meant.flatMap(({ id }, i) => (refusals[i] === undefined ? [] : id)))
+  const cleared = meant.filter(({ id }) => !refused.has(id))
+  if (cleared.length === 0) throw new ApiError(403, refusals.find((one) => one !== undefined)!)
   const { affected, ttlSeconds } = predictOverride(fleet, meant)
   const areKept = cleared
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
@@ -58,7 +60,7 @@ function isTakenOver({ cleared }: GrowingSet<Override>, id: string): boolean {
   return cleared.get(id)?.by === TAKEN_OVER
 }
 
-/** An operator names an override by its id, or by its target with or without `site:`. */
+/** An operator names an override by its id, or by its target with or without `site:`. After a split, one target stands for all. */
 function findMeant(
   { fleet, served }: Server,
   { target, author }: Asked,
@@ -68,10 +70,13 @@ function findMeant(
   const names = [target, `site:${target}`, `service:${target}`]
   if (!('problem' in read)) names.push(printOverrideTarget(read.target))
   if (team !== undefined) names.push(`team:${team}/${target.replace(/^site:/, '')}`)
-  const meant = [...fleet.overrides.inForce, ...fleet.overrides.planned].filter(
-    (one) =>
-      (one.id === target || names.includes(printOverrideTarget(one.target))) && one.author === (author ?? one.author),
-  )
+  const isNamed = (one: Override): boolean =>
+    one.id === target ||
+    names.includes(printOverrideTarget(one.target)) ||
+    (isDrainAfterFall(one) && names.includes(printHeldPool(one.target)))
+  const all = [...fleet.overrides.inForce, ...fleet.overrides.planned]
+  const ids = new Set(all.filter((one) => isNamed(one) && one.author === (author ?? one.author)).map(({ id }) => id))
+  const meant = all.filter(({ id }) => ids.has(id))
   if (meant.length > 0) return meant
   // A failed deploy prints the command that ends its drain. That command still succeeds after a second attempt has ended the drain.
   const { set } = fleet.overrides

@@ -144,7 +144,7 @@ function refuseUnaffected(service: string, { affected: { services } }: PreviewBo
 /**
  * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the
  * site may be switched off; so does that of a drill or a deploy. A team replaces only its own (T6). A planned drain and a deploy
- * replace nothing.
+ * replace nothing. A drain that has several targets after a split stays, because the others would serve again.
  */
 function findReplaced(
   made: Override,
@@ -152,7 +152,8 @@ function findReplaced(
 ): { readonly replaced: readonly Override[]; readonly notes: readonly string[] } {
   const others = inForce.filter((one) => differInShare(one, made))
   const team = teamOfAuthor(made.author)
-  const mayEnd = ({ percent, author, drill, deploy }: Override): boolean =>
+  const mayEnd = ({ id, percent, author, drill, deploy }: Override): boolean =>
+    inForce.filter((one) => one.id === id).length === 1 &&
     (made.startsAt ?? made.deploy) === undefined &&
     (team === undefined || team === teamOfAuthor(author)) &&
     (percent !== undefined || (author === made.author && drill !== true && deploy === undefined))
