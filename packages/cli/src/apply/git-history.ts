@@ -9,12 +9,20 @@ export function commitOf(file: string): string | undefined {
   return isCommitted ? git(file, 'rev-parse', 'HEAD') : undefined
 }
 
-/** Whether the history of a file's repository has a commit. Undefined if that is not known, as in a shallow clone. */
-export function hasCommit(file: string, commit: string): boolean | undefined {
+/** Whether the history of a file's repository has a commit, as far as the clone can tell. */
+export function hasCommit(file: string, commit: string): boolean {
   if (git(file, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined) return true
   // A shallow clone lacks the parents of its commit, but has their names.
-  if (git(file, 'cat-file', 'commit', 'HEAD')?.includes(`\nparent ${commit}`)) return true
-  return git(file, 'rev-parse', '--is-shallow-repository') === 'false' ? false : undefined
+  return git(file, 'cat-file', 'commit', 'HEAD')?.includes(`\nparent ${commit}`) === true
+}
+
+/** When the commit that is checked out was made, in epoch milliseconds. NaN outside git. */
+export function commitTimeOf(file: string): number {
+  return Number(/^committer .* (\d+) \S+$/m.exec(git(file, 'cat-file', 'commit', 'HEAD') ?? '')?.[1]) * 1000
+}
+
+export function isShallow(file: string): boolean {
+  return git(file, 'rev-parse', '--is-shallow-repository') === 'true'
 }
 
 /** The output, or undefined if git fails. */

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readBase, writeBase } from '@windrose/provisioning'
+import { askTeamPlan } from '../plan/ask-plan.ts'
 import { FolderHistory } from './outdated-folder.ts'
 import { originOf } from './refuse-undoing.ts'
 
@@ -154,6 +155,37 @@ describe('a folder without a record', () => {
     expect(objectionTo({ origin }, clone('shallow', '--depth', '1'))).toBeUndefined()
     expect(objectionTo({ origin }, stale).isRefused).toBe(true)
     expect(objectionTo({ origin: uncommitted }, clone('other')).isRefused).toBe(true)
+  })
+
+  test.each([
+    ['a full clone', []],
+    ['a shallow clone', ['--depth', '1']],
+  ])('an older job that is run again in %s at the same path does not undo a later commit', async (_, depth) => {
+    git(dir, 'init')
+    commit('zero')
+    commit('one')
+    const job = clone('job', ...depth)
+    commit('two')
+    const origin = originOf(job).replace(/@\w+$/, /@\w+$/.exec(originOf(file))[0])
+    const latest = { origin, startedAt: new Date().toISOString() }
+    const undoes = { rollout: rollout(2, 'b', latest), changes: [], caller: 'ci' }
+    const client = { call: async () => ({ undoes, warnings: [] }) }
+    expect((await askTeamPlan(client, job, 'shop', {})).undoes).toBe(undoes)
+    const { isRefused, message } = objectionTo(latest, job)
+    expect([isRefused, message.includes('fetch-depth: 0')]).toEqual([true, depth.length > 0])
+  })
+
+  test('a shallow clone reverts an earlier commit of its pipeline with one that was made after the rollout', () => {
+    git(dir, 'init')
+    commit('one')
+    const applied = /@\w+$/.exec(originOf(file))[0]
+    commit('not applied')
+    commit('revert')
+    const job = clone('job', '--depth', '1')
+    const latest = { origin: originOf(job).replace(/@\w+$/, applied), startedAt: new Date(0).toISOString() }
+    expect(objectionTo(latest, job)).toBeUndefined()
+    expect(objectionTo({ ...latest, startedAt: undefined }, job).isRefused).toBe(true)
+    expect(objectionTo({ ...latest, origin: `laptop:/gslb.yaml${applied}` }, job).isRefused).toBe(true)
   })
 
   test('undoes what its author has applied from the same path on another runner, or has rolled back', () => {

@@ -4,8 +4,8 @@ import type { PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
 import { type FolderBase, isInGit, readBase, writeBase } from '@windrose/provisioning'
 import { CommandFailure, printNote, userName } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { hasCommit } from './git-history.ts'
-import { compareOrigin } from './refuse-undoing.ts'
+import { isShallow } from './git-history.ts'
+import { compareOrigin, isOwnChange } from './refuse-undoing.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
 /** What an apply may undo, and what to do. */
@@ -104,19 +104,17 @@ export class FolderHistory {
     return this.#refusal(`is older than ${printTitles(others)}, and would undo: ${printFirst(undoes.changes, 3)}`)
   }
 
-  /** A pipeline may revert its own commit from another runner. Colleagues may share a token, so the author alone proves nothing. */
   #objectToUndoing({ undoes }: Pick<PlanBody, 'undoes'>): Objection | undefined {
-    if (undoes === undefined) return undefined
-    const { rollout, changes, caller = userName() } = undoes
-    const { isSamePath, commit } = compareOrigin(rollout.origin, this.#file)
-    const isFromHere =
-      rollout.origin === undefined || ((commit ? hasCommit(this.#file, commit) : undefined) ?? isSamePath)
-    if (rollout.author === caller && isFromHere) return undefined
+    if (undoes === undefined || isOwnChange(undoes, this.#file)) return undefined
+    const { rollout, changes } = undoes
     const what = `would undo ${printTitles([rollout])}: ${printFirst(changes, 3)}`
     const dir = dirname(this.#file)
     if (!isInGit(dir)) return this.#refusal(what)
     const advice = 'Bring that change into your files, with "git pull" or from "windrose config show"'
-    return { message: `${dir} ${what}. ${advice}. If your files shall undo it, add --force`, isRefused: true }
+    const depth = isShallow(this.#file)
+      ? ' This clone is shallow: if your commit follows that change, fetch the history ("git fetch --unshallow", or "fetch-depth: 0").'
+      : ''
+    return { message: `${dir} ${what}. ${advice}.${depth} If your files shall undo it, add --force`, isRefused: true }
   }
 
   #refusal(what: string): Objection {

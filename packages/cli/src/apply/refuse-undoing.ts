@@ -1,10 +1,10 @@
 import { hostname } from 'node:os'
 import { dirname } from 'node:path'
-import type { RolloutsBody } from '@windrose/api'
-import { CommandFailure } from '@windrose/terminal'
+import type { PlanBody, RolloutsBody } from '@windrose/api'
+import { CommandFailure, userName } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
-import { commitOf } from './git-history.ts'
+import { commitOf, commitTimeOf, hasCommit, isShallow } from './git-history.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
 /** A file of this machine as a rollout records it: `HOST:PATH`, and `@COMMIT` if git has the file as it is. */
@@ -22,6 +22,20 @@ export function compareOrigin(
   const pathOf = (text: string): string => text.slice(text.indexOf(':') + 1)
   const own = printPlace(file)
   return { isSameFile: place === own, isSamePath: pathOf(place) === pathOf(own), commit }
+}
+
+/**
+ * Whether the change that a file undoes is its author's own. Colleagues may share a token and a runner, so where the change came from a
+ * commit, the file's history must have that commit.
+ */
+export function isOwnChange({ rollout, caller = userName() }: NonNullable<PlanBody['undoes']>, file: string): boolean {
+  if (rollout.author !== caller) return false
+  if (rollout.origin === undefined) return true
+  const { isSamePath, commit } = compareOrigin(rollout.origin, file)
+  if (commit === undefined) return isSamePath
+  if (hasCommit(file, commit)) return true
+  // A shallow clone lacks its history. But a job that is run again has a commit from before the rollout, and a revert a later one.
+  return isSamePath && isShallow(file) && commitTimeOf(file) > Date.parse(rollout.startedAt ?? '')
 }
 
 function printPlace(file: string): string {

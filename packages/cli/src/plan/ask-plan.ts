@@ -3,8 +3,8 @@ import type { PlanBody, PlanRequest } from '@windrose/api'
 import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type TeamTexts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
-import { reportProblems, userName } from '@windrose/terminal'
-import { compareOrigin } from '../apply/refuse-undoing.ts'
+import { reportProblems } from '@windrose/terminal'
+import { compareOrigin, isOwnChange } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
@@ -46,12 +46,11 @@ export async function askPlan(
   }
 }
 
-/** People need no warning when they take back their own edit. Logins and tokens may be shared, so the file must be the same too. */
+/** People need no warning when they take back their own change in the file that it came from. */
 function withoutOwnUndoing(body: PlanBody, file: string): PlanBody {
   const { undoes, ...rest } = body
   if (undoes === undefined) return body
-  const { rollout, caller = userName() } = undoes
-  return rollout.author === caller && compareOrigin(rollout.origin, file).isSameFile ? rest : body
+  return compareOrigin(undoes.rollout.origin, file).isSameFile && isOwnChange(undoes, file) ? rest : body
 }
 
 /** The keys that the file sets, unless the server says that it has the same values. */

@@ -437,7 +437,7 @@ test("a plan names the latest change of its owner if it undoes it, and never ano
   expect((await ofTeam('mail', { 'team.yaml': '{}' })).rollout.author).toBe('eve')
   expect(await ofTeam('shop', textOf('shop', 'new"\nshop 60 TXT "more'))).toBeUndefined()
   expect(await ofPlatform(PLATFORM)).toMatchObject({
-    rollout: { author: 'ann' },
+    rollout: { author: 'ann', startedAt: expect.stringMatching(/^\d{4}-/) },
     changes: ['services.plain.ttl is 60s, was 61s'],
   })
   expect(await ofPlatform(PLATFORM.replace('60s', '62s'))).toBeUndefined()

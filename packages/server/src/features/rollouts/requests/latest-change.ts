@@ -1,4 +1,5 @@
 import { filesOfTeam, type RevisionFiles } from '@windrose/config'
+import { printTime } from '../../../control/print-values.ts'
 import type { Server } from '../../../core/server.ts'
 import { admitWayBack } from '../../what-if/candidate.ts'
 import type { LatestChange } from '../../what-if/plan-route.ts'
@@ -24,8 +25,9 @@ export async function findLatestChange(
     const revision = await revisionWithout(rollout, rollout === head, loader.reloader.applied, rollouts)
     if (revision === undefined) continue
     const { id, kind, author, reason, origin } = rollout
+    const startedAt = printTime(rollout.at)
     return {
-      rollout: { id, kind, author, reason, ...(team && { team }), ...(origin && { origin }) },
+      rollout: { id, kind, author, reason, startedAt, ...(team && { team }), ...(origin && { origin }) },
       earlier: admitWayBack(revision, served.current.compiled).files,
     }
   }
