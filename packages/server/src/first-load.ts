@@ -7,9 +7,7 @@ import type { ServerOptions } from './core/server.ts'
 import { readOwnSettings } from './features/rollouts/own-settings.ts'
 import { readSavedRevision } from './features/rollouts/saved-revision.ts'
 import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
-import { MAP_BUILD } from './version.ts'
-
-const AT_START = { isStart: true, mapBuild: MAP_BUILD }
+import { filesAtStart } from './start-files.ts'
 
 type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
   readonly host: Pick<Host, 'compiler' | keyof Machine>
@@ -18,7 +16,7 @@ type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
 /** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
 export async function compileFirst(options: LoadOptions): Promise<Compiled> {
   const { host, configFile, listen, log } = options
-  const own = await host.compiler.everything({ file: configFile, listen, ...AT_START })
+  const own = await host.compiler.everything(filesAtStart(configFile, listen))
   const compiled = 'refusal' in own ? ((await compileReplacedFile(options)) ?? own) : own
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
@@ -31,7 +29,7 @@ export async function compileFirst(options: LoadOptions): Promise<Compiled> {
 
 /** The own file in spite of its mistakes, if a saved revision will be served in its place. */
 async function compileReplacedFile({ host, configFile: file, listen }: LoadOptions): Promise<Compiled | undefined> {
-  const own = await host.compiler.everything({ file, listen, ...AT_START, toleratesMistakes: true })
+  const own = await host.compiler.everything({ ...filesAtStart(file, listen), toleratesMistakes: true })
   if ('refusal' in own || !own.configuration.takesRevisions) return undefined
   return readSavedRevision(host.disk, own.configuration.stateDir) === undefined ? undefined : own
 }
@@ -62,7 +60,7 @@ async function compileSavedRevision(
     readSavedRevision(host.disk, stateDir) ?? readOwnSettings(host.disk, stateDir, editHashOf(configuration))
   if (revision === undefined) return undefined
   if ('problem' in revision) return { refusal: revision.problem, problems: [] }
-  return host.compiler.everything({ file, listen, contents, revision, ...AT_START, before: { ...kept, geography } })
+  return host.compiler.everything({ ...filesAtStart(file, listen), contents, revision, before: { ...kept, geography } })
 }
 
 /**
@@ -78,11 +76,9 @@ async function withSavedEndpoints(
   const added = readSavedEndpoints(host, configuration.stateDir, log)
   if (added.length === 0) return compiled
   const again = await host.compiler.everything({
-    file,
-    listen,
+    ...filesAtStart(file, listen),
     contents,
     added,
-    ...AT_START,
     before: { ...kept, geography },
   })
   return 'refusal' in again ? compiled : again

@@ -1,6 +1,6 @@
 import { shrinkHeap } from '@windrose/system'
 import type { Logger } from 'pino'
-import { MAP_BUILD } from '../../version.ts'
+import { filesAtStart } from '../../start-files.ts'
 import { compileThread } from '../threads/compile-thread.ts'
 import type { RunningServer, StartOptions } from './run-process.ts'
 
@@ -14,10 +14,7 @@ import type { RunningServer, StartOptions } from './run-process.ts'
 export async function startServer(options: ServeOptions): Promise<RunningServer> {
   const compiler = compileThread()
   // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
-  await compiler.begin(
-    { file: options.configFile, listen: options.listen, mapBuild: MAP_BUILD },
-    options.takeover === true,
-  )
+  await compiler.begin(filesAtStart(options.configFile, options.listen), options.takeover === true)
   const [log, { startProcess }, { startAnswering }] = await Promise.all([
     options.log,
     import('./start-process.ts'),
