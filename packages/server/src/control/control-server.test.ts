@@ -121,6 +121,17 @@ describe('who may call', () => {
     expect(done).toEqual(allowed)
   })
 
+  test('a token that may not read is told how to make one that may', async () => {
+    const reply = await api.call('GET', '/api/v1/status', {
+      host: 'localhost',
+      authorization: 'Bearer token-of-a-pusher',
+    })
+    expect([reply.statusCode, reply.json().detail]).toEqual([
+      403,
+      expect.stringContaining('keys token NAME --role read'),
+    ])
+  })
+
   test('no response may be cached', async () => {
     expect((await api.get('/api/v1/status')).headers['cache-control']).toBe('no-store')
   })

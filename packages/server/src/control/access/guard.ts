@@ -97,7 +97,8 @@ function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequ
   const { name } = grant
   if (!mayUse(grant, needs, check)) {
     const role = grant.check === undefined ? grant.role : `push for the check ${grant.check}`
-    return `"${name}" has the role ${role}; this needs ${needs}`
+    const hint = needs === 'read' ? '. To make such a token, run "windrose keys token NAME --role read"' : ''
+    return `"${name}" has the role ${role}; this needs ${needs}${hint}`
   }
   if (grant.team !== undefined && team !== grant.team && (team !== undefined || needs === 'administer')) {
     const needed =
