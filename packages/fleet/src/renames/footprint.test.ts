@@ -76,13 +76,55 @@ test.each([
   ['fra', 'a rename of both', { 'sql/muc': [1, 2], 'sql/iad': [3] }, 'site:muc'],
   ['*/fra', 'a renamed site', { 'db/muc': [1, 2], 'db/iad': [3] }, '*/muc'],
   ['db/fra', 'a rename that also changes addresses', { 'sql/fra': [2, 4, 5], 'sql/iad': [3] }, 'sql/fra'],
-  ['db/fra', 'a swap of two sites', { 'db/fra': [3], 'db/iad': [1, 2] }, 'db/iad'],
-  ['db/fra', 'a rename whose old name is used again', { 'old/fra': [1, 2], 'db/fra': [7] }, 'old/fra'],
+  ['db/fra', 'a rename whose old name is used again', { 'old/fra': [1, 2], 'db/fra': [7] }, 'db/fra old/fra'],
   ['fra', 'a split', { 'db/fra1': [1], 'db/fra2': [2], 'db/iad': [3] }, 'site:fra1 site:fra2'],
-  ['fra', 'a merge, without the addresses that were there', { 'db/iad': [1, 2, 3] }, 'db/iad/1 db/iad/2'],
+  ['fra', 'a merge under a new name', { 'db/eu': [1, 2, 3] }, 'db/eu/1 db/eu/2'],
 ])('a drain of %s follows %s, and the way back', (text, _, pools, expected) => {
   const made = printAll([overrideOf(text, configure(DB))])
   expect(follow(text, DB, [pools, DB])).toEqual([expected, made])
+})
+
+const HOLD = { author: 'windrose' }
+
+describe.each([
+  ['get a successor', { 'db/fra': [9], 'db/iad': [1, 2, 3] }, 'db/fra db/iad/1 db/iad/2'],
+  ['replace those that were there', { 'db/fra': [9], 'db/iad': [1, 2] }, 'db/fra db/iad'],
+  ['leave an empty pool', { 'db/fra': [], 'db/iad': [1, 2] }, 'db/fra db/iad'],
+  ['are all that is left', { 'db/iad': [1, 2] }, 'db/iad'],
+  ['join those that were there', { 'db/iad': [1, 2, 3] }, 'db/iad/1 db/iad/2'],
+  ['are swapped with those that were there', { 'db/fra': [3], 'db/iad': [1, 2] }, 'db/iad'],
+])('when addresses move to a site that was there before, and %s', (_, pools, held) => {
+  test.each(['site:fra', 'db/fra', '*/fra', 'db/fra/1'])('a drain or a forced "down" of %s stays', (text) => {
+    for (const action of ['drain', 'down'])
+      expect(follow(text, DB, [pools, pools, DB], { action })).toEqual([text, text, text])
+  })
+
+  test('a hold covers each address that may have the old data', () => {
+    expect(follow('db/fra', DB, [pools, pools], HOLD)).toEqual([held, held])
+  })
+})
+
+test('a hold follows a swap and a merge back', () => {
+  for (const pools of [{ 'db/fra': [3], 'db/iad': [1, 2] }, { 'db/iad': [1, 2, 3] }])
+    expect(follow('db/fra', DB, [pools, DB], HOLD).at(-1)).toBe('db/fra')
+})
+
+test('a drain follows a start with other names and a state file without notes', () => {
+  const [made, server] = [
+    overrideOf('db/fra', configure(DB)),
+    new FollowedOverrides(configure({ 'sql/fra': [1] }), ['db/fra/1']),
+  ]
+  server.update([made], [])
+  expect(printAll(server.show(made))).toBe('sql/fra')
+})
+
+test('a configuration that is too large to note moves a drain only if its name is gone', () => {
+  const rest = { 'web/iad': range(100, 33_000) }
+  const changes = [
+    { ...rest, 'db/fra': [9], 'db/iad': [1, 2] },
+    { ...rest, 'db/muc': [9], 'db/iad': [1, 2] },
+  ]
+  expect(follow('db/fra', { ...rest, ...DB }, changes)).toEqual(['db/fra', 'db/muc'])
 })
 
 const BIG = { 'web/fra': range(0, 33), 'web/iad': range(100, 40) }
@@ -90,32 +132,26 @@ const TWO = { 'web/fra': [1, 2], 'web/iad': [3, 4] }
 const each = (pool: string, addresses: readonly number[]): string => addresses.map((one) => `${pool}/${one}`).join(' ')
 
 test.each([
-  ['fra', 'a large site is removed but for one address', BIG, { 'web/iad': [0, ...range(100, 40)] }, 'web/iad/0'],
+  ['fra', 'a large site is removed but for one address', BIG, { 'web/eu': [0, ...range(100, 40)] }, 'web/eu/0'],
   [
     'fra',
     'a large site joins a small one',
     { ...BIG, 'web/iad': [99] },
-    { 'web/iad': [...range(0, 33), 99] },
-    each('web/iad', range(0, 33)),
+    { 'web/eu': [...range(0, 33), 99] },
+    each('web/eu', range(0, 33)),
   ],
-  ['fra', 'its site is replaced but for one address', TWO, { 'web/muc': [8, 9], 'web/iad': [1, 3, 4] }, 'web/iad/1'],
-  [
-    'web/fra',
-    'a merge comes with a new pool',
-    TWO,
-    { 'web/iad': [1, 2, 3, 4], 'blog/iad': [7] },
-    'web/iad/1 web/iad/2',
-  ],
+  ['fra', 'its site is replaced but for one address', TWO, { 'web/muc': [8, 9], 'web/eu': [1, 3, 4] }, 'web/eu/1'],
+  ['web/fra', 'a merge comes with a new pool', TWO, { 'web/eu': [1, 2, 3, 4], 'blog/eu': [7] }, 'web/eu/1 web/eu/2'],
   ['fra', 'two sites merge under a new name', TWO, { 'web/eu': [1, 2, 3, 4], 'web/syd': [7] }, 'web/eu/1 web/eu/2'],
 ])('a drain of %s spares the addresses that served when %s', (text, _, first, pools, expected) => {
   expect(follow(text, first, [pools])).toEqual([expected])
 })
 
 test('a drain spares the addresses that served under its old name when its own come back there', () => {
-  const away = { 'old/fra': [1, 2], 'db/fra': [7] }
-  expect(follow('db/fra', DB, [away, { 'db/fra': [1, 2, 7] }]).at(-1)).toBe('db/fra/1 db/fra/2')
+  const away = [{ 'old/fra': [1, 2] }, { 'old/fra': [1, 2], 'db/fra': [7] }]
+  expect(follow('db/fra', DB, [...away, { 'db/fra': [1, 2, 7] }]).at(-1)).toBe('db/fra/1 db/fra/2')
   const [made, server] = [overrideOf('db/fra', configure(DB)), new FollowedOverrides(configure(DB))]
-  for (const pools of [DB, away, { 'db/fra': [7] }, { 'db/fra': [1, 7] }]) {
+  for (const pools of [DB, ...away, { 'db/fra': [7] }, { 'db/fra': [1, 7] }]) {
     server.adopt(configure(pools))
     server.update([made], [])
   }
@@ -128,16 +164,18 @@ test('a drain takes a renamed pool with its new addresses, whatever else is remo
 
 test.each([
   ['another pool is removed', { 'web/fra': [1, 2, 'pod1'], 'old/fra': [7] }, { 'www/fra': [1, 2] }],
-  ['the old name is used again', { 'web/fra': [1, 2, 'pod1'] }, { 'www/fra': [1, 2], 'web/fra': [7] }],
   ['a source lists most', { 'web/fra': ['pod', 1, ...range(0, 200).map((i) => `pod${i}`)] }, { 'www/fra': [1] }],
 ])('configured addresses beside those of a source follow a rename when %s', (_, first, pools) => {
   expect(follow('web/fra', first, [pools])).toEqual(['www/fra'])
 })
 
-test('configured addresses follow a rename although a source keeps its own under the old name', () => {
-  const changes = [{ 'www/fra': [1], 'web/fra': ['pod1'] }]
-  expect(follow('web/fra', { 'web/fra': [1, 'pod1'] }, changes)).toEqual(['web/fra www/fra'])
-})
+test.each(['pod1', 7])(
+  'configured addresses beside those of a source follow a rename although the old name has %s',
+  (address) => {
+    const changes = [{ 'www/fra': [1], 'web/fra': [address] }]
+    expect(follow('web/fra', { 'web/fra': [1, 'pod1'] }, changes)).toEqual(['web/fra www/fra'])
+  },
+)
 
 describe('the drain of a pool of a source', () => {
   const API = { 'api/fra': ['pod5'] }
@@ -218,8 +256,8 @@ test('a drain does not follow addresses that were removed into a service that ge
 })
 
 test('a drain that has followed a service does not return to another one with the old name when its own is removed', () => {
-  const changes = [{ 'old/fra': [1, 2], 'db/fra': [7] }, { 'db/fra': [7] }]
-  expect(follow('db/fra', DB, changes)).toEqual(['old/fra', 'old/fra'])
+  const changes = [{ 'old/fra': [1, 2] }, { 'old/fra': [1, 2], 'db/fra': [7] }, { 'db/fra': [7] }]
+  expect(follow('db/fra', DB, changes)).toEqual(['old/fra', 'old/fra', 'old/fra'])
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import { type Override, type OverrideTarget, printOverrideTarget, splitEndpointId } from '@windrose/health'
+import { type Override, type OverrideTarget, ownerOf, printOverrideTarget, splitEndpointId } from '@windrose/health'
 import { groupBy, teamOfAuthor } from '@windrose/system'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
@@ -85,8 +85,8 @@ function heirsOf({ target, heirs, known }: Footprint, layout: Layout): Digest {
 }
 
 /**
- * The targets that the footprints of an override have in a layout: those that have their addresses, or else those that still have
- * their names. Empty if there are neither.
+ * The targets that the footprints of an override have in a layout: those that still have their names, and those that their addresses
+ * were renamed to. Empty if there are neither.
  */
 export function findTargets(
   made: Override,
@@ -110,7 +110,10 @@ export function findTargets(
           .map(({ service, site, endpoint }) => ({ kind: 'endpoint', service, site, endpoint }))
   const found = footprints.flatMap((footprint) => {
     const moved = findMoved(made, footprint, layout).flatMap(narrow)
-    return moved.length > 0 || !exists(footprint, layout) ? moved : footprint.target
+    if (!exists(footprint, layout)) return moved
+    // After a swap, the old name of a held pool has the machines with the current data.
+    const staying = moved.length > 0 && ownerOf(made) === 'hold' ? narrow(footprint.target) : [footprint.target]
+    return [...staying, ...moved]
   })
   // The way back from a split or a merge ends at the target that the operator has named.
   const isWithinMade = layout.matcher(made.target)
@@ -129,7 +132,7 @@ function exists({ target }: Footprint, layout: Layout): boolean {
   return target.kind === 'endpoint' ? layout.within(target).length > 0 : layout.has(namesOf(target))
 }
 
-/** Where the addresses are now. Empty if the target still has a configured one, or if they are gone. */
+/** Where the addresses are now. Empty if the target still has a configured one, or if they are gone or have moved without a rename. */
 function findMoved(made: Override, footprint: Footprint, layout: Layout): readonly OverrideTarget[] {
   const { target, sample } = footprint
   const keptBy = (some: OverrideTarget): readonly Member[] => {
@@ -139,18 +142,23 @@ function findMoved(made: Override, footprint: Footprint, layout: Layout): readon
   const kept = keptBy(target)
   if (kept.some(({ isOfSource }) => !isOfSource || !footprint.isOfSource)) return []
   if (footprint.isLost) return kept.length === 0 && keptBy(made.target).length > 0 ? [made.target] : []
-  const names = namesOf(target)
+  const [names, isWithinMade] = [namesOf(target), layout.matcher(made.target)]
   const heirs = footprint.isOfSource ? heirsOf(footprint, layout) : undefined
   // An address that a source has given up is most often another machine when it comes again.
   const mayFollow = (member: Member): boolean =>
-    heirs === undefined ||
-    (!member.isOfSource && footprint.heirs === undefined) ||
-    digestHas(heirs, unitOf(member, names))
+    heirs === undefined || (!member.isOfSource && footprint.heirs === undefined)
+      ? ownerOf(made) === 'hold' || isWithinMade(member) || hasAddedName(member, footprint, layout)
+      : digestHas(heirs, unitOf(member, names))
   const successors = sample.flatMap((id) => findSuccessors(id, made, footprint, layout)).filter(mayFollow)
   const units = [...groupBy(successors, (member) => unitOf(member, names)).values()]
-  const moved = units.map(([one]) => withNames(target, one!))
-  // A source may go on listing its addresses under the old name.
-  return moved.length > 0 && kept.length > 0 ? [target, ...moved] : moved
+  return units.map(([one]) => withNames(target, one!))
+}
+
+/** An address that moves to a site, service or pool that was there before may be a floating one, which another machine has now. */
+function hasAddedName(member: Member, { target, known }: Footprint, layout: Layout): boolean {
+  if (known === undefined) return !layout.has(namesOf(target))
+  // A digest lacks the hosts of templates.
+  return !digestHas(known, unitOf(member, layout.isHost(member.service) ? { site: member.site } : namesOf(target)))
 }
 
 /** The members that an endpoint has become. There are several only if nothing tells them apart. */

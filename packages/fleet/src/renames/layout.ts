@@ -46,6 +46,7 @@ export class Layout {
   readonly #added = new Map<Digest, Digest>()
   #members: readonly Member[] | undefined
   #digest: Digest | undefined
+  #used: readonly string[] | undefined
   #names: ReturnType<typeof readNames> | undefined
 
   /** With `ids`, it has these endpoints in place of those of the configuration. */
@@ -86,7 +87,8 @@ export class Layout {
 
   /** Its addresses, sites, services and pools. Undefined if they are too many to note. */
   get digest(): Digest | undefined {
-    const [addresses, { units }] = [this.#index('endpoint'), this.#known]
+    const addresses = this.#index('endpoint')
+    const units = this.#ids === undefined ? this.#known.units : this.#usedUnits
     if (addresses.size + units.length <= DIGESTED_MAX) this.#digest ??= digestOf([...addresses.keys(), ...units])
     return this.#digest
   }
@@ -105,6 +107,17 @@ export class Layout {
   /** The hosts of a template come and go, and often share their addresses. None of them is another one renamed. */
   isHost(service: string): boolean {
     return templateOf(this.#configuration.templates ?? [], service) !== undefined
+  }
+
+  /** The names in `ids`, which may be those of an earlier configuration. */
+  get #usedUnits(): readonly string[] {
+    const keysOf = (index: keyof typeof KEYS): readonly string[] => [...this.#index(index).keys()]
+    this.#used ??= [
+      ...keysOf('site').map((name) => `/${name}`),
+      ...keysOf('service').map((name) => `${name}/`),
+      ...keysOf('pool'),
+    ]
+    return this.#used
   }
 
   get #known(): ReturnType<typeof readNames> {
