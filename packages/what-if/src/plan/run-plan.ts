@@ -2,6 +2,7 @@ import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
 import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { followOverrides } from '@windrose/fleet'
+import type { Override } from '@windrose/health'
 import {
   type AddedEndpoint,
   type ChainRisk,
@@ -21,6 +22,7 @@ import {
   presentFromFile,
   type WhatIfRefusal,
 } from '../compare-states.ts'
+import { noteMovedOverrides } from '../moved-overrides.ts'
 import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
 import { openCensus, orRefusal } from '../simulate/open-census.ts'
 import { doubtMoves } from './plan-doubts.ts'
@@ -103,7 +105,9 @@ export async function runPlan(
     const census = openCensus(configuration, geographies)
     const moved = planMoves(states.before, states.after, pairs, census, present.recent)
     const shifts = planShifts(states.before, states.after, pairs, census)
-    const differences = compare(states, present, pairs, { moved, shifts, settings })
+    const overrides = present.referrers?.overrides ?? []
+    const followed = followOverrides(overrides, states.before.configuration, states.after.configuration)
+    const differences = compare(states, present, pairs, { moved, shifts, settings, followed })
     const tried = { checks, sources, changed: differences.changed || checks.length + sources.length > 0 }
     const doubts = doubtMoves(states, present, pairs, moved, { ...differences, ...tried })
     return {
@@ -119,6 +123,7 @@ export async function runPlan(
       notes: [
         ...doubts,
         ...uncompared,
+        ...noteMovedOverrides(overrides, followed),
         ...noteSecretLeaks(states.compiled.configuration, present.added ?? []),
         ...noteRemovedTeams(states.compiled.configuration, configuration, candidate),
       ],
@@ -161,6 +166,8 @@ interface Found {
   readonly moved: readonly ServiceMovement[]
   readonly shifts: readonly PlannedShiftBody[]
   readonly settings: readonly string[]
+  /** The overrides as they stand after the change. */
+  readonly followed: readonly Override[]
 }
 
 /** The lists that end at `LISTED_MAX`. */
@@ -170,7 +177,7 @@ function compare(
   { before, after, undrained }: ComparedStates,
   { measured, referrers }: PresentState,
   pairs: readonly SteeredPair[],
-  { moved, shifts, settings }: Found,
+  { moved, shifts, settings, followed }: Found,
 ): Pick<PlanBody, Listed | 'changed' | 'moved' | 'moves' | 'loads' | 'losses' | 'zonesGone' | 'leftOut'> {
   const fallbacks = new Fallbacks(before, after, measured)
   // A site is drained before it is removed, and that must not hide the redundancy that goes with it.
@@ -180,7 +187,8 @@ function compare(
   const loads = planLoads(measured, before, after, moved)
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
   const { namesGone, zonesGone } = planRemovals(before.snapshot.zones, after.snapshot.zones)
-  const orphans = referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers)
+  const orphans =
+    referrers === undefined ? [] : planOrphans(before.configuration, after.configuration, referrers, followed)
   const isLost =
     pairs.some((pair) => pair.before !== undefined && pair.after === undefined) ||
     names.some(({ change, service, clients }) => change === 'unserved' && service !== null && clients.length === 0)
@@ -210,11 +218,16 @@ function compare(
 }
 
 /** Only what this change orphans. An override that had no endpoint before counts if it now loses what it names, too. */
-function planOrphans(before: Configuration, after: Configuration, referrers: Referrers): readonly OrphanBody[] {
+function planOrphans(
+  before: Configuration,
+  after: Configuration,
+  referrers: Referrers,
+  followed: readonly Override[],
+): readonly OrphanBody[] {
   const keyOf = ({ kind, name, message }: OrphanBody): string => (kind === 'token' ? message : `${kind} ${name}`)
   const were = new Set(findOrphans(before, referrers).map(keyOf))
   const warned = new Set(findIneffective(before, referrers).map(({ message }) => message))
-  return findIneffective(after, { ...referrers, overrides: followOverrides(referrers.overrides, before, after) })
+  return findIneffective(after, { ...referrers, overrides: followed })
     .filter((orphan) => !were.has(keyOf(orphan)) && !warned.has(orphan.message))
     .map(({ kind, name, message }) => ({ kind, name, message }))
 }

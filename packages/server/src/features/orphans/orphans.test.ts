@@ -93,6 +93,20 @@ test('a rename orphans only a forced "up", and the new names end the drains', as
   expect([...server.fleet.overrides.inForce, ...server.fleet.overrides.planned].map(({ id }) => id)).toEqual([up])
 })
 
+test('the plan and the reload say which overrides follow a rename', async () => {
+  const id = await drain('plain/fra')
+  await drain('web/fra')
+  const notes = [`override ${id} (drain plain/fra) follows its addresses, and applies to simple/fra`]
+  const ofOverrides = (lines) => lines.filter((line) => line.startsWith('override'))
+  const reply = await api.post('/api/v1/plan', {
+    config: 'new.yaml',
+    files: { 'new.yaml': RENAMED, 'gslb.zone': ZONE },
+  })
+  expect(ofOverrides(reply.json().notes)).toEqual(notes)
+  expect(ofOverrides(await reload(RENAMED))).toEqual(notes)
+  expect(ofOverrides(await reload(RENAMED))).toEqual([])
+})
+
 test('the plan of a rename moves no client back to a drained pool', async () => {
   await drain('plain/fra')
   const reply = await api.post('/api/v1/plan', {

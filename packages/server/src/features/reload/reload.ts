@@ -2,7 +2,7 @@ import type { ProblemBody } from '@windrose/api'
 import type { Problem } from '@windrose/dns'
 import { type Compiled, findChainRisks } from '@windrose/snapshot'
 import { watchFiles } from '@windrose/system'
-import { findIneffective, type Referrers } from '@windrose/what-if'
+import { findIneffective, noteMovedOverrides, type Referrers } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { flattenProblem, flattenWarning, printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
@@ -30,6 +30,7 @@ export function startReload(server: Server, referrers: () => Referrers): void {
   })
 
   routes.add('POST /api/v1/reload', async ({ allowBrokenChain = false }, { caller }) => {
+    const { overrides } = referrers()
     const outcome = await reloader.reload('api', authorOf(caller, undefined), { skipsGuard: allowBrokenChain })
     const { loadedAt, restartNeeded } = loadStatus
     const { configuration } = served.current.compiled
@@ -38,16 +39,18 @@ export function startReload(server: Server, referrers: () => Referrers): void {
       const { message, problems } = outcome.failure
       throw new ApiError(422, `${message}; still serving revision ${revision}`, problems.map(flattenProblem))
     }
-    const orphans = findIneffective(configuration, referrers()).map(
-      ({ message }): ProblemBody => ({ severity: 'warning', file, line: 1, column: 1, message }),
-    )
+    const after = referrers()
+    const remarks = [
+      ...findIneffective(configuration, after).map(({ message }) => message),
+      ...noteMovedOverrides(overrides, after.overrides),
+    ].map((message): ProblemBody => ({ severity: 'warning', file, line: 1, column: 1, message }))
     return {
       revision,
       changed: outcome.changed,
       machineSettings: outcome.machineSettings,
       loadedAt: printTime(loadedAt),
       restartNeeded,
-      warnings: [...outcome.warnings.map(flattenWarning), ...orphans],
+      warnings: [...outcome.warnings.map(flattenWarning), ...remarks],
     }
   })
 }
