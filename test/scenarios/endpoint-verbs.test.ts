@@ -49,9 +49,7 @@ test('a machine registers itself with a limited token, and an operator sees and 
 
 test('endpoint add sets the weight that it is given, or fails and adds nothing', async () => {
   const services = `services:
-  web: { policy: failover, pools: { fra: [], iad: [127.0.2.1] } }
-  even: { policy: round_robin, pools: { fra: [127.0.2.1] } }
-  whole: { policy: all, pools: { fra: [127.0.2.1] } }`
+  web: { policy: failover, pools: { fra: [], iad: [127.0.2.1] } }`
   const server = await startServer({
     ...FILES,
     'windrose.yaml': FILES['windrose.yaml'].replace(/services:.*/, services),
@@ -61,16 +59,13 @@ test('endpoint add sets the weight that it is given, or fails and adds nothing',
     for (const [id, why] of [
       ['web/iad/127.0.2.1', 'the configuration has this endpoint with the weight 1'],
       ['web/fra/127.0.2.1', 'the configuration has this address at iad'],
-      ['even/fra/127.0.2.2', 'round_robin gives all endpoints equal chances'],
-      ['whole/fra/127.0.2.2', 'weights only order an answer of 2 addresses'],
     ]) {
       const output = expect.stringContaining(`${id} was not added: --weight 9 has no effect, because ${why}`)
       expect(await run(`add ${id} --weight 9`)).toMatchObject({ code: 1, output })
     }
     expect((await run('list')).output).not.toContain('endpoint:')
-    for (const line of ['web/iad/127.0.2.1 --weight 1', 'even/fra/127.0.2.2 --weight 0', 'whole/fra/127.0.2.2'])
-      expect(await run(`add ${line}`)).toMatchObject({ code: 0 })
-    expect(await run('add whole/fra/127.0.2.2 --weight 9')).toMatchObject({
+    expect(await run('add web/iad/127.0.2.1 --weight 1')).toMatchObject({ code: 0 })
+    expect(await run('add web/iad/127.0.2.1 --weight 9')).toMatchObject({
       code: 1,
       output: expect.stringContaining('was renewed'),
     })

@@ -118,7 +118,7 @@ export {
 } from './values/socket-address.ts'
 export { splitLogin } from './values/url-login.ts'
 export { CITY_KM, NEAREST_CITY } from './warnings/idle-sites.ts'
-export { findIgnoredWeight, findOrderingWeights } from './warnings/weights.ts'
+export { findOrderingWeights } from './warnings/weights.ts'
 export type { DocumentPath } from './yaml/document-path.ts'
 export { declareYaml12, readDocument } from './yaml/read-document.ts'
 export { entriesInOrder, positionOf, type SourceDocument, scalarSource, tagAt } from './yaml/source-document.ts'

@@ -37,3 +37,7 @@
 - reason: Browsers keep an address beyond its TTL, so a deploy now waits for them by default.
   facts:
     - 'configuration: services.*.linger: default "0s"'
+- reason: A drain follows a rename, so the plan of this one no longer changes what the fleet survives.
+  facts:
+    - "split files, plan renamed/gslb.yaml --json: losses[]*"
+    - "split files, apply *: plan.losses[]*"

@@ -45,7 +45,7 @@ export async function retireSource(input: InputOf<typeof SOURCE_RETIRE>): Promis
 
 const ENDPOINT = '/api/v1/services/{service}/pools/{site}/endpoints/{address}'
 
-/** `windrose endpoint add`. It fails if the weight that was asked for has no effect. */
+/** `windrose endpoint add`. It fails if the endpoint does not get the weight that was asked for. */
 export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<void> {
   const client = clientOf(input)
   const { id, weight = '1', for: span, json } = input

@@ -144,7 +144,7 @@ export const ENDPOINT_ADD = defineVerb({
   description: 'add an endpoint on all servers, or renew it',
   arguments: ENDPOINT_ARGUMENT,
   options: {
-    '--weight <number>': 'weight in its pool, 0 to 65535; the command fails if the weight has no effect (default: 1)',
+    '--weight <number>': 'weight in its pool, 0 to 65535; fails if another owner sets it (default: 1)',
     '--for <duration>': 'remove the endpoint after this time unless it is added again, such as 10m (default: never)',
     ...JSON_AND_FLEET,
   },

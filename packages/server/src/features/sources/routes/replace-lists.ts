@@ -1,5 +1,5 @@
 import type { ListingBody } from '@windrose/api'
-import { findIgnoredWeight, findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
+import { findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
 import { findOutsideNetworks, indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { authorOf } from '../../../control/access/caller.ts'
@@ -130,7 +130,7 @@ function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | '
   )
 }
 
-/** Why an endpoint that was just listed does not get clients by this weight; undefined if it does. */
+/** Why an endpoint that was just listed does not have this weight; undefined if it does. */
 export function explainWeight(
   { served }: WithSources,
   { service: name, site }: Pick<SourceList, 'service' | 'site'>,
@@ -143,7 +143,7 @@ export function explainWeight(
     const holder = endpoints.find(({ label }) => label === address)
     if (holder === undefined) continue
     if (siteName !== site) return `${ownerOf(holder)} has this address at ${siteName}; remove it there first`
-    if (holder.weight === weight) return findIgnoredWeight(service, holder)
+    if (holder.weight === weight) return undefined
     return `${ownerOf(holder)} has this endpoint with the weight ${holder.weight}; change the weight there`
   }
   const team = teamOfService(served.current.compiled.configuration, name)
