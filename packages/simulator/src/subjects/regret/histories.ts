@@ -40,7 +40,9 @@ function judgeScenes(
 export function writtenRegret(seed: number): History {
   const small = REGRET_SCENES['a burst, small standby']!
   const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
-  const scenes = [{ ...small, forMs: 330_000 }, { ...small, capacities: [2, 0.45], faults: () => [0.2] }, ...others]
+  // So small a standby falls in some runs, which excuses its service. One of three stays under the judge.
+  const tiny = { ...small, capacities: [2, 0.45], faults: () => [0.2] }
+  const scenes = [{ ...small, forMs: 330_000 }, tiny, ...others, tiny, tiny]
   // A fleet with backoffs loses about 8 s here, and one without them 14 to 17 s.
   return judgeScenes(seed, scenes, { regretMax: 12, replacedAtMs: 250_000 })
 }
