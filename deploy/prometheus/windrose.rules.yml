@@ -40,7 +40,9 @@ groups:
         expr: windrose_problems{kind=~"lapsed_endpoints_answered|dropped_endpoints_answered"} > 0
         labels: { severity: page }
         annotations:
-          { summary: "Some clients have only endpoints that are no longer listed ({{ $labels.kind }}): see windrose status" }
+          {
+            summary: "Some clients have only endpoints that are no longer listed ({{ $labels.kind }}): see windrose status",
+          }
       - alert: WindroseProblem
         expr: windrose_problems{kind!~"service_unhealthy|answers_failing|name_servers_unreachable|zone_unresolvable|endpoints_unconfirmed|pool_unreliable|requests_failing|lapsed_endpoints_answered|dropped_endpoints_answered"} > 0
         for: 10m

@@ -138,7 +138,15 @@ async function grow(page) {
   const everywhere = `for site in fra iad sin; do kubectl --context $site apply -f $site/secret.yaml
     helm --kube-context $site upgrade gslb windrose/deploy/helm/windrose -f $site/values.yaml --wait; done 2>&1`
   await queries.loseNone('adding an agent, and renewing the certificates', FRA, () =>
-    run([everywhere, 'windrose fleet sync --clients-trust-ca', everywhere, 'windrose fleet renew --finish', everywhere].join('\n')),
+    run(
+      [
+        everywhere,
+        'windrose fleet sync --clients-trust-ca',
+        everywhere,
+        'windrose fleet renew --finish',
+        everywhere,
+      ].join('\n'),
+    ),
   )
   const options = "$(. agent-syd/windrose-agent; echo $OPTIONS | sed 's#/etc/#agent-syd/#g')"
   await run(`setsid windrose agent ${options} --control ${CONTROL} &> agent.log < /dev/null &`)
