@@ -11,7 +11,7 @@ export function ownValues(designed: DesignedServer, isTrial: boolean) {
   return {
     listen: list(server.addresses.map(({ address, port }) => withPort(address, port))),
     'control.listen': list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api]),
-    'control.metrics': scalar(metricsOf(server)),
+    'control.metrics': scalar(metricsOf(designed)),
     'health.name': scalar(server.name),
     'health.vantage': scalar(server.vantage),
   }
