@@ -22,6 +22,7 @@ const CITIES_MAX = 40_000
 export function composeGazetteer(databases: readonly Database[], subdivisions: readonly Subdivision[]): Gazetteer {
   const regions = new Map<string, Sum>()
   const cities = new Map<string, Sum>()
+  const parts = new Map<string, number>()
   for (const { tree } of databases) {
     const fields = new FieldReader(tree)
     const counts = new Map<number, number>()
@@ -33,10 +34,14 @@ export function composeGazetteer(databases: readonly Database[], subdivisions: r
       const offset = dataOffset(tree, record)
       const [country = '', first = '', second = '', district = ''] = TEXTS.map((path) => fields.string(offset, path))
       const [latitude = 0, longitude = 0] = NUMBERS.map((path) => fields.number(offset, path))
+      const partKey = `${country} ${regionKey(first)}`
+      const part = first === '' ? 0 : (parts.get(partKey) ?? parts.size + 1)
+      if (part > 0) parts.set(partKey, part)
       const add = (sums: Map<string, Sum>, key: string, name: string): void => {
         if (name === '') return
-        const sum = sums.get(key) ?? { country, name, latitude: 0, longitude: 0, count: 0 }
+        const sum = sums.get(key) ?? { country, name, part, latitude: 0, longitude: 0, count: 0 }
         sums.set(key, sum)
+        if (sum.part !== part) sum.part = 0
         sum.latitude += latitude * count
         sum.longitude += longitude * count
         sum.count += count
@@ -75,6 +80,7 @@ const NUMBERS = ['latitude', 'longitude'].map((key) => compilePath([key]))
 interface Sum {
   readonly country: string
   readonly name: string
+  part: number
   latitude: number
   longitude: number
   count: number
@@ -88,6 +94,6 @@ function regionKey(name: string): string {
 const KINDS =
   /\b(province|region|county|state|district|department|governorate|of|autonomous|republic|respublika|kra[iy]|oblast|sheng|shi|zizhiqu|zhuangzu|huizu|uygur)\b/gi
 
-function meanOf({ name, latitude, longitude, count }: Sum): NamedPoint {
-  return [name, Math.round((latitude / count) * 10) / 10, Math.round((longitude / count) * 10) / 10]
+function meanOf({ name, part, latitude, longitude, count }: Sum): NamedPoint {
+  return [name, Math.round((latitude / count) * 10) / 10, Math.round((longitude / count) * 10) / 10, part]
 }

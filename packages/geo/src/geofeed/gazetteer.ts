@@ -3,8 +3,8 @@ import { gunzipSync } from 'node:zlib'
 import { type Coordinates, greatCircleKm } from '../distance/great-circle.ts'
 import { includedFile } from '../mmdb/default-database.ts'
 
-/** A name as DB-IP writes it, and its point. */
-export type NamedPoint = readonly [name: string, latitude: number, longitude: number]
+/** A name as DB-IP writes it, and its point. `part` numbers the first-level region that contains it: 0 for none, or several. */
+export type NamedPoint = readonly [name: string, latitude: number, longitude: number, part: number]
 
 /** The points of a country's regions and cities. */
 export interface CountryNames {
@@ -25,6 +25,14 @@ export function plainName(name: string): string {
     .replace(/[^\p{L}\p{N}]/gu, '')
 }
 
+/** The plain names of a city: its full one, and the one without what people leave out. */
+export function namesOfCity(city: string): string[] {
+  return [...new Set([city, city.replace(ADDITION, '')])].map(plainName)
+}
+
+/** As in Frankfurt am Main, Newcastle upon Tyne, Quebec City. */
+const ADDITION = / (?:am |an der |upon |\(|City$).*/
+
 /** What the gazetteer knows of a geofeed's entry. */
 export interface FoundName {
   /** The point of the city, or else of the region. */
@@ -33,7 +41,7 @@ export interface FoundName {
   readonly regionName: string | undefined
 }
 
-/** Looks up a region, by code or name, and a city. Either may be empty. */
+/** Looks up a region, by code or name, and a city. Either may be empty. A city outside the region is not the one that is meant. */
 export function findName(country: string, region: string, city: string): FoundName {
   // A geofeed has many networks in few places.
   const key = `${country}\n${region}\n${city}`
@@ -49,18 +57,19 @@ const FOUND_MAX = 50_000
 function searchName(country: string, region: string, city: string): FoundName {
   const { regions, cities } = namesOf(country)
   const [regionCode, ofRegion] = regions.get(plainName(region)) ?? []
-  const middle = ofRegion && pointOf(ofRegion)
-  const namesakes = (cities.get(plainName(city)) ?? []).map(pointOf)
-  const [ofCity] =
-    middle === undefined
-      ? namesakes
-      : namesakes
-          .filter((point) => greatCircleKm(point, middle) <= REGION_KM)
-          .sort((a, b) => greatCircleKm(a, middle) - greatCircleKm(b, middle))
-  return { point: ofCity ?? middle, regionCode, regionName: ofRegion?.[0] || undefined }
+  const namesakes = cities.get(plainName(city)) ?? []
+  const named = ofRegion === undefined ? namesakes[0] : (nearestInside(namesakes, ofRegion) ?? ofRegion)
+  return { point: named && pointOf(named), regionCode, regionName: ofRegion?.[0] || undefined }
 }
 
-/** A city that is further from the middle of the region is another one of the same name. */
+function nearestInside(cities: readonly NamedPoint[], region: NamedPoint): NamedPoint | undefined {
+  const kmTo = (city: NamedPoint): number => greatCircleKm(pointOf(city), pointOf(region))
+  return cities
+    .filter((city) => (city[3] === 0 || region[3] === 0 ? kmTo(city) <= REGION_KM : city[3] === region[3]))
+    .sort((a, b) => kmTo(a) - kmTo(b))[0]
+}
+
+/** Where the parts are unknown, a city that is further from the middle of the region is another one of the same name. */
 const REGION_KM = 1000
 
 /** The country of the nearest city. Near a border it may be the wrong one. */
@@ -91,8 +100,7 @@ function namesOf(country: string): NameIndex {
     for (const key of [entry[0], entry[1][0]]) if (key !== '') index.regions.set(plainName(key), entry)
   }
   for (const city of cities) {
-    const key = plainName(city[0])
-    index.cities.set(key, [...(index.cities.get(key) ?? []), city])
+    for (const key of namesOfCity(city[0])) index.cities.set(key, [...(index.cities.get(key) ?? []), city])
   }
   indexes.set(country, index)
   return index

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Coordinates } from '../distance/great-circle.ts'
-import { gazetteer, plainName } from '../geofeed/gazetteer.ts'
+import { gazetteer, namesOfCity, plainName } from '../geofeed/gazetteer.ts'
 import { includedFile } from '../mmdb/default-database.ts'
 import { POPULATIONS } from '../population/populations.ts'
 
@@ -51,13 +51,10 @@ function citiesCalled(name: string): NamedPlace[] {
   const wanted = plainName(name)
   const found = Object.entries(gazetteer()).flatMap(([country, { cities }]) =>
     cities.flatMap(([city, latitude, longitude], rank) => {
-      if (plainName(city) !== wanted && plainName(city.replace(ADDITION, '')) !== wanted) return []
+      if (!namesOfCity(city).includes(wanted)) return []
       const size = (POPULATIONS[country] ?? 0) / (rank + 1)
       return [{ place: { city, country, at: { latitude, longitude } }, size }]
     }),
   )
   return found.sort((a, b) => b.size - a.size).map(({ place }) => place)
 }
-
-/** What people leave out: Frankfurt am Main, Newcastle upon Tyne, Quebec City. */
-const ADDITION = / (?:am |an der |upon |\(|City$).*/
