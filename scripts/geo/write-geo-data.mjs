@@ -35,13 +35,13 @@ export async function writeGeoData({ dbip, iso, isoEnglish }, out) {
       names: [name, names?.geonames, names?.en, OTHER_NAMES[code]].filter((one) => one !== undefined),
     }
   })
-  const files = {
-    'included.mmdb.gz': reduceDatabases(databases, 'DBIP-City-Lite'),
-    'gazetteer.json.gz': JSON.stringify(composeGazetteer(databases, subdivisions)),
-  }
-  for (const [name, content] of Object.entries(files)) {
+  /** @type {(name: string, content: string | Uint8Array) => void} */
+  const write = (name, content) => {
     const packed = gzipSync(content, { level: 9 })
     writeFileSync(join(out, name), packed)
     console.log(`${name}: ${content.length} octets, packed ${packed.length}`)
   }
+  // The reduction reads the states from the gazetteer.
+  write('gazetteer.json.gz', JSON.stringify(composeGazetteer(databases, subdivisions)))
+  write('included.mmdb.gz', reduceDatabases(databases, 'DBIP-City-Lite'))
 }

@@ -48,6 +48,60 @@ test('a country file in the state folder is used only if it is newer, and then w
   expect(messages.join()).toContain('has only countries, and replaces the included database')
 })
 
+const cells = (databaseType) =>
+  composeMmdb({
+    databaseType,
+    buildEpoch: Date.UTC(2040) / 1000,
+    ipVersion: 6,
+    recordSize: 24,
+    entries: ['0.0.0.0/0', '2000::/3'].map((text) => ({
+      ...readPrefix(text),
+      record: {
+        country_code: 'US',
+        latitude: 37,
+        longitude: -122,
+        ...(databaseType.includes('States') && { region_code: 'CA' }),
+      },
+    })),
+  })
+const OLD_CELLS = cells('DBIP-City-Lite-Cells')
+const byArea = (area) => ({ policy: `[{ geo: { areas: { "${area}": [sjc], default: [iad] } } }]` })
+
+test.each(['CA', 'california', 'DC'])('the area subdivision:US/%s needs no database of its own', async (name) => {
+  expect(await read('', {}, byArea(`subdivision:US/${name}`))).toMatchObject({
+    databases: ['included.mmdb'],
+    messages: [],
+  })
+})
+
+test('a misspelt state gets a warning', async () => {
+  const { messages } = await read('', {}, byArea('subdivision:US/Califronia'))
+  expect(messages).toEqual([expect.stringContaining('no geo database has a subdivision "Califronia" in US')])
+})
+
+test('a newer update replaces the included database, unless release 0.7.0 made it without states', async () => {
+  const withUpdate = (file) => read('', { 'state/regions.mmdb': file }, byArea('subdivision:US/CA'))
+  expect(await withUpdate(cells('DBIP-City-Lite-States-Cells'))).toMatchObject({
+    databases: ['regions.mmdb'],
+    messages: [],
+  })
+  expect(await withUpdate(OLD_CELLS)).toMatchObject({
+    databases: ['included.mmdb'],
+    isUpdated: true,
+    messages: [expect.stringContaining('regions.mmdb was made by an earlier release')],
+  })
+})
+
+test.each([
+  ['subdivision:CA/ON', '', 'subdivisions of CA: the included one has only countries and the states of the US'],
+  ['city:US/Boston', '', 'cities: the included one has only countries and the states of the US'],
+  ['subdivision:US/CA', 'databases: [state/regions.mmdb]', 'subdivisions of US: regions.mmdb has only countries'],
+])('beside an update of release 0.7.0, the area %s is refused with geo: { %s }', async (area, geo, message) => {
+  const { databases, messages } = await read(geo, { 'state/regions.mmdb': OLD_CELLS }, byArea(area))
+  expect(databases).toBeUndefined()
+  expect(messages.join()).toContain(`no geo database knows ${message}`)
+})
+
 test('two sites in one country get a warning with country data, also if they name no country', async () => {
   const { messages, isUpdated } = await read('databases: [c.mmdb]', { 'c.mmdb': countries(2020) })
   expect(messages).toEqual([

@@ -51,7 +51,16 @@ function openDefault(compilation: Compilation, updated: string): Database[] | un
     const newer = openDatabase(file)
     if ('problem' in newer) {
       warn(`${newer.problem}; using the database that comes with windrose`, 'run "windrose geo update" again')
-    } else if (newer.metadata.buildEpoch > database.metadata.buildEpoch) database = newer
+    } else if (newer.metadata.buildEpoch > database.metadata.buildEpoch) {
+      // A later date is worth less than the states and the far places of IPv6, and all servers must accept the same areas.
+      if (!newer.schema.hasOldCells) database = newer
+      else {
+        warn(
+          `${file} was made by an earlier release, and lacks the states of the US; using the database that comes with windrose`,
+          'run "windrose geo update", or delete the file',
+        )
+      }
+    }
   }
   if (database.schema.precision === 'country') {
     warn(

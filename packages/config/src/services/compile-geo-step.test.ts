@@ -306,11 +306,11 @@ describe('a geo step is refused', () => {
     ['asn:64500', 'no geo database knows AS numbers (name an ASN database in geo.databases)'],
     [
       'city:DE/Testburg',
-      'no geo database knows cities: the included one has only countries and cells of 500 km (name a City database or a geofeed in geo.databases)',
+      'no geo database knows cities: the included one has only countries and the states of the US (name a City database or a geofeed in geo.databases)',
     ],
     [
       'subdivision:DE/HE',
-      'no geo database knows subdivisions: the included one has only countries and cells of 500 km (name a City database or a geofeed in geo.databases)',
+      'no geo database knows subdivisions of DE: the included one has only countries and the states of the US (name a City database or a geofeed in geo.databases)',
     ],
   ])('a geo step with %s is refused with the included database', async (key, problem) => {
     const text = written(`${key}: [fra], default: [iad]`).replace(/geo: .*\n/, '')

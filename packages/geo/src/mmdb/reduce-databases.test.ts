@@ -7,8 +7,27 @@ import { composeMmdb } from './compose-mmdb.ts'
 import { type Database, openDatabaseOctets } from './database.ts'
 import { reduceDatabases } from './reduce-databases.ts'
 
-const at = (country_code, latitude, longitude) => ({ country_code, latitude, longitude, city: 'Town' })
-const PLACES = [at('US', 37.3, -121.9), at('US', 37.7, -122.3), at('US', 39, -77.5), at('CA', 45.5, -73.6)]
+const at = (country_code, state1, latitude, longitude) => ({ country_code, state1, latitude, longitude, city: 'Town' })
+const PLACES = [
+  at('US', 'California', 37.3, -121.9),
+  at('US', 'CA', 37.7, -122.3),
+  at('US', 'Virginia', 39, -77.5),
+  at('CA', 'Quebec', 45.5, -73.6),
+  at('US', 'District of Columbia', 38.9, -77),
+  at('CA', 'Ontario', 43.7, -79.4),
+  at('CA', 'British Columbia', 49.3, -123.1),
+  at('US', 'California', 34, -118.2),
+]
+const STATES = [
+  ['CA', 'California'],
+  ['CA', 'California'],
+  ['VA', 'Virginia'],
+  [],
+  ['DC', 'District of Columbia'],
+  [],
+  [],
+  ['CA', 'California'],
+]
 
 const open = (octets) => openDatabaseOctets('test', Buffer.from(octets)) as Database
 
@@ -30,7 +49,7 @@ test('neighbouring cities become one cell at their mean, and the files of both f
     ],
     [['2a00::/32', 2]],
   )
-  expect(reduced.schema).toMatchObject({ vendor: 'DB-IP', hasCells: true })
+  expect(reduced.schema).toMatchObject({ vendor: 'DB-IP', hasCells: true, hasOldCells: false })
   expect(find(reduced, '5.0.1.1')).toMatchObject({
     prefix: '5.0.0.0/23',
     place: { country: 'US', city: undefined, coordinates: { latitude: 37.5, longitude: -122.1 } },
@@ -39,14 +58,42 @@ test('neighbouring cities become one cell at their mean, and the files of both f
   expect(find(reduced, '5.0.2.1')).toBeUndefined()
 })
 
-test('an IPv6 /48 keeps its country, but not its cell', () => {
+test('an IPv6 /48 keeps its cell if that is in another country or far away, but not if it is near', () => {
   const reduced = reduce([
-    ['2a00::/32', 2],
-    ['2a00:0:1::/48', 3],
-    ['2a00:0:1001::/48', 0],
+    ['2a00::/32', 3],
+    ['2a00:0:1::/48', 2],
+    ['2a00:0:1001::/48', 6],
+    ['2a00:0:2001::/48', 5],
   ])
-  expect(find(reduced, '2a00:0:1::1')?.place.country).toBe('CA')
-  expect(find(reduced, '2a00:0:1001::1')?.place.coordinates?.longitude).toBe(-77.5)
+  expect(find(reduced, '2a00:0:1::1')?.place.country).toBe('US')
+  expect(find(reduced, '2a00:0:1001::1')?.place.coordinates?.longitude).toBe(-123.1)
+  expect(find(reduced, '2a00:0:2001::1')?.place.coordinates?.longitude).toBe(-73.6)
+})
+
+test('every /24 and /48 keeps its state of the US by code and name, and no other subdivision', () => {
+  fc.assert(
+    fc.property(fc.array(fc.nat(PLACES.length - 1), { minLength: 1, maxLength: 64, size: 'max' }), (places) => {
+      const networks = places.flatMap((place, i) => [
+        [`5.0.${i}.0/24`, place],
+        [`2a00:0:${i.toString(16)}::/48`, place],
+      ])
+      const reduced = reduce(networks)
+      const found = networks.map(([prefix]) => find(reduced, prefix.split('/')[0]).place.subdivisionNames)
+      expect(found).toEqual(networks.map(([, place]) => STATES[place]))
+    }),
+    { numRuns: 20 },
+  )
+})
+
+test('a /48 with several states gets the one that has most of it, even if another state has the largest cell', () => {
+  const reduced = reduce([
+    ['2a00::/48', 2],
+    ['2a00:0:0:0::/50', 0],
+    ['2a00:0:0:4000::/50', 7],
+    ['2a00:0:0:8000::/51', 7],
+    ['2a00:0:0:4000::/52', 1],
+  ])
+  expect(find(reduced, '2a00:0:0:ffff::1')).toMatchObject({ place: { subdivision: 'CA' } })
 })
 
 test('the walk of a reduced database gives each /24 its country and a point near its own', () => {

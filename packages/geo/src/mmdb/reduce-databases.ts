@@ -1,23 +1,28 @@
 import { BinaryTrie } from '@windrose/ip'
-import type { Coordinates } from '../distance/great-circle.ts'
+import { nameAreas } from '../areas/named-areas.ts'
+import { type Coordinates, greatCircleKm } from '../distance/great-circle.ts'
+import { findName, gazetteer } from '../geofeed/gazetteer.ts'
 import { fillGaps, halfOf } from '../overlay.ts'
 import { PlaceTable } from '../places/place-table.ts'
+import type { Region } from '../places/region-table.ts'
 import { composeFromTrie } from './compose-mmdb.ts'
 import { MmdbData, type MmdbRecord } from './data.ts'
 import type { Database } from './database.ts'
 import { onceForEachRecord } from './record-numbers.ts'
-import { CELL_KM, CELLS_SUFFIX } from './schema.ts'
+import { CELL_KM, CELLS_SUFFIX, STATES_COUNTRY, STATES_SUFFIX } from './schema.ts'
 import { SHARED_HEIGHT_MAX, walkSearchTree } from './walk-search-tree.ts'
 
 /**
- * Reduces City databases to one small MMDB file. Each country is divided into cells of `CELL_KM`, and a network keeps only its
- * country and the point of its cell. The first database that has an address decides. `sourceType` is the database type that
- * names the vendor. The same databases always give the same octets.
+ * Reduces City databases to one small MMDB file. Each country, and each state of the US, is divided into cells of `CELL_KM`. A
+ * network keeps only its country, its state and the point of its cell. The first database that has an address decides.
+ * `sourceType` is the database type that names the vendor. The same databases always give the same octets.
  *
  * Throws an Error with a one-line message if the search tree of a file is damaged.
  */
 export function reduceDatabases(databases: readonly Database[], sourceType: string): Uint8Array {
-  const places = new PlaceTable()
+  const places = new PlaceTable(
+    nameAreas(stateNames().map((name) => ({ kind: 'subdivision', country: STATES_COUNTRY, name }))),
+  )
   const cells = new Cells()
   const walked = new BinaryTrie(1 << 20)
   const rank = (cell: number): number => (cell === 0 ? 0 : 2)
@@ -27,7 +32,7 @@ export function reduceDatabases(databases: readonly Database[], sourceType: stri
     const placeOf = places.reader(database)
     const cellOf = onceForEachRecord((record) => {
       const place = placeOf(record)
-      return place === 0 ? 0 : cells.add(places.regions[places.region(place)]!.country, places.coordinates(place))
+      return place === 0 ? 0 : cells.add(places.regions[places.region(place)]!, places.coordinates(place))
     })
     const roots = walkSearchTree(database, cellOf, walked)
     ipv4 = fillGaps(walked, ipv4, roots.ipv4, rank)
@@ -45,8 +50,13 @@ export function reduceDatabases(databases: readonly Database[], sourceType: stri
   const root = copyShared(walked, whole, leaves, trie)
   const buildEpoch = Math.min(...databases.map(({ metadata }) => metadata.buildEpoch.getTime())) / 1000
   const recordSize = trie.size + data.octets().length + 16 < 2 ** 24 ? 24 : 32
-  const header = { databaseType: `${sourceType}${CELLS_SUFFIX}`, buildEpoch, ipVersion: 6, recordSize } as const
-  return composeFromTrie(header, { trie, root, data })
+  const databaseType = `${sourceType}${STATES_SUFFIX}${CELLS_SUFFIX}`
+  return composeFromTrie({ databaseType, buildEpoch, ipVersion: 6, recordSize }, { trie, root, data })
+}
+
+/** The codes and the names of the states, because a source may have only one of the two. */
+function stateNames(): string[] {
+  return Object.entries(gazetteer()[STATES_COUNTRY]!.regions).flatMap(([code, [name]]) => [code, name])
 }
 
 /** Like `copyLeaves`, but equal subtrees are written once, which more than halves the file and the time to walk it. */
@@ -69,22 +79,36 @@ function copyShared(from: BinaryTrie, root: number, leaves: Int32Array, to: Bina
   return copy(root)
 }
 
-/** IPv6 networks are told apart by cell down to the first length, and by country down to the second: fences need countries. */
-const IPV6_BITS = { cell: 36, country: 48 } as const
+/**
+ * IPv6 networks are told apart by cell down to the first length. Down to the second they are told apart by country and state, which
+ * fences need, and if they are more than `FAR_KM` apart: carriers, resolvers and clouds serve a whole continent from one /36.
+ */
+const IPV6_BITS = { cell: 36, territory: 48 } as const
+const FAR_KM = 2 * CELL_KM
 
-/** Gives each prefix that is not to be divided the cell that covers most of it. */
+/** Gives each prefix that is not to be divided its main cell. */
 function coarsen(trie: BinaryTrie, cells: Cells, reference: number, depth: number): number {
   if (reference >= 0) return reference
   if (depth >= IPV6_BITS.cell) {
     const shares = new Map<number, number>()
     measure(trie, reference, 1, shares)
-    const countries = new Set([...shares.keys()].map((cell) => cells.country(cell)))
-    if (countries.size === 1 || depth === IPV6_BITS.country) {
-      return [...shares].reduce((largest, one) => (one[1] > largest[1] ? one : largest))[0]
-    }
+    const main = mainCell(shares, cells)
+    if (depth === IPV6_BITS.territory || [...shares.keys()].every((cell) => cells.standsFor(main, cell))) return main
   }
   const zero = coarsen(trie, cells, trie.half(reference, 0), depth + 1)
   return trie.join(zero, coarsen(trie, cells, trie.half(reference, 1), depth + 1))
+}
+
+/** The largest cell of the largest state of the largest country: a small country with one cell must not outvote one with many. */
+function mainCell(shares: ReadonlyMap<number, number>, cells: Cells): number {
+  let left = [...shares.keys()]
+  for (const partOf of [(cell: number) => cells.at(cell).country, (cell: number) => cells.at(cell).state, String]) {
+    const sums = new Map<string, number>()
+    for (const cell of left) sums.set(partOf(cell), (sums.get(partOf(cell)) ?? 0) + shares.get(cell)!)
+    const [largest] = [...sums].reduce((best, one) => (one[1] > best[1] ? one : best))
+    left = left.filter((cell) => partOf(cell) === largest)
+  }
+  return left[0]!
 }
 
 function measure(trie: BinaryTrie, reference: number, share: number, shares: Map<number, number>): void {
@@ -94,35 +118,59 @@ function measure(trie: BinaryTrie, reference: number, share: number, shares: Map
   measure(trie, trie.half(reference, 1), share / 2, shares)
 }
 
+/** A cell, with the sums of the coordinates of its records. */
+interface Cell {
+  readonly country: string
+  /** The code; '' outside the US, and if the source has no state. */
+  readonly state: string
+  latitude: number
+  longitude: number
+  count: number
+}
+
 /** The cells that have records, numbered from 1. The point of a cell is the mean of its records. */
 class Cells {
   readonly #numbers: Map<string, number> = new Map()
-  readonly #sums: { country: string; latitude: number; longitude: number; count: number }[] = []
+  readonly #list: Cell[] = []
 
   /** Counts a record, and returns the number of its cell. */
-  add(country: string, { latitude, longitude }: Coordinates): number {
+  add({ country, subdivisions: [name] }: Region, { latitude, longitude }: Coordinates): number {
+    const state = name === undefined ? '' : findName(country, name, '').regionCode!
     const row = Math.floor(latitude / CELL_DEGREES)
     const narrowing = Math.cos(((row + 0.5) * CELL_DEGREES * Math.PI) / 180)
-    const key = `${country} ${row} ${Math.floor((longitude * narrowing) / CELL_DEGREES)}`
-    const number = this.#numbers.get(key) ?? this.#sums.push({ country, latitude: 0, longitude: 0, count: 0 })
+    const key = `${country} ${state} ${row} ${Math.floor((longitude * narrowing) / CELL_DEGREES)}`
+    const number = this.#numbers.get(key) ?? this.#list.push({ country, state, latitude: 0, longitude: 0, count: 0 })
     this.#numbers.set(key, number)
-    const sum = this.#sums[number - 1]!
-    sum.latitude += latitude
-    sum.longitude += longitude
-    sum.count++
+    const cell = this.at(number)
+    cell.latitude += latitude
+    cell.longitude += longitude
+    cell.count++
     return number
   }
 
-  country(cell: number): string {
-    return this.#sums[cell - 1]!.country
+  at(number: number): Cell {
+    return this.#list[number - 1]!
+  }
+
+  /** Whether the networks of the `other` cell may be given the `main` one. */
+  standsFor(main: number, other: number): boolean {
+    const [a, b] = [this.at(main), this.at(other)]
+    return a.country === b.country && a.state === b.state && greatCircleKm(pointOf(a), pointOf(b)) <= FAR_KM
   }
 
   records(): MmdbRecord[] {
-    return this.#sums.map(({ country, latitude, longitude, count }) => ({
-      country_code: country,
-      latitude: Math.round((latitude / count) * 100) / 100,
-      longitude: Math.round((longitude / count) * 100) / 100,
-    }))
+    return this.#list.map((cell) => {
+      const { country, state } = cell
+      const names = state === '' ? {} : { region_code: state, region: findName(country, state, '').regionName! }
+      return { country_code: country, ...names, ...pointOf(cell) }
+    })
+  }
+}
+
+function pointOf({ latitude, longitude, count }: Cell): Coordinates {
+  return {
+    latitude: Math.round((latitude / count) * 100) / 100,
+    longitude: Math.round((longitude / count) * 100) / 100,
   }
 }
 

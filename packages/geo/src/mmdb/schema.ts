@@ -8,6 +8,8 @@ export interface Schema {
   readonly precision: 'city' | 'country' | 'asn'
   /** Whether its points stand for cells of `CELL_KM`: see `reduceDatabases`. */
   readonly hasCells: boolean
+  /** Whether it has cells that ignore states and far places of IPv6, as those of release 0.7.0 do. */
+  readonly hasOldCells: boolean
   /** For each field the paths to try, best first; empty if the database does not have the field. */
   readonly fields: Readonly<Record<DatabaseField, readonly FieldPath[]>>
 }
@@ -24,7 +26,11 @@ export const VAGUE_KM = 500
 /** The width and height of a cell in a reduced database, in kilometres. */
 export const CELL_KM = 500
 
-/** The type of a reduced database is that of its source, and this. */
+/** The only country whose subdivisions a reduced database keeps. */
+export const STATES_COUNTRY = 'US'
+
+/** The type of a reduced database is that of its source, and these two. Release 0.7.0 writes and recognises only the last. */
+export const STATES_SUFFIX = '-States'
 export const CELLS_SUFFIX = '-Cells'
 
 /**
@@ -41,8 +47,9 @@ export function recogniseSchema(databaseType: string, records: readonly unknown[
   const precision = placed ? 'city' : fields.country.length > 0 ? 'country' : 'asn'
   if (precision === 'asn' && fields.asn.length === 0) return { problem: noUseProblem(databaseType, records) }
   const hasCells = databaseType.endsWith(CELLS_SUFFIX)
-  const source = hasCells ? databaseType.slice(0, -CELLS_SUFFIX.length) : databaseType
-  return { vendor: vendorOf(source), precision, hasCells, fields }
+  const hasOldCells = hasCells && !databaseType.endsWith(`${STATES_SUFFIX}${CELLS_SUFFIX}`)
+  const source = databaseType.replace(new RegExp(`(${STATES_SUFFIX})?${CELLS_SUFFIX}$`), '')
+  return { vendor: vendorOf(source), precision, hasCells, hasOldCells, fields }
 }
 
 /** The value at a path of a decoded record; undefined where the record has none. */

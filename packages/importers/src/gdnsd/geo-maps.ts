@@ -26,7 +26,8 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
     const file = database && inFolder(textsOf(database.value)[0] ?? '')
     if (file !== undefined && !isGiven && existsSync(file)) databases.push(resolve(file))
     else if (database !== undefined && !isGiven) {
-      const what = 'is not here: clients are located by the database of windrose, which knows only countries'
+      const what =
+        'is not here: clients are located by the database of windrose, which knows only countries and the states of the US'
       if (!missing.has(file)) draft.change(database.position, `${file} ${what}`, 'import with --database FILE')
       missing.add(file)
     }

@@ -6,7 +6,7 @@ import { parse } from 'yaml'
 import { type ImportSource, importFrom } from '../import.ts'
 import type { ImportOptions } from '../import-options.ts'
 
-/** A City database, because the one that comes with windrose has only countries. */
+/** A City database, because the one that comes with windrose has no cities. */
 export const CITY = join(__dirname, '../../../../geo-data/test.mmdb')
 
 export interface Imported {
