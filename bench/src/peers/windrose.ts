@@ -123,7 +123,7 @@ export function writeConfiguration(
   const settings = `
 listen: ${JSON.stringify(listenAddresses(world, port))}
 health: ${health}
-server: { check_delegation: off, check_name_servers: off, ${xdp}udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1", ${VETH_NETWORK}] } }
+server: { check_name_servers: off, ${xdp}udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1", ${VETH_NETWORK}] } }
 control: { listen: 127.0.0.1:${port + 1} }
 state_dir: state
 `
