@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Address, readAddress } from '@windrose/ip'
+import { type Row, readCsv } from './read-csv.ts'
 
 /** The anchors that every probe has pinged. */
 export const SITES: Readonly<Record<string, readonly [number, number]>> = {
@@ -29,33 +29,26 @@ export interface Client {
   readonly users: number
 }
 
-/** Reads `probes.csv` of all folders, and the first `users.csv`. */
+/** Reads `probes.csv` of all folders, and the first `users.csv`. Throws if a file is missing or invalid. */
 export function readClients(folders: readonly string[], usersFile: string): readonly Client[] {
+  const countryOf = (row: Row): string => row.cell('country', 'the code of a country', String)
+  const users = new Map(readCsv(usersFile).map((row) => [countryOf(row), row.number('users', 0, 1e10)]))
   const rows = folders.flatMap((folder) => readCsv(join(folder, 'probes.csv')))
-  const users = new Map(readCsv(usersFile).map((row) => [row['country'], Number(row['users'])]))
-  const counts = new Map<string | undefined, number>()
-  for (const { country } of rows) counts.set(country, (counts.get(country) ?? 0) + 1)
+  const counts = new Map<string, number>()
+  for (const country of rows.map(countryOf)) counts.set(country, (counts.get(country) ?? 0) + 1)
   return rows.map((row) => {
-    const { subnet = '', asn, country = '' } = row
+    const country = countryOf(row)
     const times = (suffix: string) =>
-      Object.fromEntries(Object.keys(SITES).map((site) => [site, Number(row[site + suffix])]))
+      Object.fromEntries(Object.keys(SITES).map((site) => [site, row.number(site + suffix, 0, 60_000)]))
     const count = counts.get(country)!
     const share = count < 3 ? 0 : (users.get(country) ?? 0) / count
     return {
-      subnet: readAddress(subnet)!,
-      asn: Number(asn),
+      subnet: row.cell('subnet', 'an IPv4 address', (text) => (text.includes(':') ? undefined : readAddress(text))),
+      asn: row.number('asn', 0, 2 ** 32 - 1),
       country,
       rtt: times(''),
       earlier: times('_earlier'),
       users: share,
     }
   })
-}
-
-function readCsv(file: string): readonly Readonly<Record<string, string | undefined>>[] {
-  const [head = [], ...lines] = readFileSync(file, 'utf8')
-    .trim()
-    .split(/\r?\n/)
-    .map((line) => line.split(','))
-  return lines.map((cells) => Object.fromEntries(head.map((name, i) => [name, cells[i]])))
 }

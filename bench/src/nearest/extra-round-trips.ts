@@ -1,16 +1,15 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { EdnsOption, type Name, parseClientSubnet, Rtype, readName } from '@windrose/dns'
-import { askServer } from '@windrose/dns-client'
 import { defaultDatabase } from '@windrose/geo'
 import { median } from '../measure/statistics.ts'
 import { type Peer, startPeer } from '../peers/peer.ts'
-import { COMMAND, serveCommand, writeConfiguration } from '../peers/windrose.ts'
+import { COMMAND } from '../peers/windrose.ts'
 import type { Goal, Section } from '../report/section.ts'
 import { takePort } from '../suites/bench.ts'
-import { WORLD, ZONE } from '../world/world.ts'
+import { WORLD } from '../world/world.ts'
 import { type Client, DEPLOYMENTS, SITES } from './clients.ts'
+import { askAll, nearestServices } from './services.ts'
 import { composeAsnDatabase, simulateVisits } from './visits.ts'
 
 const WEIGHTS: Readonly<Record<string, (client: Client) => number>> = {
@@ -29,7 +28,6 @@ const GOALS: readonly (readonly [setup: string, deployment: string, weight: stri
 ]
 
 const VISITS = 10_000
-const NAMES = Object.keys(SITES)
 
 /** Asks the real server for every client, and scores the answers with the measured round trips. */
 export async function extraRoundTrips(clients: readonly Client[], folder: string): Promise<Section> {
@@ -40,6 +38,7 @@ export async function extraRoundTrips(clients: readonly Client[], folder: string
     default: {},
     learnt: { databases: [defaultDatabase(), join(folder, 'asn.mmdb')], learnt: 'learnt.csv' },
   }
+  const subnets = clients.map(({ subnet }) => ({ address: subnet, length: 24 }))
   const rows: string[][] = []
   const goals: Goal[] = []
   for (const [setup, geo] of Object.entries(setups)) {
@@ -47,8 +46,8 @@ export async function extraRoundTrips(clients: readonly Client[], folder: string
     mkdirSync(place.folder)
     const server = await startPeer(peerWith(geo, join(folder, 'samples.csv')), WORLD, place, '0,1')
     try {
-      for (const [deployment, sites] of Object.entries(DEPLOYMENTS)) {
-        const answers = await askAll(clients, deployment, place.port)
+      for (const [service, [deployment, sites]] of Object.entries(DEPLOYMENTS).entries()) {
+        const answers = await askAll(server, SITES, service, subnets)
         const extras = clients.map(
           ({ rtt }, i) => rtt[answers[i]!.site]! - Math.min(...sites.map((site) => rtt[site]!)),
         )
@@ -80,57 +79,16 @@ ${VISITS.toLocaleString('en')} simulated visits, a tenth of them with false time
 }
 
 function peerWith(geo: object, samples: string): Peer {
-  const pools = (sites: readonly string[]) =>
-    Object.fromEntries(sites.map((site) => [site, [`192.0.2.${NAMES.indexOf(site)}`]]))
-  const entries = Object.entries(DEPLOYMENTS)
-  const settings = {
-    geo,
-    sites: Object.fromEntries(NAMES.map((site) => [site, { at: SITES[site] }])),
-    services: Object.fromEntries(entries.map(([name, sites]) => [name, { policy: 'nearest', pools: pools(sites) }])),
-    zones: {
-      [ZONE]: {
-        records: 'zone',
-        steer: { '*': 'sites5', ...Object.fromEntries(entries.map(([name]) => [name, name])) },
-      },
-    },
-  }
-  const yaml = Object.entries(settings)
-    .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
-    .join('')
+  const peer = nearestServices(SITES, Object.values(DEPLOYMENTS), { geo })
   return {
-    name: 'windrose',
-    answers: () => true,
+    ...peer,
     prepare: (world, place) => {
-      writeConfiguration(yaml, '@ 60 SOA ns hostmaster 1 1h 15m 1w 30s\n@ 60 NS ns.invalid.\n', { world, place })
+      const command = peer.prepare(world, place)
       if ('learnt' in geo)
         spawnSync(process.execPath, [COMMAND, 'learn', samples], { cwd: place.folder, stdio: ['ignore', 2, 2] })
-      return serveCommand(place)
+      return command
     },
   }
-}
-
-async function askAll(
-  clients: readonly Client[],
-  label: string,
-  port: number,
-): Promise<readonly { site: string; scope: number }[]> {
-  const answers = []
-  const question = {
-    address: '127.0.0.1',
-    port,
-    qname: readName(`${label}.${ZONE}.`) as Name,
-    qtype: Rtype.A,
-    timeoutMs: 10_000,
-  }
-  for (const { subnet } of clients) {
-    const {
-      answers: [record],
-      edns,
-    } = await askServer({ ...question, client: { address: subnet, length: 24 } })
-    const option = edns!.options.find(({ code }) => code === EdnsOption.CLIENT_SUBNET)!
-    answers.push({ site: NAMES[record!.rdata[3]!]!, scope: parseClientSubnet(option.data)!.scopeLength })
-  }
-  return answers
 }
 
 function score(extras: readonly number[], weights: readonly number[]): { readonly mean: number; readonly p95: number } {

@@ -1,60 +1,88 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { parseArgs } from 'node:util'
+import { join } from 'node:path'
 import { GeneratorProcess } from '../load/generator-process.ts'
+import { enterOwnNetwork } from '../network/own-network.ts'
+import { commandIn, versionsOf } from '../peers/windrose.ts'
+import { describeRun } from '../report/describe-run.ts'
 import { printGoals, printSection } from '../report/print-section.ts'
-import type { Section } from '../report/section.ts'
-import { readClients } from './clients.ts'
-import { costAgainst } from './cost.ts'
+import type { Goal, Section } from '../report/section.ts'
+import type { Bench } from '../suites/bench.ts'
+import { extraDistance } from './extra-distance.ts'
 import { extraRoundTrips } from './extra-round-trips.ts'
+import { type Options, type Part, readOptions, USAGE } from './options.ts'
+import { queryCost } from './query-cost.ts'
+import { compareScopes } from './scopes.ts'
+import { manySets, smallServer } from './start-cost.ts'
 
-const USAGE = `Usage: npm run bench:nearest -- --data FOLDER [--against PROGRAM]
-
-Asks the real server for clients with measured round trips: bench/NEAREST.md says what the files contain.
-
-  --data FOLDER      has probes.csv; repeat it for several. One of them has users.csv
-  --against PROGRAM  also compare processor time, start and memory with another build's packages/cli/bin/windrose.js
-`
-
-const { values } = parseArgs({
-  options: {
-    data: { type: 'string', multiple: true, default: [] },
-    against: { type: 'string' },
-    help: { type: 'boolean' },
+const PARTS: Readonly<Record<Part, (bench: Bench, options: Options) => Promise<Section | Section[]>>> = {
+  trips: ({ folder }, { clients }) => extraRoundTrips(clients, folder),
+  distance: async (bench, { networks, against }) => {
+    const sections: Section[] = []
+    for (const version of versionsOf({ against })) sections.push(await extraDistance(bench, networks, version))
+    return sections
   },
-})
-// npm runs this in the root of the repository.
-const fromCaller = (path: string): string => resolve(process.env['INIT_CWD'] ?? '.', path)
-const folders = values.data.map(fromCaller)
-const usersFile = folders.map((data) => join(data, 'users.csv')).find(existsSync)
-if (values.help || usersFile === undefined) {
-  console.error(USAGE)
-  process.exit(values.help ? 0 : 2)
+  scopes: (bench, options) => {
+    const ipv4 = options.clients.map(({ subnet }) => ({ address: subnet, length: 24 }))
+    const ipv6 = options.networks.filter(({ family }) => family === 'IPv6').map(({ subnet }) => subnet)
+    return compareScopes(bench, options, commandIn(options.against!), [
+      { name: 'IPv4 networks of RIPE Atlas', subnets: ipv4, maxBits: 1 },
+      ...(ipv6.length === 0 ? [] : [{ name: 'IPv6 networks of the operators', subnets: ipv6 }]),
+    ])
+  },
+  sets: (bench, { services, starts }) => manySets(bench, services, starts),
+  small: (bench, { against, starts }) => smallServer(bench, commandIn(against!), starts),
+  queries: (bench, options) => queryCost(bench, options, commandIn(options.against!), options.starts),
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'windrose-nearest-'))
-const sections: Section[] = []
-try {
-  sections.push(await extraRoundTrips(readClients(folders, usersFile), folder))
-  if (values.against !== undefined) {
-    const generator = new GeneratorProcess('1')
-    const bench = {
-      generator,
-      serverCore: '0',
-      folder,
-      database: '',
-      ipv6Blocks: [],
-      rounds: 61,
-      sliceMs: 250,
-      soakSeconds: 0,
-      changes: 0,
-    }
-    sections.push(
-      await costAgainst({ ...bench, say: console.error }, fromCaller(values.against)).finally(() => generator.stop()),
-    )
+async function main(args: readonly string[]): Promise<number> {
+  if (args.length === 0 || args.includes('--help')) {
+    console.error(USAGE)
+    return args.length === 0 ? 2 : 0
   }
-} finally {
-  rmSync(folder, { recursive: true, force: true })
+  let options: Options
+  try {
+    // npm runs this in the root of the repository.
+    options = readOptions(args, process.env['INIT_CWD'] ?? '.')
+  } catch (error) {
+    console.error(`${(error as Error).message}\nSee --help and bench/NEAREST.md.`)
+    return 2
+  }
+  const shared = enterOwnNetwork()
+  if (shared !== undefined) {
+    console.error(
+      `cannot make a network namespace (${shared.problem}): run the benchmark as root, or allow user namespaces`,
+    )
+    return 1
+  }
+  const bench: Bench = {
+    generator: new GeneratorProcess('1'),
+    serverCore: '0',
+    folder: mkdtempSync(join(tmpdir(), 'windrose-nearest-')),
+    database: '',
+    ipv6Blocks: [],
+    rounds: 15,
+    sliceMs: 200,
+    soakSeconds: 0,
+    changes: 0,
+    say: console.error,
+  }
+  const goals: Goal[] = []
+  try {
+    for (const part of options.parts) {
+      bench.say(`${new Date().toISOString().slice(11, 19)} ${part}`)
+      for (const section of [await PARTS[part](bench, options)].flat()) {
+        console.log(printSection(section))
+        goals.push(...section.goals)
+      }
+    }
+  } finally {
+    bench.generator.stop()
+    rmSync(bench.folder, { recursive: true, force: true })
+  }
+  if (goals.length > 0) console.log(printGoals(goals))
+  console.log(describeRun(['npm run bench:nearest --', ...args].join(' '), []))
+  return 0
 }
-console.log(`${printGoals(sections.flatMap(({ goals }) => goals))}\n${sections.map(printSection).join('\n')}`)
+
+process.exit(await main(process.argv.slice(2)))

@@ -23,6 +23,8 @@ export interface Peer {
   readonly prepare: (world: World, place: PeerPlace) => Command
   /** Decides whether an answer shows that the server is ready. Default: addresses for a steered name. */
   readonly isRight?: (answer: Uint8Array) => boolean
+  /** The milliseconds that its start may take. Default: two minutes. */
+  readonly startMs?: number
   /** Whether the thread with this name answers queries over UDP. */
   readonly answers: (thread: string) => boolean
   /** Whether it must answer over AF_XDP. It then needs a veth pair. */
@@ -70,7 +72,7 @@ export async function startPeer(peer: Peer, world: World, place: PeerPlace, core
   child.stderr.on('data', listen)
   const target = { address: place.pair?.address ?? '127.0.0.1', port: place.port }
   try {
-    await untilAnswering(child, target, peer.isRight)
+    await untilAnswering(child, target, peer.isRight, peer.startMs)
   } catch (error) {
     await endProcess(child)
     throw new Error(`${peer.name} does not answer: ${(error as Error).message}\n${said}`)
@@ -111,20 +113,21 @@ export function endProcess(child: ChildProcess): Promise<void> {
 
 /**
  * Queries a steered name for a client in London until the answer has addresses. `isRight` can define another condition. Throws
- * after two minutes without such an answer, or if the process ends.
+ * after `startMs` without such an answer, or if the process ends.
  */
 export async function untilAnswering(
   child: ChildProcess,
   target: Target,
   isRight: (answer: Uint8Array) => boolean = hasAddresses,
+  startMs: number = START_MS,
 ): Promise<void> {
-  const end = performance.now() + START_MS
+  const end = performance.now() + startMs
   while (performance.now() < end) {
     if (child.exitCode !== null) throw new Error(`it ended with ${child.exitCode}`)
     if (await isAnswering(target, isRight)) return
     await pause(ASK_AGAIN_MS)
   }
-  throw new Error(`nothing within ${START_MS / 1000} s`)
+  throw new Error(`nothing within ${startMs / 1000} s`)
 }
 
 /** NOERROR, and records in the answer section. */

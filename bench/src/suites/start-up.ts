@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { median } from '../measure/statistics.ts'
 import { residentMegabytes } from '../measure/threads.ts'
-import { endProcess, type Peer, untilAnswering } from '../peers/peer.ts'
+import { endProcess, untilAnswering } from '../peers/peer.ts'
 import { windrose } from '../peers/windrose.ts'
 import type { Goal } from '../report/section.ts'
 import { WORLD } from '../world/world.ts'
@@ -42,15 +42,11 @@ kind; ${STARTS} starts each, on both cores.`,
   }
 }
 
-export async function startOnce(
-  bench: Bench,
-  names: number,
-  peer: Peer = windrose,
-): Promise<{ seconds: number; megabytes: number }> {
+async function startOnce(bench: Bench, names: number): Promise<{ seconds: number; megabytes: number }> {
   const port = takePort()
   const place = { folder: join(bench.folder, `start-${port}`), port, database: bench.database }
   mkdirSync(place.folder, { recursive: true })
-  const { program, args } = peer.prepare({ ...WORLD, names }, place)
+  const { program, args } = windrose.prepare({ ...WORLD, names }, place)
   const start = performance.now()
   const child = spawn(program, args, { stdio: 'ignore' })
   try {

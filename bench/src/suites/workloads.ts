@@ -26,6 +26,13 @@ export const STEERED: Workload = {
   rcode: 0,
 }
 
+export const STEERED_IPV6: Workload = {
+  name: 'steered AAAA, IPv6 subnet',
+  queries: ({ names }) => of('g#', Rtype.AAAA, 'ipv6', names),
+  records: 1,
+  rcode: 0,
+}
+
 export const STATIC: Workload = {
   name: 'static A',
   queries: ({ names }) => of('a#', Rtype.A, 'none', names),
@@ -39,12 +46,7 @@ export const CONSISTENT = 'consistent A, IPv4 subnet'
 export const WORKLOADS: readonly Workload[] = [
   STATIC,
   STEERED,
-  {
-    name: 'steered AAAA, IPv6 subnet',
-    queries: ({ names }) => of('g#', Rtype.AAAA, 'ipv6', names),
-    records: 1,
-    rcode: 0,
-  },
+  STEERED_IPV6,
   { name: 'steered A, no subnet', queries: ({ names }) => of('g#', Rtype.A, 'none', names), records: 2, rcode: 0 },
   { name: 'weighted A', queries: ({ names }) => of('w#', Rtype.A, 'none', names), records: 1, rcode: 0 },
   { name: CONSISTENT, queries: () => of('c#', Rtype.A, 'ipv4', 1), records: 1, rcode: 0 },
