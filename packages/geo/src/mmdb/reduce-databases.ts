@@ -61,19 +61,22 @@ function stateNames(): string[] {
 
 /** Like `copyLeaves`, but equal subtrees are written once, which more than halves the file and the time to walk it. */
 function copyShared(from: BinaryTrie, root: number, leaves: Int32Array, to: BinaryTrie): number {
-  const known = new Map<number, number>()
-  const heights: number[] = []
+  // A hash table of references with open addressing, at most 80 % full. With a Map an update would need over 600 MB.
+  const known = new Int32Array(Math.ceil(from.size / 0.8))
+  const heights = new Uint8Array(from.size)
   const heightOf = (reference: number): number => (reference < 0 ? heights[~reference]! : 0)
   const copy = (reference: number): number => {
     if (reference >= 0) return leaves[reference]!
     const zero = copy(from.half(reference, 0))
     const one = copy(from.half(reference, 1))
-    // References lie between -2^25 and 2^25.
-    const key = zero * 2 ** 26 + one
-    const joined = known.get(key) ?? to.join(zero, one)
+    let slot = (Math.imul(Math.imul(zero, 0x9e3779b1) ^ one, 0x85ebca6b) >>> 0) % known.length
+    for (; known[slot] !== 0; slot = (slot + 1) % known.length) {
+      if (to.half(known[slot]!, 0) === zero && to.half(known[slot]!, 1) === one) return known[slot]!
+    }
+    const joined = to.join(zero, one)
     if (joined >= 0) return joined
     heights[~joined] = 1 + Math.max(heightOf(zero), heightOf(one))
-    if (heightOf(joined) <= SHARED_HEIGHT_MAX) known.set(key, joined)
+    if (heightOf(joined) <= SHARED_HEIGHT_MAX) known[slot] = joined
     return joined
   }
   return copy(root)

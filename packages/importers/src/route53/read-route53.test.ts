@@ -396,3 +396,19 @@ test.each<[string, readonly Keys[], string]>([
 ])('%s is listed', async (_, sets, finding) => {
   expect((await route53(sets)).findings).toContain(`sets:1 ${finding}`)
 })
+
+test('a state of the US is imported without a database of its own', async () => {
+  const ResourceRecordSets = [
+    set('', 'SOA', 'ns1.example.net. hostmaster.example.net. 1 7200 900 1209600 60'),
+    set('', 'NS', 'ns1.example.net'),
+    set('g.', 'A', '192.0.2.1', { SetIdentifier: 'a', GeoLocation: { CountryCode: 'US', SubdivisionCode: 'CA' } }),
+    set('g.', 'A', '192.0.2.2', { SetIdentifier: 'b', GeoLocation: { CountryCode: '*' } }),
+  ]
+  const { yaml, findings } = await imported(
+    'route53',
+    { sets: JSON.stringify({ ResourceRecordSets }) },
+    { input: 'sets', databases: [] },
+  )
+  expect(yaml).toContain('subdivision:US/CA')
+  expect(findings.join()).not.toContain('database')
+})
