@@ -108,13 +108,15 @@ function anyPrefix(): fc.Arbitrary<Prefix> {
 
 function mapOf(clients: readonly (readonly [Prefix, number])[], classes: readonly ClientClass[]): ClientMap {
   const all = [{ ...UNPLACED, areas: [0] }, ...classes]
+  // Each class has two districts, so scopes must be widened.
+  const classOf = Uint32Array.from([...all.keys(), ...all.keys()])
   const trie = new BinaryTrie()
   const roots = { ipv4: 0, ipv6: 0 }
   for (const [prefix, number] of clients) {
     const family = prefix.address.length === 4 ? 'ipv4' : 'ipv6'
-    roots[family] = trie.withPrefix(roots[family], prefix, number % all.length)
+    roots[family] = trie.withPrefix(roots[family], prefix, number % classOf.length)
   }
-  return { trie: buildPrefixTrie(trie, roots), classes: all }
+  return { key: '', world: buildPrefixTrie(trie, roots), classOf, classes: all }
 }
 
 /** Services whose endpoints use existing names. A name has the same target and kind in all services. */

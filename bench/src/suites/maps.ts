@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
 import {
   type AreaTable,
-  compileClientMap,
+  compileClientMaps,
   countryCodes,
   type Database,
   defaultDatabase,
+  type MapSpec,
   mapPlaces,
   namedAreas,
   openDatabase,
@@ -36,9 +37,11 @@ export const maps: Suite = async (bench) => {
     for (let run = 0; run < RUNS; run++) {
       const start = performance.now()
       const spec = { ...specOf(sites), areas }
-      const map = compileClientMap(mapPlaces(files.map(openOrThrow), namedAreas([spec])), spec)
+      const compiled = compileClientMaps(mapPlaces(files.map(openOrThrow), namedAreas([spec])), [spec])
+      if ('problem' in compiled) throw new Error(compiled.problem)
+      const map = compiled[0]!
       seconds.push((performance.now() - start) / 1000)
-      megabytes = (map.trie.length * 4) / 2 ** 20
+      megabytes = (map.world.length * 4) / 2 ** 20
       classes = map.classes.length
     }
     rows.push([
@@ -54,12 +57,6 @@ export const maps: Suite = async (bench) => {
   }
   const country = [3, 30, 100].map((sites) => compile('country', [defaultDatabase()], sites))
   goals.push({ what: 'client map of the country database, 3 sites', value: country[0]!.seconds, max: 0.4, unit: ' s' })
-  goals.push({
-    what: 'ten client maps of the country database, 30 sites',
-    value: country[1]!.megabytes * 10,
-    max: 60,
-    unit: ' MB',
-  })
   compile('country, an area for each', [defaultDatabase()], 30, [AREAS])
   for (const file of CITY_FILES) {
     const city = compile(basename(file), [file], 30)
@@ -92,7 +89,7 @@ function openOrThrow(file: string): Database {
   return database
 }
 
-function specOf(sites: number): Parameters<typeof compileClientMap>[1] {
+function specOf(sites: number): MapSpec {
   const placed = sitesOf({ ...WORLD, sites }).map(({ at: [latitude, longitude] }, index) => ({
     index,
     latitude,

@@ -186,7 +186,7 @@ export interface GeoConfiguration {
   readonly isAlongCables?: boolean
   /** The networks of `geo.networks`; a client class refers to them by index. */
   readonly rules: readonly MapRule[]
-  /** One for each distinct set of sites and biases; a service's `clientMap` is an index here. */
+  /** One for each distinct set of sites, biases and areas; a service's `clientMap` is an index here. */
   readonly mapSpecs: readonly MapSpec[]
 }
 

@@ -1,7 +1,7 @@
 /**
  * Compiles geo databases, areas, networks and measured round trips into client maps: tables from a prefix to a class of clients.
  *
- * Read `compile-client-map.ts` first. `mmdb/` reads and writes databases, `places/` finds where a network is, and `distance/`
+ * Read `client-maps/compile-client-maps.ts` first. `mmdb/` reads and writes databases, `places/` finds where a network is, and `distance/`
  * orders the sites for a place.
  */
 
@@ -18,11 +18,11 @@ export {
 export { matchArea, matchRule, namesPrefixOf } from './areas/match-area.ts'
 export { nameAreas, namedAreas } from './areas/named-areas.ts'
 export { countryHint, readAreaKey } from './areas/read-area-key.ts'
-export { compileClientMap, compileClientMaps } from './compile-client-map.ts'
+export { compileClientMaps } from './client-maps/compile-client-maps.ts'
 export { Distances } from './distance/distances.ts'
 export { explainOrder } from './distance/explain-order.ts'
 export { type Coordinates, greatCircleKm } from './distance/great-circle.ts'
-export type { PlacedSite } from './distance/site-order.ts'
+export type { PlacedSite } from './distance/site-distances.ts'
 export type { ViewSpec } from './distance/view-order.ts'
 export { placeRows } from './geofeed/compose-geofeed.ts'
 export { countryAt } from './geofeed/gazetteer.ts'

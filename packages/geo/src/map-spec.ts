@@ -1,27 +1,17 @@
 import { createHash } from 'node:crypto'
 import { type Prefix, printPrefix } from '@windrose/ip'
 import { type AreaTable, matcherKey } from './areas/area-table.ts'
-import type { PlacedSite } from './distance/site-order.ts'
+import type { Coordinates } from './distance/great-circle.ts'
+import type { OrderSpec } from './distance/site-order.ts'
 import { GLOBAL_VIEW, type ViewSpec } from './distance/view-order.ts'
 import type { LearntMap } from './learnt/learnt-map.ts'
 
 /** Everything that a client map depends on, except the databases. Plain data: it can be sent to another thread. */
-export interface MapSpec {
-  /** The sites with coordinates. */
-  readonly sites: readonly PlacedSite[]
-  /** How many of the nearest sites a class lists; the others follow in the configuration's order. */
-  readonly preferred: number
-  /**
-   * Groups of sites from which services choose, as lists of site indexes: a class lists the nearest `preferred` sites of each
-   * group. Left out, all sites are one group.
-   */
-  readonly groups?: readonly (readonly number[])[]
+export interface MapSpec extends OrderSpec {
   /**
    * Networks placed by hand: the longest prefix wins, and always takes precedence over the databases. Each prefix occurs once.
    */
   readonly rules: readonly MapRule[]
-  /** Left out, distances are great circles. */
-  readonly isAlongCables?: boolean
   /** Corrections of the distances, from real users. */
   readonly learnt?: LearntMap
   /** Left out, all clients have the global view. */
@@ -35,6 +25,8 @@ export interface MapRule {
   readonly prefix: Prefix
   /** Site indexes, first choice first. */
   readonly sites: readonly number[]
+  /** Where the first of them is, if that is known: the sites that the rule does not list follow by their distance from there. */
+  readonly at?: Coordinates
   /** The view of its clients, whatever their country; left out: the global view. */
   readonly view?: number
   readonly comment: string
@@ -78,7 +70,7 @@ export function asksForPlaces({ sites, views = GLOBAL_VIEW, areas = [] }: MapSpe
 /** Equal for specs that give the same map from the same databases at this time. */
 export function mapSpecKey(spec: MapSpec, now: number): string {
   const sites = [...spec.sites].sort((a, b) => a.index - b.index)
-  return JSON.stringify([
+  const text = JSON.stringify([
     sites.map((site) => [site.index, site.latitude, site.longitude, site.bias]),
     spec.preferred,
     spec.isAlongCables === true,
@@ -88,6 +80,7 @@ export function mapSpecKey(spec: MapSpec, now: number): string {
     spec.views ?? GLOBAL_VIEW,
     (spec.areas ?? []).map((table) => table.map(({ of, area }) => [matcherKey(of), area])),
   ])
+  return createHash('sha256').update(text).digest('base64url')
 }
 
 /** Cached, with a short key: thousands of services may have the same thousands of rules. */
@@ -97,7 +90,9 @@ function rulesKey(rules: readonly MapRule[], now: number): string {
   const hash = createHash('sha256')
   for (const rule of rules) {
     const phase = rule.until === undefined ? '' : phaseOf(rule, now)
-    hash.update(`${printPrefix(rule.prefix)} ${rule.sites.join()} ${rule.view ?? 0} ${phase}\n`)
+    hash.update(
+      `${printPrefix(rule.prefix)} ${rule.sites.join()} ${rule.at?.latitude} ${rule.at?.longitude} ${rule.view ?? 0} ${phase}\n`,
+    )
   }
   const key = hash.digest('base64')
   rulesKeys.set(rules, { now, key })

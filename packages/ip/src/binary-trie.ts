@@ -1,6 +1,6 @@
 import type { Prefix } from './prefix.ts'
 
-/** The roots of both address families in a binary trie whose leaves are class numbers of 24 bits. */
+/** The roots of both address families in a binary trie whose leaves are numbers of 24 bits. */
 export interface TrieRoots {
   readonly ipv4: number
   readonly ipv6: number
@@ -16,8 +16,8 @@ export interface TrieRoots {
  *   reference < 0     the node `~reference`
  *
  * Equal sibling leaves are merged when they are joined, so a trie made only with `join` and `withPrefix` is always the smallest
- * possible. A node never changes once it is made, so several tries can share nodes: a client map shares them with the databases
- * that it was made from.
+ * possible. A node never changes once it is made, so several tries can share nodes: a layer over a trie copies only what it
+ * changes.
  */
 export class BinaryTrie {
   #children: Int32Array

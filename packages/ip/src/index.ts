@@ -1,5 +1,5 @@
 /**
- * IP addresses and prefixes, and the table from a prefix to a class of clients. No I/O.
+ * IP addresses and prefixes, and the table from a prefix to a number. No I/O.
  *
  * Read `prefix-trie.ts` first: the flat table in which every steered query looks up its client. `build-prefix-trie.ts` makes it
  * from the tree of `binary-trie.ts`.
@@ -11,7 +11,8 @@ export { buildPrefixTrie } from './build-prefix-trie.ts'
 export type { CodedClient } from './client-code.ts'
 export { printClientCode, readClientCode } from './client-code.ts'
 export { EMBEDDING_PREFIXES, embeddedIpv4 } from './embedded-ipv4.ts'
+export { findClass, findScope } from './find-scope.ts'
 export { containsAddress, maskAddress, type Prefix, printPrefix, readPrefix } from './prefix.ts'
 export { buildPrefixList, isListed, type PrefixList } from './prefix-list.ts'
-export { findLeaf, firstEntry, leafClass, leafLength, touchEntry } from './prefix-trie.ts'
+export { findLeaf, firstEntry, leafLength, leafNumber, touchEntry } from './prefix-trie.ts'
 export { isPrivateAddress, isSpecialPurpose, SPECIAL_PURPOSE } from './special-purpose.ts'

@@ -1,7 +1,7 @@
 import { BinaryTrie } from './binary-trie.ts'
 import { buildPrefixTrie } from './build-prefix-trie.ts'
 import type { Prefix } from './prefix.ts'
-import { findLeaf, leafClass } from './prefix-trie.ts'
+import { findLeaf, leafNumber } from './prefix-trie.ts'
 
 /** A set of prefixes of both families, for testing whether an address is in one of them. */
 export type PrefixList = Uint32Array
@@ -18,7 +18,7 @@ export function buildPrefixList(prefixes: readonly Prefix[]): PrefixList {
 
 /** The address is in the first 4 or in all 16 octets. Without a list the result is false. */
 export function isListed(list: PrefixList | undefined, address: Uint8Array, family: 4 | 6): boolean {
-  return list !== undefined && leafClass(findLeaf(list, address, 0, family)) === LISTED
+  return list !== undefined && leafNumber(findLeaf(list, address, 0, family)) === LISTED
 }
 
 const LISTED = 1

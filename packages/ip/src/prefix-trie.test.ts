@@ -4,7 +4,7 @@ import { readAddress } from './address.ts'
 import { BinaryTrie } from './binary-trie.ts'
 import { buildPrefixTrie } from './build-prefix-trie.ts'
 import { containsAddress, maskAddress, type Prefix, readPrefix } from './prefix.ts'
-import { findLeaf, leafClass, leafLength, TABLE_WORDS } from './prefix-trie.ts'
+import { findLeaf, leafLength, leafNumber, TABLE_WORDS } from './prefix-trie.ts'
 
 type Rule = readonly [prefix: string, number: number]
 
@@ -24,7 +24,7 @@ const read = (rules: readonly Rule[]) =>
 /** `class/length` of the leaf that holds the address. */
 function find(words: Uint32Array, address: Uint8Array): string {
   const leaf = findLeaf(words, address, 0, address.length === 4 ? 4 : 6)
-  return `${leafClass(leaf)}/${leafLength(leaf)}`
+  return `${leafNumber(leaf)}/${leafLength(leaf)}`
 }
 
 const NETWORKS: readonly Rule[] = [
@@ -97,7 +97,7 @@ describe('the leaf of an address', () => {
   test('finds a leaf at any offset of a larger buffer', () => {
     const words = read(NETWORKS)
     const packet = Uint8Array.of(255, 10, 1, 2, 3, 255)
-    expect(leafClass(findLeaf(words, packet, 1, 4))).toBe(2)
+    expect(leafNumber(findLeaf(words, packet, 1, 4))).toBe(2)
   })
 
   test('a leaf is a small integer even for an IPv6 host, so that it is never boxed', () => {
@@ -165,7 +165,7 @@ describe('for any rules', () => {
         const words = build(rules)
         for (const address of addresses) {
           const leaf = findLeaf(words, address, 0, address.length === 4 ? 4 : 6)
-          expect(leafClass(leaf)).toBe(scan(rules, address))
+          expect(leafNumber(leaf)).toBe(scan(rules, address))
         }
       }),
     )

@@ -1,5 +1,5 @@
 /**
- * Maps an address to the class of the longest prefix that contains it, and to the length of that prefix.
+ * Maps an address to the number of the longest prefix that contains it, and to the length of that prefix.
  *
  * This is a flat multibit trie in one Uint32Array, which may lie on shared memory. The first 16 bits index a table. Each further
  * octet leads to a node, which stores an entry only where its 256 entries change:
@@ -10,12 +10,12 @@
  *                        2 words of counts: octet i is the number of bits set in the bitmap words before word i
  *                        one entry for each bit set
  *
- * An entry is a leaf, `length << 24 | class`, or the index of a node with the top bit set. Length 128 also sets the top bit, but
+ * An entry is a leaf, `length << 24 | number`, or the index of a node with the top bit set. Length 128 also sets the top bit, but
  * only entries for the last octet of an IPv6 address have it, and these are always leaves. An IPv4 address costs one load, and
  * two more for each octet needed after the second.
  *
  * The leaves are those of a binary trie with equal siblings merged. So the length is the shortest for which the whole prefix has
- * one class, as an EDNS client subnet scope requires (RFC 7871 section 7.2.1).
+ * one number.
  */
 
 /** Words in front of the nodes: the tables of both families. */
@@ -30,21 +30,24 @@ export const NODE_HEADER_WORDS = 10
 /**
  * The leaf of the address whose octets start at `start`: four for family 4, sixteen for family 6.
  *
- * Read it with `leafClass` and `leafLength`. It is a signed 32-bit integer, so that the engine never boxes it.
+ * Read it with `leafNumber` and `leafLength`. It is a signed 32-bit integer, so that the engine never boxes it.
  */
 export function findLeaf(words: Uint32Array, octets: Uint8Array, start: number, family: 4 | 6): number {
   const end = start + (family === 4 ? 4 : 16)
   let entry = firstEntry(words, octets, start, family)
   for (let position = start + 2; entry < 0 && position < end; position++) {
-    const node = entry & ~NODE_FLAG
-    const octet = octets[position]!
-    const word = octet >>> 5
-    // All bits up to and including the octet's own. Shifting right by the complement avoids a shift by 32.
-    const bits = words[node + word]! & (0xffffffff >>> (31 - (octet & 31)))
-    const before = (words[node + 8 + (word >>> 2)]! >>> ((word & 3) << 3)) & 0xff
-    entry = words[node + NODE_HEADER_WORDS - 1 + before + countBits(bits)]! | 0
+    entry = words[entryAt(words, entry & ~NODE_FLAG, octets[position]!)]! | 0
   }
   return entry
+}
+
+/** The position of a node's entry for an octet. */
+export function entryAt(words: Uint32Array, node: number, octet: number): number {
+  const word = octet >>> 5
+  // All bits up to and including the octet's own. Shifting right by the complement avoids a shift by 32.
+  const bits = words[node + word]! & (0xffffffff >>> (31 - (octet & 31)))
+  const before = (words[node + 8 + (word >>> 2)]! >>> ((word & 3) << 3)) & 0xff
+  return node + NODE_HEADER_WORDS - 1 + before + countBits(bits)
 }
 
 /** The first entry in the look-up of an address: a leaf, or a negative number that leads to a node. */
@@ -57,8 +60,8 @@ export function touchEntry(words: Uint32Array, entry: number): number {
   return entry < 0 ? words[entry & ~NODE_FLAG]! | 0 : 0
 }
 
-/** The class number of a leaf, 24 bits. */
-export function leafClass(leaf: number): number {
+/** The number of a leaf, 24 bits. */
+export function leafNumber(leaf: number): number {
   return leaf & 0xffffff
 }
 

@@ -25,8 +25,8 @@ export class PrefetchState {
   readonly zoneNumbers: Int32Array = new Int32Array(BATCH_MAX)
   /** The next thing to read: a slot, a service, a trie entry or a body. */
   readonly next: Int32Array = new Int32Array(BATCH_MAX)
-  /** The client map whose trie is read next; negative if something else is. */
-  readonly tries: Int32Array = new Int32Array(BATCH_MAX)
+  /** Whether the map of the world is read next, a body or nothing. */
+  readonly kinds: Int32Array = new Int32Array(BATCH_MAX)
   /** Position of the client's address, and its family. */
   readonly clients: Int32Array = new Int32Array(BATCH_MAX)
   readonly families: Int32Array = new Int32Array(BATCH_MAX)
@@ -36,7 +36,7 @@ export class PrefetchState {
 
 /** Whether prefetching saves more than it costs. It adds a fifth to the work on a query. */
 export function outgrowsCaches({ zones, maps }: Pick<Snapshot, 'zones' | 'maps'>): boolean {
-  return zones.octets >= LARGE_ZONES_OCTETS || maps.some(({ trie }) => trie.byteLength >= LARGE_TRIE_OCTETS)
+  return zones.octets >= LARGE_ZONES_OCTETS || (maps[0]?.world.byteLength ?? 0) >= LARGE_TRIE_OCTETS
 }
 
 /** About 20,000 names. */

@@ -53,9 +53,9 @@ test("prefetching reads the client map and the client's leaf for most steered na
   const batch = batchOf(packets, 4)
   fixture.runtime.prefetchState.isNeeded = true
   prefetch(batch, fixture.runtime)
-  const { tries, clients, families } = fixture.runtime.prefetchState
+  const { kinds, clients, families } = fixture.runtime.prefetchState
   // The index is half full, and prefetching looks only at the first slot.
-  expect(packets.filter((_, i) => tries[i] === 0).length).toBeGreaterThan(35)
+  expect(packets.filter((_, i) => kinds[i] === 1).length).toBeGreaterThan(35)
   packets.forEach((packet, i) => {
     const address = [batch.sources[i]!, i * STRIDE + packet.length - 3, i * STRIDE + packet.length - 6][i % 3]
     expect([clients[i], families[i]]).toEqual([address, i % 3 === 2 ? 6 : 4])
@@ -81,5 +81,5 @@ test('prefetching begins when the zones or a client map grow large, and ends whe
   }
   expect(isRead({ zones: { ...small.zones, octets: 3 << 20 } })).toBe(true)
   expect(isRead({})).toBe(false)
-  expect(isRead({ maps: [{ ...small.maps[0], trie: new Uint32Array(3 << 20) }] })).toBe(true)
+  expect(isRead({ maps: [{ ...small.maps[0], world: new Uint32Array(3 << 20) }] })).toBe(true)
 })

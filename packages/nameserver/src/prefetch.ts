@@ -27,7 +27,8 @@ export function prefetch(batch: PacketBatch, runtime: Runtime): void {
 function readAhead(batch: PacketBatch, runtime: Runtime): void {
   const { zones, zoneBodies } = runtime
   const { services, maps } = runtime.snapshot
-  const { next, zoneNumbers, tries, clients, families } = runtime.prefetchState
+  const world = maps[0]?.world
+  const { next, zoneNumbers, kinds, clients, families } = runtime.prefetchState
   const { count, octets } = batch
   for (let i = 0; i < count; i++) next[i] = glanceAt(batch, i, runtime)
   prefetchNodes(zones, zoneNumbers, next, count)
@@ -35,25 +36,25 @@ function readAhead(batch: PacketBatch, runtime: Runtime): void {
   for (let i = 0; i < count; i++) {
     const answer = next[i]!
     if (answer >= 0) {
-      const map = answer < services.length ? services[answer]!.clientMap : -1
-      tries[i] = map < 0 ? NOTHING : map
-      if (map >= 0) next[i] = firstEntry(maps[map]!.trie, octets, clients[i]!, families[i] === 4 ? 4 : 6)
+      const hasMap = answer < services.length && services[answer]!.clientMap >= 0
+      kinds[i] = hasMap ? THE_WORLD : NOTHING
+      if (hasMap) next[i] = firstEntry(world!, octets, clients[i]!, families[i] === 4 ? 4 : 6)
     } else {
-      tries[i] = answer === NO_NODE ? NOTHING : A_BODY
+      kinds[i] = answer === NO_NODE ? NOTHING : A_BODY
       if (answer !== NO_NODE) next[i] = bodyWord(zoneBodies.at(zoneNumbers[i]!), ~answer, Body.start)
     }
   }
   for (let i = 0; i < count; i++) {
-    const map = tries[i]!
-    if (map >= 0) touched ^= touchEntry(maps[map]!.trie, next[i]!)
-    else if (map === A_BODY) touched ^= zoneBodies.at(zoneNumbers[i]!).octets[next[i]!]!
+    if (kinds[i] === THE_WORLD) touched ^= touchEntry(world!, next[i]!)
+    else if (kinds[i] === A_BODY) touched ^= zoneBodies.at(zoneNumbers[i]!).octets[next[i]!]!
   }
   runtime.prefetchState.touched = touched
 }
 
-/** Instead of a client map: a body is read next, or nothing. */
-const A_BODY = -1
-const NOTHING = -2
+/** What is read next. */
+const NOTHING = 0
+const THE_WORLD = 1
+const A_BODY = 2
 
 /** Notes the position of the client's address and the zone. Returns the slot of the name, or -1. */
 function glanceAt(batch: PacketBatch, i: number, runtime: Runtime): number {

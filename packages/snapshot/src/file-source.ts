@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util'
 import { chooseHosts, type FileContents, type RevisionFiles } from '@windrose/config'
 import { type Source, Value } from '@windrose/system'
 import type {
@@ -183,6 +182,6 @@ export class FileSource extends Value<Compiled> {
    */
   #keepMaps(maps: Geography['maps']): Geography['maps'] {
     const present = this.current.geography.maps
-    return isDeepStrictEqual(maps, present) ? present : maps
+    return maps.length === present.length && maps.every(({ key }, i) => key === present[i]!.key) ? present : maps
   }
 }

@@ -23,7 +23,7 @@ export type {
   Geography,
 } from './compile/compiled.ts'
 export { COMPILE_LIMIT_MS } from './compile/compiled.ts'
-export { composeSavedMap, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMap } from './compile/saved-map.ts'
+export { composeSavedMaps, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMaps } from './compile/saved-map.ts'
 export { withServedKeys } from './compile/served-keys.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportZone } from './copy/export-zone.ts'

@@ -1,10 +1,14 @@
 /**
- * Maps client addresses to classes: a prefix trie with class numbers in its leaves. Immutable; services with equal needs share
- * it.
+ * Maps client addresses to classes in two steps. The map of the world gives an address its district, and is the same for all
+ * services. A table gives each district its class; services with equal needs share it. Immutable.
  */
 export interface ClientMap {
-  /** The words of a prefix trie (`findLeaf` of @windrose/ip). May lie on shared memory. */
-  readonly trie: Uint32Array
+  /** Equal for maps that give every address the same class number, on any server and whatever its other maps are. */
+  readonly key: string
+  /** The words of a prefix trie (`findClass` of @windrose/ip) with district numbers in its leaves. May lie on shared memory. */
+  readonly world: Uint32Array
+  /** By district. May lie on shared memory. */
+  readonly classOf: Uint32Array
   /** By class number; number 0 is UNPLACED. */
   readonly classes: readonly ClientClass[]
 }
@@ -23,8 +27,10 @@ export interface ClientClass {
   readonly rule: number
   /** The vantage whose view of the health table applies; 0 is the global view. */
   readonly view: number
-  /** The first sites in the client's order, as site indexes. A site not listed follows in the configuration's order. */
+  /** The first sites in the client's order, as site indexes. */
   readonly sites: readonly number[]
+  /** The order of the other sites: by their distance from the first one. It may repeat `sites`. */
+  readonly others?: readonly number[]
   /** The client's area in each area table of the service's `geo` steps; DEFAULT_AREA if it is in none of the written areas. */
   readonly areas: readonly number[]
   /** Set if the matching rule expires soon: answers then get the shortest TTL that the service allows. */

@@ -106,7 +106,7 @@ export async function compareStates(
   trials?: Trials,
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, added, nowMs } = present
-  geographies.know(compiled.configuration.geo, compiled.geography.maps)
+  geographies.know(compiled.geography)
   const read =
     candidate === undefined
       ? compiled

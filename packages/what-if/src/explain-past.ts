@@ -80,7 +80,7 @@ async function compileThen(
   files: FileContents | undefined,
 ): Promise<Then | CompileRefusal> {
   const geographies = new Geographies(realMachine, nowMs)
-  geographies.know(present.configuration.geo, present.geography.maps)
+  geographies.know(present.geography)
   const problems: string[] = []
   if (files !== undefined) {
     const [file = ''] = files.keys()

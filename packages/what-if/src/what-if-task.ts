@@ -45,7 +45,7 @@ export interface ClientsTask {
   readonly kind: 'clients'
   readonly present: PresentState
   readonly asked: ClientsRequest
-  /** The clients that an earlier task counted, with the same client map and databases. This saves most of the time. */
+  /** The clients that an earlier task counted, with the same client maps and databases. This saves most of the time. */
   readonly counted?: CountedClients['counted'] | undefined
 }
 

@@ -63,19 +63,26 @@ async function checkState({ file, stateDir, settings }: Configuration): Promise<
   return message === undefined ? [] : [{ severity: 'error', position: { file, line: 1, column: 1 }, message }]
 }
 
-/** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */
+/** Proves the guarantees of a configuration. Client maps are compiled only for them, or if their tables may be too large. */
 function checkGuarantees(configuration: Configuration | undefined): {
   readonly proofs: readonly GuaranteeProof[]
   readonly problems: readonly Problem[]
 } {
   const first = configuration?.guarantees?.[0]
-  if (configuration === undefined || first === undefined) return { proofs: [], problems: [] }
+  if (configuration === undefined || (first === undefined && configuration.geo.mapSpecs.length <= FEW_MAPS)) {
+    return { proofs: [], problems: [] }
+  }
   const geography = new Geographies(realMachine).compile(configuration.geo)
-  if ('refusal' in geography)
-    return { proofs: [], problems: [{ severity: 'error', message: geography.refusal, ...first.at }] }
+  if ('refusal' in geography) {
+    const at = first?.at ?? { position: { file: configuration.file, line: 1, column: 1 } }
+    return { proofs: [], problems: [{ severity: 'error', message: geography.refusal, ...at }] }
+  }
   const proofs = proveGuarantees(configuration, geography.maps)
   return { proofs, problems: problemsOf(proofs) }
 }
+
+/** So few tables reach their limit only with two million districts, which no file has room for. */
+const FEW_MAPS = 64
 
 /** What was proven, and then each assumption once. */
 function printProven(proofs: readonly GuaranteeProof[]): readonly string[] {

@@ -66,7 +66,7 @@ interface Known {
   /** Where each prefix is first listed. */
   readonly seen: Map<string, Position>
   /** Rules with the same sites share one list. */
-  readonly orders: Map<string, readonly number[]>
+  readonly orders: Map<string, Pick<MapRule, 'sites' | 'at'>>
   readonly pack: (address: Address) => Address
 }
 
@@ -172,10 +172,14 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
     note('error', ['prefix'], `${text} is listed twice`, `first at ${file}:${line}:${column}`)
   }
   const order = indexes.join()
-  if (!orders.has(order)) orders.set(order, indexes)
+  if (!orders.has(order)) {
+    const { latitude, longitude } = sites[indexes[0]!] ?? {}
+    const isPlaced = latitude !== undefined && longitude !== undefined
+    orders.set(order, { sites: indexes, ...(isPlaced && { at: { latitude, longitude } }) })
+  }
   rules.push({
     prefix: { address: known.pack(read.prefix.address), length: read.prefix.length },
-    sites: orders.get(order)!,
+    ...orders.get(order)!,
     ...(view === 0 ? {} : { view }),
     comment: entry.comment ?? '',
     ...(entry.until === undefined ? {} : { until: entry.until, endsSoonFrom: entry.until - known.longestTtlMs }),

@@ -10,7 +10,7 @@ const networkSchema = z.strictObject({
     .array(nameSchema)
     .min(1)
     .describe(
-      'The sites for these clients, most preferred first. The policy steps `nearest`, `latency` and `geo` use this order instead of their own. If a fence applies to a client, the client still gets only the sites that the fence allows.',
+      'The sites for these clients, most preferred first. The policy steps `nearest`, `latency` and `geo` use this order instead of their own. With `nearest` and `latency`, other sites follow by their distance from the first. If a fence applies to a client, the client still gets only the sites that the fence allows.',
     ),
   vantage: nameSchema
     .optional()
@@ -77,7 +77,7 @@ export const geoSchema = z
     preferred_sites: integerBetween(1, 16)
       .prefault(3)
       .describe(
-        "How many of a client's nearest sites windrose ranks by distance. For example, with 3, the nearest site is the first choice, followed by the second and third nearest. The remaining sites follow in the order of the configuration.",
+        "How many of a client's nearest sites windrose ranks by their distance from the client. The others follow by their distance from the nearest site. A higher number narrows ECS scopes.",
       ),
   })
   .prefault({})

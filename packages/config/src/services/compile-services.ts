@@ -46,7 +46,7 @@ export function compileServices(
   const mapIndexes = new Map<string, number>()
   const policies: CompiledPolicy[] = []
   const viewSpec = compileViewSpec(views)
-  const viewRules = viewSpec === undefined ? [] : rules.map((rule) => ({ ...rule, sites: [] }))
+  const viewRules = viewSpec === undefined ? [] : rules.map(({ at: _, ...rule }) => ({ ...rule, sites: [] }))
   const sources = { sites: inventory.sites, rules, viewRules, learnt, views: viewSpec }
 
   function clientMapOf(service: Service): number {

@@ -16,26 +16,19 @@ import { readPattern, templateOf } from '../templates/template.ts'
 import { positionOf } from '../yaml/source-document.ts'
 import { readApex } from './read-team.ts'
 import { type Team, teamOfName } from './team.ts'
-import { TEAM_LIMITS } from './team-limits.ts'
 
-/** Reports what a team has beyond its grant or its limits, as far as only the compiled configuration shows it. */
+/** Reports what a team has beyond its grant, as far as only the compiled configuration shows it. */
 export function checkCompiledTeam(
   compilation: Compilation,
   { services, templates }: Pick<Configuration, 'services' | 'templates'>,
   team: Team,
 ): void {
   const own = new Set(team.services)
-  const maps = new Set<number>()
-  for (const { name, clientMap } of services.filter((service) => own.has(service.name))) {
-    const refuse = (message: string, hint: string): void =>
-      reportAtKey(compilation, { severity: 'error', path: ['services', name], message, hint })
+  for (const { name } of services.filter((service) => own.has(service.name))) {
     const template = templateOf(templates, name)
     if (template !== undefined && !own.has(services[template.service]!.name)) {
-      refuse(`the name is that of a host of the template *${template.suffix}`, 'choose another name')
-    }
-    if (clientMap >= 0 && !maps.has(clientMap) && maps.add(clientMap).size > TEAM_LIMITS.clientMaps) {
-      const message = `the team's services locate clients in more than ${TEAM_LIMITS.clientMaps} ways, which is the limit of a team`
-      refuse(message, 'give more of them the same sites, areas and biases')
+      const message = `the name is that of a host of the template *${template.suffix}`
+      reportAtKey(compilation, { severity: 'error', path: ['services', name], message, hint: 'choose another name' })
     }
   }
 }

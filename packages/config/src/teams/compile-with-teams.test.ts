@@ -170,16 +170,17 @@ services: { shop: { policy: all, checks: [${many(101, (i) => `c${i}`)}], pools: 
       (i) => `{ policy: weighted, pools: { a: { service: s${(i + 1) % 40} }, b: { service: s${(i + 1) % 40} } } }`,
     ),
   ],
-  [
-    '16 ways',
-    servicesOf(
-      17,
-      (i) =>
-        `{ policy: { geo: { areas: { 10.${i}.0.0/16: [fra], default: [iad] } } }, pools: { fra: [10.0.0.1], iad: [10.0.0.2] } }`,
-    ),
-  ],
 ])('a team cannot have more than %s', async (limit, teams) => {
   expect(await errorsOf({ teams, sentBy: 'shop' })).toEqual([expect.stringContaining(`more than ${limit}`)])
+})
+
+test('each service of a team may have areas of its own', async () => {
+  const teams = servicesOf(
+    200,
+    (i) =>
+      `{ policy: { geo: { areas: { 10.${i}.0.0/16: [fra], default: [iad] } } }, pools: { fra: [10.0.0.1], iad: [10.0.0.2] } }`,
+  )
+  expect(await errorsOf({ teams, sentBy: 'shop' })).toEqual([])
 })
 
 test.each([

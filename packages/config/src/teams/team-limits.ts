@@ -19,8 +19,6 @@ export const TEAM_LIMITS = {
   targets: 10_000,
   aliases: 100,
   sources: 100,
-  /** Different ways to locate clients. Each takes megabytes, and a part of a second at every start. */
-  clientMaps: 16,
   /** The longest waits of its own checks. A rollout waits for the first results, and holds all other owners meanwhile. */
   waitMs: 20_000,
 } as const

@@ -9,11 +9,10 @@ import {
   readPrefix,
 } from '@windrose/ip'
 import fc from 'fast-check'
-import { SiteOrder } from '../distance/site-order.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
 import { countryCoordinates } from '../places/country-coordinates.ts'
 import { locate } from '../places/locate.ts'
-import { compileMap, findClass, matcher } from '../testing/areas.ts'
+import { compileMaps, findClass, matcher, orderOf } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
 import { anyAddress, anyNetwork, anyPrefix } from '../testing/networks.ts'
 import { type AreaMatcher, type AreaTable, matcherKey } from './area-table.ts'
@@ -63,6 +62,11 @@ describe('for any databases, areas and rules', () => {
       maxLength: 3,
       selector: ({ prefix }) => printPrefix(prefix),
     }),
+    // Other services divide the world further.
+    others: fc.array(
+      fc.record({ areas: fc.array(anyTable, { maxLength: 2 }), sites: fc.subarray([PARIS, VIRGINIA]) }),
+      { maxLength: 2 },
+    ),
     probes: fc.array(anyAddress, { minLength: 1, maxLength: 8 }),
   })
 
@@ -125,7 +129,7 @@ describe('for any databases, areas and rules', () => {
 
   test('a class has the same areas, sites and rule that each of its clients would get alone', () => {
     fc.assert(
-      fc.property(world, ({ places, asns, tables, rules, probes }) => {
+      fc.property(world, ({ places, asns, tables, rules, others, probes }) => {
         const known = places.map((networks) => [...always(EVERYTHING), ...networks])
         const numbered = asns.map((networks) => [...always(1), ...networks])
         const databases = [
@@ -133,9 +137,11 @@ describe('for any databases, areas and rules', () => {
           ...numbered.map((networks) => database(networks, (asn) => ({ asn }))),
         ]
         const sites = [PARIS, VIRGINIA]
-        const map = compileMap(databases, { sites, rules, areas: tables })
-        const order = new SiteOrder(sites, 3)
-        const asksForContinents = tables.flat().some(({ of }) => of.kind === 'continent')
+        const map = compileMaps(databases, [...others, { sites, rules, areas: tables }]).at(-1)!
+        const order = orderOf(sites, 3)
+        const asksForContinents = [...tables, ...others.flatMap(({ areas }) => areas)]
+          .flat()
+          .some(({ of }) => of.kind === 'continent')
         const expected = (client: Address) => {
           const rule = longest(rules, client)
           const isNamed = tables.flat().some(({ of }) => of.kind === 'prefix' && containsAddress(of.prefix, client))

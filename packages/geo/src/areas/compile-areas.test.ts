@@ -1,14 +1,11 @@
 import { readAddress, readPrefix } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
-import { compileClientMaps } from '../compile-client-map.ts'
 import type { MapSpec } from '../map-spec.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
 import { countryCoordinates } from '../places/country-coordinates.ts'
-import { mapPlaces } from '../places/place-map.ts'
-import { compileMap, findClass, matcher, table } from '../testing/areas.ts'
+import { compileMap, compileMaps, findClass, matcher, table } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
 import type { AreaTable } from './area-table.ts'
-import { namedAreas } from './named-areas.ts'
 
 const PARIS = { index: 0, latitude: 48.9, longitude: 2.3, bias: 0 }
 
@@ -160,7 +157,7 @@ describe('areas and rules', () => {
   test('other areas make another map, and equal areas the same map, however they are written', () => {
     const spec = (areas: AreaTable): MapSpec => ({ sites: [], preferred: 3, rules: [], areas: [areas] })
     const specs = [table('city:DE/Testburg'), table('city:DE/TESTBURG'), table('city:DE/Other')].map(spec)
-    const [one, same, other] = compileClientMaps(mapPlaces([CITY], namedAreas(specs)), specs)
+    const [one, same, other] = compileMaps([CITY], specs).map(({ key }) => key)
     expect(same).toBe(one)
     expect(other).not.toBe(one)
   })

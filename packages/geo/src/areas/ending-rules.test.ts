@@ -1,7 +1,6 @@
-import { findLeaf, leafClass, leafLength, readAddress, readPrefix } from '@windrose/ip'
-import { compileClientMap } from '../compile-client-map.ts'
+import { readAddress, readPrefix } from '@windrose/ip'
 import { type MapSpec, mapSpecKey, nextPhaseAt } from '../map-spec.ts'
-import { mapPlaces } from '../places/place-map.ts'
+import { compileMap, findClass } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
 import { matchRule } from './match-area.ts'
 
@@ -11,7 +10,7 @@ const spec: MapSpec = {
   preferred: 3,
   rules: [{ prefix, sites: [1], comment: '', endsSoonFrom: 700, until: 1000 }],
 }
-const places = mapPlaces([makeDatabase({ '8.0.0.0/8': { latitude: 50, longitude: 8 } })])
+const databases = [makeDatabase({ '8.0.0.0/8': { latitude: 50, longitude: 8 } })]
 
 test.each([
   [699, { rule: 0, sites: [1] }, 16],
@@ -20,9 +19,9 @@ test.each([
   // The network is treated like its surroundings again, and so is the scope.
   [1000, { rule: -1, sites: [0] }, 8],
 ])('a network placed by hand until 1000 is at %i what its time says', (now, expected, length) => {
-  const map = compileClientMap(places, spec, now)
-  const leaf = findLeaf(map.trie, readAddress('8.8.1.1')!, 0, 4)
-  expect([map.classes[leafClass(leaf)], leafLength(leaf)]).toEqual([{ view: 0, areas: [], ...expected }, length])
+  const map = compileMap(databases, spec, now)
+  const found = findClass(map, readAddress('8.8.1.1')!)
+  expect([map.classes[found.number], found.length]).toEqual([{ view: 0, areas: [], ...expected }, length])
   expect(matchRule(spec.rules, readAddress('8.8.1.1')!, now)).toBe(now < 1000 ? 0 : undefined)
 })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
+import { orderOf } from '../testing/areas.ts'
 import { CABLES, REGIONS, SPURS } from './cable-map.ts'
 import { Distances } from './distances.ts'
 import { greatCircleKm } from './great-circle.ts'
-import { SiteOrder } from './site-order.ts'
 import { ViewOrder } from './view-order.ts'
 
 const at = (latitude: number, longitude: number) => ({ latitude, longitude })
@@ -11,7 +11,7 @@ const route = (from, to) => new Distances([to], true).routes(from)[0]!
 
 test('Seoul is nearer to Amsterdam by the great circle, and to California along cables, for sites and for views', () => {
   const sites = [AMSTERDAM, FREMONT].map((point, index) => ({ ...point, index, bias: 0, view: index + 1 }))
-  expect([false, true].map((cables) => new SiteOrder(sites, 1, undefined, cables).nearest(SEOUL))).toEqual([[0], [1]])
+  expect([false, true].map((cables) => orderOf(sites, 1, undefined, cables).nearest(SEOUL))).toEqual([[0], [1]])
   expect(
     [false, true].map((cables) => new ViewOrder({ countries: [], nearest: sites }, cables).of(SEOUL, 'KR')),
   ).toEqual([1, 2])

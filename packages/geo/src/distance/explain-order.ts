@@ -1,11 +1,11 @@
 import type { Address } from '@windrose/ip'
 import { placeClient } from '../learnt/place-client.ts'
-import { estimateRoundTrips } from '../learnt/round-trips.ts'
+import { estimateRoundTrip, sumCorrections } from '../learnt/round-trips.ts'
 import { learntAt, type MapSpec } from '../map-spec.ts'
 import type { Located } from '../places/locate.ts'
 import type { CableRoute } from './cable-routes.ts'
 import { Distances } from './distances.ts'
-import { SiteOrder } from './site-order.ts'
+import { biasFactor, sortByDistance } from './site-distances.ts'
 
 export interface ExplainedOrder {
   /** For the sites of the client's class, in its order. */
@@ -37,15 +37,13 @@ export function explainOrder(
     const corrections = learntAt(spec, now)?.groups.get(group)
     return corrections === undefined ? [] : [{ group, corrections }]
   })
-  const [nearest = first] = new SiteOrder(spec.sites, 1, undefined, spec.isAlongCables).nearest(placed.at)
+  const biased = spec.sites.map(({ bias }, i) => all[i]!.km * biasFactor(bias))
+  const nearest = indexes[sortByDistance([...indexes.keys()], biased)[0]!]!
   const deciding = groups.findLast(({ corrections }) => corrections.has(first) || corrections.has(nearest))
   if (nearest === first || deciding === undefined) return { routes }
-  const ms = estimateRoundTrips(
-    indexes,
-    all.map(({ km }) => km),
-    groups.map(({ corrections }) => corrections),
-  )
-  const fasterMs = ms[indexes.indexOf(nearest)]! - ms[indexes.indexOf(first)]!
+  const above = sumCorrections(groups.map(({ corrections }) => corrections))
+  const ms = (site: number): number => estimateRoundTrip(all[indexes.indexOf(site)]!.km, above[site])
+  const fasterMs = ms(nearest) - ms(first)
   const { votes } = deciding.corrections.get(first) ?? deciding.corrections.get(nearest)!
   return { routes, learnt: { group: deciding.group, site: first, nearest, fasterMs, votes } }
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
+import { orderOf } from '../testing/areas.ts'
 import { greatCircleKm } from './great-circle.ts'
-import { biasFactor, type PlacedSite, SiteOrder } from './site-order.ts'
+import { biasFactor, type PlacedSite } from './site-distances.ts'
 
 const site = (index: number, latitude: number, longitude: number, bias = 0): PlacedSite => ({
   index,
@@ -32,34 +33,34 @@ describe('the sites of a client', () => {
     ['Perth, five sites', [US, IE, SG, TR, BR], PERTH, [SG, TR, BR]],
     ['Sydney, five sites', [US, IE, SG, TR, BR], SYDNEY, [SG, BR, TR]],
   ])('the sites of a client in %s are in the order of their great-circle distances', (_, sites, client, order) => {
-    expect(new SiteOrder(sites, 3).nearest(client)).toEqual(order.map(({ index }) => index))
+    expect(orderOf(sites, 3).nearest(client)).toEqual(order.map(({ index }) => index))
   })
 
   test('finds the nearest site across the date line, where a difference of longitudes would mislead', () => {
-    const order = new SiteOrder([site(0, -18, 150), site(1, -18, -179)], 3)
+    const order = orderOf([site(0, -18, 150), site(1, -18, -179)], 3)
     expect(order.nearest({ latitude: -18, longitude: 179 })).toEqual([1, 0])
   })
 
   test('finds the nearest site in the far north, where degrees of longitude are short', () => {
-    const order = new SiteOrder([site(0, 52.37, 4.9), site(1, 60.17, 24.94)], 3)
+    const order = orderOf([site(0, 52.37, 4.9), site(1, 60.17, 24.94)], 3)
     expect(order.nearest({ latitude: 59.91, longitude: 10.75 })).toEqual([1, 0])
   })
 
   test('sites at equal distance are ordered by index, whatever the order of the list', () => {
     const sites = [site(7, 10, 20), site(3, 10, 20), site(5, 10, 20)]
-    expect(new SiteOrder(sites, 2).nearest(GENEVA)).toEqual([3, 5])
+    expect(orderOf(sites, 2).nearest(GENEVA)).toEqual([3, 5])
   })
 
   test('lists all sites if there are fewer than asked for', () => {
-    expect(new SiteOrder([US], 3).nearest(GENEVA)).toEqual([0])
-    expect(new SiteOrder([], 3).nearest(GENEVA)).toEqual([])
+    expect(orderOf([US], 3).nearest(GENEVA)).toEqual([0])
+    expect(orderOf([], 3).nearest(GENEVA)).toEqual([])
   })
 
   test('bias makes a site seem nearer or farther', () => {
     // Geneva is about 1,200 km from Ireland and 2,500 km from the site in Turkey.
-    expect(new SiteOrder([IE, { ...TR, bias: 60 }], 1).nearest(GENEVA)).toEqual([3])
-    expect(new SiteOrder([{ ...IE, bias: -60 }, TR], 1).nearest(GENEVA)).toEqual([3])
-    expect(new SiteOrder([{ ...IE, bias: -40 }, TR], 1).nearest(GENEVA)).toEqual([1])
+    expect(orderOf([IE, { ...TR, bias: 60 }], 1).nearest(GENEVA)).toEqual([3])
+    expect(orderOf([{ ...IE, bias: -60 }, TR], 1).nearest(GENEVA)).toEqual([3])
+    expect(orderOf([{ ...IE, bias: -40 }, TR], 1).nearest(GENEVA)).toEqual([1])
   })
 
   test('the order equals a full sort by biased distance, then by index', () => {
@@ -76,7 +77,7 @@ describe('the sites of a client', () => {
         const placed = drawn.map((one, index) => ({ ...one, index }))
         const far = (one: PlacedSite) => greatCircleKm(PERTH, one) * biasFactor(one.bias)
         const sorted = [...placed].sort((a, b) => far(a) - far(b) || a.index - b.index).map(({ index }) => index)
-        expect(new SiteOrder(placed, preferred).nearest(PERTH)).toEqual(sorted.slice(0, preferred))
+        expect(orderOf(placed, preferred).nearest(PERTH)).toEqual(sorted.slice(0, preferred))
       }),
     )
   })
@@ -85,13 +86,13 @@ describe('the sites of a client', () => {
 describe('of several groups', () => {
   test('lists the nearest sites of each group, in one common order', () => {
     const groups = [[US.index, IE.index], [SG.index, TR.index], [IE.index]]
-    expect(new SiteOrder([US, IE, SG, TR], 1, groups).nearest(GENEVA)).toEqual([IE.index, TR.index])
-    expect(new SiteOrder([US, IE, SG, TR], 2, groups).nearest(GENEVA)).toEqual([IE.index, TR.index, US.index, SG.index])
+    expect(orderOf([US, IE, SG, TR], 1, groups).nearest(GENEVA)).toEqual([IE.index, TR.index])
+    expect(orderOf([US, IE, SG, TR], 2, groups).nearest(GENEVA)).toEqual([IE.index, TR.index, US.index, SG.index])
   })
 
   test('leaves out sites without a group or without coordinates', () => {
-    expect(new SiteOrder([US, IE, SG], 3, [[SG.index, 99]]).nearest(GENEVA)).toEqual([SG.index])
-    expect(new SiteOrder([US, IE], 3, []).nearest(GENEVA)).toEqual([])
+    expect(orderOf([US, IE, SG], 3, [[SG.index, 99]]).nearest(GENEVA)).toEqual([SG.index])
+    expect(orderOf([US, IE], 3, []).nearest(GENEVA)).toEqual([])
   })
 
   test('a class lists the same sites in the same order as it would for each group alone', () => {
@@ -99,8 +100,8 @@ describe('of several groups', () => {
     const group = fc.subarray(all.map(({ index }) => index))
     fc.assert(
       fc.property(fc.array(group, { maxLength: 3 }), fc.integer({ min: 1, max: 3 }), (groups, preferred) => {
-        const listed = new SiteOrder(all, preferred, groups).nearest(PERTH)
-        const order = new SiteOrder(all, 5).nearest(PERTH)
+        const listed = orderOf(all, preferred, groups).nearest(PERTH)
+        const order = orderOf(all, 5).nearest(PERTH)
         const wanted = groups.flatMap((one) => order.filter((index) => one.includes(index)).slice(0, preferred))
         expect(listed).toEqual(order.filter((index) => wanted.includes(index)))
       }),

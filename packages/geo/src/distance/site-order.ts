@@ -1,82 +1,95 @@
-import { type Corrections, rankByRoundTrip } from '../learnt/round-trips.ts'
-import { Distances } from './distances.ts'
+import type { ClientClass } from '@windrose/steering'
+import { orderByRoundTrip } from '../learnt/round-trips.ts'
 import type { Coordinates } from './great-circle.ts'
+import { type MeasuredSites, type SiteDistances, sortByDistance } from './site-distances.ts'
 
-/** A site with coordinates. Sites without them are never chosen by distance. */
-export interface PlacedSite extends Coordinates {
-  /** Index into the configuration's sites. */
-  readonly index: number
-  /** -99 to 99: a positive value attracts clients, a negative one keeps them away. */
-  readonly bias: number
+/** How a client map orders its sites. */
+export interface OrderSpec extends MeasuredSites {
+  /** How many sites are ordered by their distance from the client. The others follow by their distance from the first one. */
+  readonly preferred: number
+  /**
+   * Groups of sites from which services choose, as lists of site indexes: a class lists the nearest `preferred` sites of each
+   * group. Left out, all sites are one group.
+   */
+  readonly groups?: readonly (readonly number[])[]
 }
 
-/** Orders sites by their distance from a client. Make one object for a set of sites. */
+/** The part of a class that says in which order a client gets the sites. */
+export type Order = Pick<ClientClass, 'sites' | 'others'>
+
+/** The orders that begin with the same sites. */
+interface Branch {
+  readonly sites: readonly number[]
+  /** By the index of the next site. */
+  readonly next: Map<number, Branch>
+  order?: Order
+}
+
+/** Orders the sites of one client map. */
 export class SiteOrder {
-  readonly #indexes: readonly number[]
-  readonly #measure: Distances
-  readonly #factors: readonly number[]
-  readonly #preferred: number
-  /** Positions of the sites in each group. */
-  readonly #groups: readonly (readonly number[])[]
-  /** By position: the distance from the current client. */
-  readonly #distances: Float64Array
+  readonly #spec: OrderSpec
+  readonly #distances: SiteDistances
+  /** Sorted again for each client. */
+  readonly #columns: number[]
+  /** By column: the groups of its site. */
+  readonly #groupsOf: ReadonlyMap<number, readonly number[]>
+  /** By group: how many of its sites the current client has. */
+  readonly #counts: number[]
+  readonly #root: Branch = { sites: [], next: new Map() }
+  readonly #fromPoints = new Map<Coordinates, readonly number[]>()
 
-  /**
-   * Lists the nearest `preferred` sites of each group. Groups are lists of site indexes; without them all sites are one group.
-   */
-  constructor(
-    sites: readonly PlacedSite[],
-    preferred: number,
-    groups?: readonly (readonly number[])[],
-    isAlongCables = false,
-  ) {
-    const byIndex = [...sites].sort((a, b) => a.index - b.index)
-    this.#indexes = byIndex.map((site) => site.index)
-    this.#measure = new Distances(byIndex, isAlongCables)
-    this.#factors = byIndex.map((site) => biasFactor(site.bias))
-    this.#preferred = preferred
-    this.#groups = (groups ?? [this.#indexes]).map((group) =>
-      [...this.#indexes.keys()].filter((position) => group.includes(this.#indexes[position]!)),
+  /** `distances` must have the sites of the spec. */
+  constructor(spec: OrderSpec, distances: SiteDistances) {
+    const { sites, groups = [sites.map(({ index }) => index)] } = spec
+    this.#spec = spec
+    this.#distances = distances
+    this.#columns = sites.map((site) => distances.columnOf(site, spec.isAlongCables))
+    this.#groupsOf = new Map(
+      sites.map(({ index }, i) => [this.#columns[i]!, [...groups.keys()].filter((g) => groups[g]!.includes(index))]),
     )
-    this.#distances = new Float64Array(byIndex.length)
+    this.#counts = groups.map(() => 0)
   }
 
-  /**
-   * The indexes of the listed sites, nearest first; at equal distance the lower index comes first. `learnt` has the
-   * corrections of the client's groups, the widest first.
-   */
-  nearest(client: Coordinates, learnt: readonly Corrections[] = []): number[] {
-    const distances = this.#measure.km(client, this.#distances)
-    if (learnt.length > 0) distances.set(rankByRoundTrip(this.#indexes, distances, learnt, this.#factors))
-    else for (let i = 0; i < distances.length; i++) distances[i]! *= this.#factors[i]!
-    return this.#listed().map((position) => this.#indexes[position]!)
-  }
-
-  #listed(): readonly number[] {
-    if (this.#groups.length === 1) return this.#nearestOf(this.#groups[0]!)
-    const listed = new Set(this.#groups.flatMap((group) => this.#nearestOf(group)))
-    return [...listed].sort((a, b) => this.#distances[a]! - this.#distances[b]! || a - b)
-  }
-
-  #nearestOf(group: readonly number[]): number[] {
-    const distances = this.#distances
-    const nearest: number[] = []
-    for (const position of group) {
-      const distance = distances[position]!
-      let rank = nearest.length
-      while (rank > 0 && distance < distances[nearest[rank - 1]!]!) rank--
-      if (rank >= this.#preferred) continue
-      nearest.splice(rank, 0, position)
-      if (nearest.length > this.#preferred) nearest.pop()
+  /** The order for a client with these distances, and with these learnt corrections. Equal orders are the same object. */
+  nearest(km: readonly number[], corrections?: readonly (number | undefined)[]): Order {
+    const columns = sortByDistance(this.#columns, km)
+    const { sites } = this.#distances
+    if (corrections !== undefined) orderByRoundTrip(columns, km, sites, corrections)
+    const counts = this.#counts
+    for (let group = 0; group < counts.length; group++) counts[group] = 0
+    let branch = this.#root
+    for (const column of columns) {
+      let isListed = false
+      for (const group of this.#groupsOf.get(column)!) if (counts[group]!++ < this.#spec.preferred) isListed = true
+      if (isListed) branch = follow(branch, sites[column]!)
+      else if (counts.length === 1 && counts[0]! > this.#spec.preferred) break
     }
-    return nearest
+    branch.order ??= this.startingWith(
+      branch.sites,
+      this.#spec.sites.find(({ index }) => index === branch.sites[0]),
+    )
+    return branch.order
+  }
+
+  /** The order in which the other sites follow `sites` by their distance from a point. */
+  startingWith(sites: readonly number[], at: Coordinates | undefined): Order {
+    if (at === undefined || this.#spec.sites.every(({ index }) => sites.includes(index))) return { sites }
+    if (!this.#fromPoints.has(at)) {
+      const columns = sortByDistance([...this.#columns], this.#distances.from(at))
+      this.#fromPoints.set(
+        at,
+        columns.map((column) => this.#distances.sites[column]!),
+      )
+    }
+    // The list has all sites, so that the classes with one first site can share it.
+    return { sites, others: this.#fromPoints.get(at)! }
   }
 }
 
-/**
- * The factor for a distance: 1 - b/100 for a bias b of 0 or more, 1 / (1 + b/100) below 0. So +50 halves a distance and -50
- * doubles it. (Amazon Route 53 documents only the first formula, which would give 1.5 for -50.)
- */
-export function biasFactor(bias: number): number {
-  return bias >= 0 ? 1 - bias / 100 : 1 / (1 + bias / 100)
+function follow({ sites, next }: Branch, site: number): Branch {
+  const known = next.get(site)
+  if (known !== undefined) return known
+  const branch = { sites: [...sites, site], next: new Map() }
+  next.set(site, branch)
+  return branch
 }

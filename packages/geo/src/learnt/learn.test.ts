@@ -1,10 +1,8 @@
-import { findLeaf, leafClass, leafLength, readAddress, readPrefix } from '@windrose/ip'
+import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { namedAreas } from '../areas/named-areas.ts'
-import { compileClientMap } from '../compile-client-map.ts'
 import { explainOrder } from '../distance/explain-order.ts'
 import { locate } from '../places/locate.ts'
-import { mapPlaces } from '../places/place-map.ts'
+import { compileMap, findClass } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
 import { Learner } from './learn.ts'
 import { groupRows, printLearnt, readLearnt } from './learnt-map.ts'
@@ -37,11 +35,10 @@ const networks = (count: number, step = 16, first = 0) =>
 function serve(rows, now = 0, more = {}) {
   const learnt = { hash: 'h', until: 1000, groups: groupRows(rows, ['fnc', 'sin']) }
   const spec = { sites: SITES, preferred: 2, rules: [], isAlongCables: true, learnt, ...more }
-  const map = compileClientMap(mapPlaces(DATABASES, namedAreas([spec])), spec, now)
+  const map = compileMap(DATABASES, spec, now)
   const ask = (text: string) => {
-    const address = readAddress(text)!
-    const leaf = findLeaf(map.trie, address, 0, address.length === 4 ? 4 : 6)
-    return `${SITES[map.classes[leafClass(leaf)]!.sites[0]!]!.name}/${leafLength(leaf)}`
+    const { number, length } = findClass(map, readAddress(text)!)
+    return `${SITES[map.classes[number]!.sites[0]!]!.name}/${length}`
   }
   return { spec, ask }
 }

@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto'
 import { type Address, maskAddress, printAddress } from '@windrose/ip'
 import { Distances } from '../distance/distances.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
+import { sortByDistance } from '../distance/site-distances.ts'
 import { groupRows, type LearntRow, VOTES_MIN } from './learnt-map.ts'
 import type { PlacedClient } from './place-client.ts'
-import { MS_PER_KM, median, rankByRoundTrip } from './round-trips.ts'
+import { MS_PER_KM, median, orderByRoundTrip, sumCorrections } from './round-trips.ts'
 
 interface Network {
   readonly groups: readonly string[]
@@ -76,8 +77,10 @@ export class Learner {
     const tried = all.filter((one) => one.isKeptBack)
     const gains = tried.flatMap(({ groups: names, km, samples }) => {
       const learnt = names.flatMap((name) => groups.get(name) ?? [])
-      const before = samples[km.indexOf(Math.min(...km))]
-      const after = samples[rankByRoundTrip(positions, km, learnt).indexOf(0)]
+      const order = sortByDistance([...positions], km)
+      const before = samples[order[0]!]
+      orderByRoundTrip(order, km, positions, sumCorrections(learnt))
+      const after = samples[order[0]!]
       if (before === after || before === undefined || after === undefined) return []
       return [Math.max(-GAIN_MAX_MS, Math.min(GAIN_MAX_MS, median(before) - median(after)))]
     })

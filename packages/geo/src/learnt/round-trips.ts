@@ -9,40 +9,46 @@ const MARGIN_MS = 5
 const MARGIN_SHARE = 0.1
 
 /**
- * The round trips to some sites in milliseconds, up to a constant. `groups` come widest first; the last that knows a site decides.
- * Only differences between sites are taken from a group: a slow last mile must not favour the sites that it has not measured.
+ * By site index: the milliseconds that a client's groups add to the first guess. `groups` come widest first; the last that knows a
+ * site decides. Only differences between sites are taken from a group: a slow last mile must not favour the sites that it has not
+ * measured.
  */
-export function estimateRoundTrips(
-  sites: readonly number[],
-  km: ArrayLike<number>,
-  groups: readonly Corrections[],
-): number[] {
-  const above = new Map<number, number>()
+export function sumCorrections(groups: readonly Corrections[]): readonly (number | undefined)[] {
+  const above: number[] = []
   for (const group of groups) {
-    const common = median([...group].map(([site, { ms }]) => ms - (above.get(site) ?? 0)))
-    for (const [site, { ms }] of group) above.set(site, ms - common)
+    const common = median([...group].map(([site, { ms }]) => ms - (above[site] ?? 0)))
+    for (const [site, { ms }] of group) above[site] = ms - common
   }
-  return sites.map((site, i) => km[i]! * MS_PER_KM + (above.get(site) ?? 0))
+  return above
 }
 
-/** The rank of each site, from 0. `factors` are those of the bias, and apply to the distance. */
-export function rankByRoundTrip(
+/** The round trip to a site in milliseconds, up to a constant. */
+export function estimateRoundTrip(km: number, correctionMs = 0): number {
+  return km * MS_PER_KM + correctionMs
+}
+
+/**
+ * Moves clearly faster sites forward in `order`, which comes sorted by distance. Its numbers are indexes into `km` and `sites`.
+ * Returns whether a site has moved.
+ */
+export function orderByRoundTrip(
+  order: number[],
+  km: ArrayLike<number>,
   sites: readonly number[],
-  distances: ArrayLike<number>,
-  groups: readonly Corrections[],
-  factors?: readonly number[],
-): number[] {
-  const km = sites.map((_, i) => distances[i]! * (factors?.[i] ?? 1))
-  const ms = estimateRoundTrips(sites, km, groups)
-  const left = [...sites.keys()].sort((a, b) => km[a]! - km[b]! || a - b)
-  const ranks = sites.map(() => 0)
-  for (let rank = 0; left.length > 0; rank++) {
-    const nearest = left[0]!
-    const fastest = left.reduce((a, b) => (ms[b]! < ms[a]! ? b : a))
-    const isClear = ms[nearest]! - ms[fastest]! > Math.max(MARGIN_MS, MARGIN_SHARE * km[nearest]! * MS_PER_KM)
-    ranks[left.splice(isClear ? left.indexOf(fastest) : 0, 1)[0]!] = rank
+  corrections: readonly (number | undefined)[],
+): boolean {
+  const ms = (rank: number): number => estimateRoundTrip(km[order[rank]!]!, corrections[sites[order[rank]!]!])
+  let hasMoved = false
+  for (let rank = 0; rank < order.length; rank++) {
+    let fastest = rank
+    for (let other = rank + 1; other < order.length; other++) if (ms(other) < ms(fastest)) fastest = other
+    if (ms(rank) - ms(fastest) <= Math.max(MARGIN_MS, MARGIN_SHARE * km[order[rank]!]! * MS_PER_KM)) continue
+    const moved = order[fastest]!
+    for (; fastest > rank; fastest--) order[fastest] = order[fastest - 1]!
+    order[rank] = moved
+    hasMoved = true
   }
-  return ranks
+  return hasMoved
 }
 
 export function median(values: readonly number[]): number {

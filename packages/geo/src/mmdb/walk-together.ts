@@ -1,21 +1,21 @@
-import { type BinaryTrie, findLeaf, leafClass, leafLength, type TrieRoots } from '@windrose/ip'
+import { type BinaryTrie, findLeaf, leafLength, leafNumber, type TrieRoots } from '@windrose/ip'
 
 /** An address space with a number for each address. */
 export interface NumberedSpace extends TrieRoots {
   readonly trie: BinaryTrie
 }
 
-/** The spaces to walk. A client map that is left out has one class, 0, for all clients. */
+/** The spaces to walk. A map of the world that is left out has one district, 0. */
 export interface WalkedSpace {
   readonly places: NumberedSpace
   /** Left out: every address is in network 0. */
   readonly networks?: NumberedSpace | undefined
-  /** The words of a client map's trie before and after a change; the same object if the map does not change. */
+  /** Two maps of the world, such as before and after a change; the same object if the map does not change. */
   readonly before?: Uint32Array | undefined
   readonly after?: Uint32Array | undefined
 }
 
-/** Called for each part of the space with its numbers, its classes, and its prefix. The walk overwrites `octets`. */
+/** Called for each part of the space with its numbers, its districts, and its prefix. The walk overwrites `octets`. */
 export type VisitPart = (
   place: number,
   network: number,
@@ -26,11 +26,11 @@ export type VisitPart = (
 ) => void
 
 /**
- * Divides the address space of a family into prefixes inside which nothing changes: place, network, and the client class of both
+ * Divides the address space of a family into prefixes inside which nothing changes: place, network, and the district in both
  * maps. Each address is in exactly one prefix; they come in the order of addresses.
  *
- * The binary tries are walked bit by bit. In the flat client maps, the leaf of a part's first address is looked up. Another
- * look-up is needed only if that leaf does not cover the whole part, which is rare: classes cover more than places do.
+ * The binary tries are walked bit by bit. In the flat maps, the leaf of a part's first address is looked up. Another
+ * look-up is needed only if that leaf does not cover the whole part, which is rare: districts cover more than places do.
  */
 export function walkTogether(space: WalkedSpace, family: 4 | 6, visit: VisitPart): void {
   new Walk(space, family, visit).walk()
@@ -69,7 +69,7 @@ class Walk {
   #walkOne(place: number, network: number, depth: number, leaf: number): void {
     const isWhole = leafLength(leaf) <= depth
     if (isWhole && place >= 0 && network >= 0) {
-      this.#visit(place, network, leafClass(leaf), leafClass(leaf), depth, this.#octets)
+      this.#visit(place, network, leafNumber(leaf), leafNumber(leaf), depth, this.#octets)
       return
     }
     this.#walkOne(this.#place(place, 0), this.#network(network, 0), depth + 1, leaf)
@@ -83,7 +83,7 @@ class Walk {
     const isBeforeWhole = leafLength(before) <= depth
     const isAfterWhole = leafLength(after) <= depth
     if (isBeforeWhole && isAfterWhole && place >= 0 && network >= 0) {
-      this.#visit(place, network, leafClass(before), leafClass(after), depth, this.#octets)
+      this.#visit(place, network, leafNumber(before), leafNumber(after), depth, this.#octets)
       return
     }
     this.#walkTwo(this.#place(place, 0), this.#network(network, 0), depth + 1, before, after)

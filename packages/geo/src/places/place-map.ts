@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto'
 import { BinaryTrie, type TrieRoots } from '@windrose/ip'
 import { type NamedAreas, NO_AREAS } from '../areas/named-areas.ts'
 import type { Database } from '../mmdb/database.ts'
+import { METADATA_MARKER } from '../mmdb/search-tree.ts'
 import { walkSearchTree } from '../mmdb/walk-search-tree.ts'
 import { fillGaps } from '../overlay.ts'
 import { mapNetworks, type NetworkMap } from './network-map.ts'
@@ -15,6 +17,8 @@ export interface PlaceMap extends TrieRoots {
   /** Leaves are place numbers; 0 stands for an unknown place. */
   readonly trie: BinaryTrie
   readonly places: PlaceTable
+  /** Of what the databases say, whatever their paths and times. */
+  readonly hash: string
   /** The networks of the AS numbers that areas name; undefined if they name none. */
   readonly networks: NetworkMap | undefined
 }
@@ -39,5 +43,15 @@ export function mapPlaces(databases: readonly Database[], named: NamedAreas = NO
     ipv6 = fillGaps(trie, ipv6, roots.ipv6, rank)
   }
   const networks = named.asns.length === 0 ? undefined : mapNetworks(databases, named.asns)
-  return { trie, places, networks, ipv4, ipv6 }
+  return { trie, places, networks, ipv4, ipv6, hash: hashDatabases(databases) }
+}
+
+function hashDatabases(databases: readonly Database[]): string {
+  const hash = createHash('sha256')
+  for (const { octets } of databases.map(({ tree }) => tree)) {
+    hash.update(
+      octets.subarray(0, Buffer.from(octets.buffer, octets.byteOffset, octets.length).lastIndexOf(METADATA_MARKER)),
+    )
+  }
+  return hash.digest('base64url')
 }

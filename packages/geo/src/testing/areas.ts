@@ -1,8 +1,11 @@
-import { type Address, findLeaf, leafClass, leafLength, readPrefix } from '@windrose/ip'
+import { type Address, findClass as classIn, findScope, readPrefix } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import type { AreaMatcher, AreaTable } from '../areas/area-table.ts'
 import { namedAreas } from '../areas/named-areas.ts'
-import { compileClientMap } from '../compile-client-map.ts'
+import { compileClientMaps } from '../client-maps/compile-client-maps.ts'
+import type { Coordinates } from '../distance/great-circle.ts'
+import { type PlacedSite, SiteDistances } from '../distance/site-distances.ts'
+import { SiteOrder } from '../distance/site-order.ts'
 import type { MapSpec } from '../map-spec.ts'
 import type { Database } from '../mmdb/database.ts'
 import { mapPlaces } from '../places/place-map.ts'
@@ -30,14 +33,34 @@ export function table(...areas: readonly (string | readonly string[])[]): AreaTa
   return areas.flatMap((texts, i) => [texts].flat().map((text) => ({ of: matcher(text), area: i + 1 })))
 }
 
-/** Compiles the map of a spec; missing parts have defaults. */
-export function compileMap(databases: readonly Database[], spec: Partial<MapSpec>): ClientMap {
-  const whole: MapSpec = { sites: [], preferred: 3, rules: [], ...spec }
-  return compileClientMap(mapPlaces(databases, namedAreas([whole])), whole)
+/** Compiles the maps of specs together; missing parts have defaults. */
+export function compileMaps(databases: readonly Database[], specs: readonly Partial<MapSpec>[], now = 0): ClientMap[] {
+  const whole = specs.map((spec): MapSpec => ({ sites: [], preferred: 3, rules: [], ...spec }))
+  const maps = compileClientMaps(mapPlaces(databases, namedAreas(whole)), whole, now)
+  if ('problem' in maps) throw new Error(maps.problem)
+  return maps
 }
 
-/** The class of an address and the length of its leaf. */
+export function compileMap(databases: readonly Database[], spec: Partial<MapSpec>, now = 0): ClientMap {
+  return compileMaps(databases, [spec], now)[0]!
+}
+
+/** The class of an address and its scope. */
 export function findClass(map: ClientMap, address: Address): { number: number; length: number } {
-  const leaf = findLeaf(map.trie, address, 0, address.length === 4 ? 4 : 6)
-  return { number: leafClass(leaf), length: leafLength(leaf) }
+  const family = address.length === 4 ? 4 : 6
+  const number = classIn(map, address, family)
+  return { number, length: findScope(map, number, address, family) }
+}
+
+/** Orders one set of sites for single clients. */
+export function orderOf(
+  sites: readonly PlacedSite[],
+  preferred: number,
+  groups?: readonly (readonly number[])[],
+  isAlongCables = false,
+): { readonly nearest: (client: Coordinates) => readonly number[] } {
+  const spec = { sites, preferred, isAlongCables, ...(groups && { groups }) }
+  const distances = new SiteDistances([spec])
+  const order = new SiteOrder(spec, distances)
+  return { nearest: (client) => order.nearest(distances.from(client)).sites }
 }

@@ -2,7 +2,8 @@ import type { Configuration, Guarantee } from '@windrose/config'
 import {
   type AreaMatcher,
   type Coordinates,
-  compileClientMap,
+  compileClientMaps,
+  type MapSpec,
   mapPlaces,
   matcherKey,
   nameAreas,
@@ -30,18 +31,35 @@ export interface Member {
   /** Empty if it is unknown. */
   readonly country: string
   /** The area of the guarantee that `example` is in, if it says more than their country. */
-  area: string | undefined
+  readonly area: string | undefined
   /** Their largest prefix, in IPv4 if they have any. */
-  example: Prefix
+  readonly example: Prefix
   /** IPv4 addresses. Those without a place count only where an area names them: most are not in use. */
   addresses: number
 }
 
-/** Finds the exact classes of an area's clients. It walks the address space once for each pair of an area and a client map. */
+/** The addresses that have one place, one district of the server, and one area in each guarantee. */
+interface Part {
+  readonly place: number
+  /** In the map of the guarantees' areas. */
+  readonly areaDistrict: number
+  readonly district: number
+  /** The largest prefix, in IPv4 if there is any. */
+  example: Prefix
+  /** How many prefixes the walk had passed before the example: of two with equal size, the first one is shown. */
+  position: number
+  /** IPv4 addresses. */
+  addresses: number
+}
+
+/** Finds the exact classes of an area's clients. It walks the address space once, for all areas and client maps. */
 export class Clients {
-  readonly #places: PlaceMap
+  readonly #places: PlaceMap['places']
   readonly #maps: readonly ClientMap[]
-  readonly #areas = new Map<string, { readonly map: ClientMap; readonly groups: Map<number, readonly Group[]> }>()
+  /** By the key of the clients of a guarantee. */
+  readonly #areas: ReadonlyMap<string, { readonly map: ClientMap; readonly groups: Map<number, readonly Group[]> }>
+  /** Those with the largest example first, IPv4 before IPv6. */
+  readonly #parts: readonly Part[]
 
   /** Throws if a database cannot be read. */
   constructor({ geo, guarantees = [] }: Pick<Configuration, 'geo' | 'guarantees'>, maps: readonly ClientMap[]) {
@@ -50,59 +68,45 @@ export class Clients {
       if ('problem' in opened) throw new Error(opened.problem)
       return opened
     })
-    this.#places = mapPlaces(databases, nameAreas(guarantees.flatMap(({ clients = [] }) => clients)))
+    const placeMap = mapPlaces(databases, nameAreas(guarantees.flatMap(({ clients = [] }) => clients)))
+    const lists = new Map(guarantees.map(({ clients }) => [keyOf(clients), clients ?? []]))
+    const areaMaps = compileClientMaps(placeMap, [...lists.values()].map(specOf))
+    if ('problem' in areaMaps) throw new Error(areaMaps.problem)
+    this.#places = placeMap.places
     this.#maps = maps
+    this.#areas = new Map([...lists.keys()].map((key, i) => [key, { map: areaMaps[i]!, groups: new Map() }]))
+    this.#parts = listParts(placeMap, areaMaps[0]?.world, maps[0]?.world)
   }
 
-  /** The largest group first. `clientMap` is that of a service. */
+  /** The largest group first. `clients` are those of a guarantee, and `clientMap` is that of a service. */
   groups(clients: Guarantee['clients'], clientMap: number): readonly Group[] {
-    const key = clients?.map(matcherKey).join() ?? 'all'
-    const area = this.#areas.get(key) ?? { map: this.#mapOf(clients ?? []), groups: new Map() }
-    this.#areas.set(key, area)
-    if (!area.groups.has(clientMap)) area.groups.set(clientMap, this.#walk(clients, area.map, this.#maps[clientMap]))
+    const area = this.#areas.get(keyOf(clients))!
+    if (!area.groups.has(clientMap)) area.groups.set(clientMap, this.#group(clients, area.map, this.#maps[clientMap]))
     return area.groups.get(clientMap)!
   }
 
-  /** Compiled like the map of a geo step, so an area has the same clients in both. Area i + 1 is matcher i. */
-  #mapOf(matchers: readonly AreaMatcher[]): ClientMap {
-    const table = matchers.map((of, i) => ({ of, area: i + 1 }))
-    return compileClientMap(this.#places, { sites: [], preferred: 0, rules: [], areas: [table] })
-  }
-
-  #walk(clients: Guarantee['clients'], areas: ClientMap, map: ClientMap | undefined): readonly Group[] {
-    const { places } = this.#places
+  #group(clients: Guarantee['clients'], areas: ClientMap, map: ClientMap | undefined): readonly Group[] {
+    const places = this.#places
     const byClass = new Map<number, Map<number, Member>>()
-    for (const family of [4, 6] as const) {
-      const space = { places: this.#places, before: areas.trie, after: map?.trie }
-      walkTogether(space, family, (found, _network, areaClass, clientClass, length, octets) => {
-        const area = areas.classes[areaClass]?.areas[0] ?? DEFAULT_AREA
-        if (clients !== undefined && area === DEFAULT_AREA) return
-        if (family === 6 && isEmbedding(octets, length)) return
-        // A resolver in special-purpose space has the class of unplaced clients.
-        const number = clientClass === SPECIAL_CLASS ? 0 : clientClass
-        const place = areaClass === SPECIAL_CLASS ? 0 : found
-        let members = byClass.get(number)
-        if (members === undefined) {
-          members = new Map()
-          byClass.set(number, members)
-        }
-        let member = members.get(place)
-        const size = family === 4 ? 4 : 16
-        if (member === undefined) {
-          member = {
-            at: places.hasPoint(place) ? places.coordinates(place) : undefined,
-            country: places.regions[places.region(place)]!.country,
-            area: labelOf(clients?.[area - 1]),
-            example: { address: octets.slice(0, size), length },
-            addresses: 0,
-          }
-          members.set(place, member)
-        } else if (length < member.example.length && size === member.example.address.length) {
-          member.example = { address: octets.slice(0, size), length }
-          member.area = labelOf(clients?.[area - 1])
-        }
-        if (family === 4 && (place !== 0 || clients !== undefined)) member.addresses += 2 ** (32 - length)
-      })
+    for (const part of this.#parts) {
+      const areaClass = areas.classOf[part.areaDistrict]!
+      const area = areas.classes[areaClass]?.areas[0] ?? DEFAULT_AREA
+      if (clients !== undefined && area === DEFAULT_AREA) continue
+      const clientClass = map?.classOf[part.district] ?? 0
+      // A resolver in special-purpose space has the class of unplaced clients.
+      const number = clientClass === SPECIAL_CLASS ? 0 : clientClass
+      const place = areaClass === SPECIAL_CLASS ? 0 : part.place
+      const members = byClass.get(number) ?? byClass.set(number, new Map()).get(number)!
+      if (!members.has(place)) {
+        members.set(place, {
+          at: places.hasPoint(place) ? places.coordinates(place) : undefined,
+          country: places.regions[places.region(place)]!.country,
+          area: labelOf(clients?.[area - 1]),
+          example: part.example,
+          addresses: 0,
+        })
+      }
+      if (place !== 0 || clients !== undefined) members.get(place)!.addresses += part.addresses
     }
     const groups = [...byClass].map(([number, byPlace]): Group => {
       const members = [...byPlace.values()].sort(largestFirst)
@@ -111,6 +115,44 @@ export class Clients {
     })
     return groups.sort(largestFirst)
   }
+}
+
+function keyOf(clients: Guarantee['clients']): string {
+  return clients?.map(matcherKey).join() ?? 'all'
+}
+
+/** Like the spec of a geo step, so an area has the same clients in both. Area i + 1 is matcher i. */
+function specOf(matchers: readonly AreaMatcher[]): MapSpec {
+  return { sites: [], preferred: 0, rules: [], areas: [matchers.map((of, i) => ({ of, area: i + 1 }))] }
+}
+
+function listParts(places: PlaceMap, before: Uint32Array | undefined, after: Uint32Array | undefined): Part[] {
+  const byPlace = Array.from({ length: places.places.size }, () => new Map<number, Part>())
+  let position = 0
+  for (const family of [4, 6] as const) {
+    const size = family === 4 ? 4 : 16
+    walkTogether({ places, before, after }, family, (place, _network, areaDistrict, district, length, octets) => {
+      if (family === 6 && isEmbedding(octets, length)) return
+      const key = areaDistrict * 2 ** 24 + district
+      let part = byPlace[place]!.get(key)
+      if (part === undefined) {
+        const example = { address: octets.slice(0, size), length }
+        part = { place, areaDistrict, district, example, position, addresses: 0 }
+        byPlace[place]!.set(key, part)
+      } else if (length < part.example.length && size === part.example.address.length) {
+        part.example = { address: octets.slice(0, size), length }
+        part.position = position
+      }
+      if (family === 4) part.addresses += 2 ** (32 - length)
+      position++
+    })
+  }
+  return byPlace
+    .flatMap((parts) => [...parts.values()])
+    .sort(
+      ({ example: a, position: first }, { example: b, position: second }) =>
+        a.address.length - b.address.length || a.length - b.length || first - second,
+    )
 }
 
 function largestFirst(a: { readonly addresses: number }, b: { readonly addresses: number }): number {

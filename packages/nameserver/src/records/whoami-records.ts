@@ -34,14 +34,16 @@ function describeClient(exchange: Exchange, runtime: Runtime): string[] {
   const lines = [`resolver ${printAddress(sourceAddress(exchange))}`]
   lines.push(`transport ${exchange.isConnected ? 'tcp' : 'udp'}`)
   lines.push(`client-subnet ${printSubnet(exchange.query)}`)
+  const { maps } = runtime.snapshot
   for (const service of firstServicePerMap(runtime.snapshot)) {
     const clientClass = classFor(exchange, runtime, service)
-    const classOf = runtime.snapshot.maps[service.clientMap]!.classes[clientClass]!
+    const classOf = maps[service.clientMap]!.classes[clientClass]!
     const sites = classOf.sites.map((site) => siteName(runtime.snapshot, site))
     lines.push(
       `class ${service.clientMap}/${clientClass} scope ${runtime.client.scope} sites ${sites.join(',') || '-'}${printAreas(service, classOf)}`,
     )
   }
+  if (maps.length > MAPS_MAX) lines.push(`and ${maps.length - MAPS_MAX} more classes`)
   const { seenAt } = runtime.snapshot.health
   // `seenAt` is written at most twice a second, so verdicts may have changed up to 500 ms after it.
   if (seenAt !== undefined) lines.push(`code ${printClientCode({ at: seenAt[0]! + 500, ...placeOf(exchange) })}`)
@@ -75,8 +77,13 @@ function printSubnet({ subnetLength, subnetFamily, subnetSource, subnetAddress }
   return `${printAddress(subnetAddress.slice(0, subnetFamily === 1 ? 4 : 16))}/${subnetSource}`
 }
 
+/** A line for each of a thousand client maps would not fit into a message. `explain --code` knows all services. */
+const MAPS_MAX = 50
+
 function firstServicePerMap(snapshot: Snapshot): Snapshot['services'] {
-  return snapshot.maps.flatMap((_, map) => snapshot.services.find((service) => service.clientMap === map) ?? [])
+  return snapshot.maps
+    .slice(0, MAPS_MAX)
+    .flatMap((_, map) => snapshot.services.find((service) => service.clientMap === map) ?? [])
 }
 
 function siteName(snapshot: Snapshot, site: number): string {

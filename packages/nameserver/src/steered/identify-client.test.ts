@@ -254,6 +254,17 @@ describe('whoami', () => {
     ])
   })
 
+  test('whoami lists the classes of the first 50 client maps, and counts the others', () => {
+    const own = { pools: { fra: ['203.0.113.1'] }, clients: { '80.0.0.0/4': ['fra'] } }
+    const server = new Fixture({
+      zones: { 'example.org.': '' },
+      steer: { 'me.example.org.': 'whoami' },
+      services: Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`s${i}`, own])),
+    })
+    const [text] = lines(server.ask('me.example.org. TXT', { tcp: true }).answers)
+    expect(text).toMatch(/"class 49\/0 [^"]*" "and 1951 more classes"$/)
+  })
+
   test('whoami gives a code in TXT for the client, or for its resolver if there is no client subnet, and for the time', () => {
     const server = fixture()
     const at = Date.parse('2026-03-09T11:12:14Z')

@@ -1,4 +1,4 @@
-import { embeddedIpv4, findLeaf, leafClass, leafLength } from '@windrose/ip'
+import { embeddedIpv4, findClass, findLeaf, findScope, leafLength, leafNumber } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import type { Exchange } from '../exchange.ts'
 
@@ -16,7 +16,7 @@ export class Client {
  * Finds the client's class by the client subnet of the query (RFC 7871 7.2.1), or by the resolver's address if there is none.
  *
  * A special-purpose subnet without an entry in `geo.networks` has no location: the resolver's location is used, with the scope of
- * the trie leaf that contains the subnet. A subnet of length 0 counts as none and gets scope 0. Any other subnet gets at least
+ * the special-purpose space around the subnet. A subnet of length 0 counts as none and gets scope 0. Any other subnet gets at least
  * scope 1, even if one leaf covers its whole address family: scope 0 would make the answer valid for all clients of both
  * families.
  */
@@ -29,17 +29,23 @@ export function identifyClient(exchange: Exchange, map: ClientMap, client: Clien
     if (client.clientClass !== SPECIAL_CLASS) return
     scope = client.scope
   }
-  placeClient(client, exchange.source, exchange.family, map)
-  if (client.clientClass === SPECIAL_CLASS) client.clientClass = 0
+  const { source, family } = exchange
+  const isEmbedded = family === 6 && embeddedIpv4(source, 0, client.embedded) > 0
+  const found = isEmbedded ? findClass(map, client.embedded, 4) : findClass(map, source, family)
+  client.clientClass = found === SPECIAL_CLASS ? 0 : found
   client.scope = scope
 }
 
 /** Looks an address up. An IPv6 address with an embedded IPv4 address is looked up as that IPv4 address. */
 export function placeClient(client: Client, octets: Uint8Array, family: 4 | 6, map: ClientMap): void {
   const embedded = family === 6 ? embeddedIpv4(octets, 0, client.embedded) : 0
-  const leaf = embedded > 0 ? findLeaf(map.trie, client.embedded, 0, 4) : findLeaf(map.trie, octets, 0, family)
-  client.clientClass = leafClass(leaf)
-  client.scope = embedded + leafLength(leaf)
+  const address = embedded > 0 ? client.embedded : octets
+  const version = embedded > 0 ? 4 : family
+  const leaf = findLeaf(map.world, address, 0, version)
+  client.clientClass = map.classOf[leafNumber(leaf)]!
+  // If each class is one district, and special-purpose space another, no leaf can be widened.
+  const isWidest = map.classOf.length === map.classes.length + 1
+  client.scope = embedded + (isWidest ? leafLength(leaf) : findScope(map, client.clientClass, address, version))
   if (family === 6 && embedded === 0) client.scope = scopeOutsideEmbeddings(octets, client.scope)
 }
 

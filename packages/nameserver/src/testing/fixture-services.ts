@@ -123,13 +123,20 @@ export function readClients(clients: ClientsSource = {}, sites: readonly string[
   for (const [text, nearest] of Object.entries(clients)) {
     const { prefix } = readPrefix(text)!
     const family = prefix.address.length === 4 ? 'ipv4' : 'ipv6'
-    roots[family] = trie.withPrefix(roots[family], prefix, classNumber(classes, nearest, sites))
+    roots[family] = trie.withPrefix(
+      roots[family],
+      prefix,
+      nearest === 'special' ? 1 : districtOf(classNumber(classes, nearest, sites)),
+    )
   }
-  return { trie: buildPrefixTrie(trie, roots), classes }
+  const classOf = Uint32Array.from([...classes.keys()].toSpliced(1, 0, SPECIAL_CLASS))
+  return { key: JSON.stringify(clients), world: buildPrefixTrie(trie, roots), classOf, classes }
 }
 
-function classNumber(classes: ClientClass[], nearest: readonly string[] | 'special', sites: readonly string[]): number {
-  if (nearest === 'special') return SPECIAL_CLASS
+/** District 1 is special-purpose space. */
+const districtOf = (number: number): number => (number === 0 ? 0 : number + 1)
+
+function classNumber(classes: ClientClass[], nearest: readonly string[], sites: readonly string[]): number {
   const wanted = nearest.map((site) => sites.indexOf(site))
   const known = classes.findIndex((known) => known.sites.join() === wanted.join())
   return known >= 0 ? known : classes.push({ rule: -1, view: 0, sites: wanted, areas: [] }) - 1

@@ -13,10 +13,9 @@ import {
   type PlaceMap,
   printMatcher,
 } from '@windrose/geo'
-import type { ClientMap } from '@windrose/steering'
 import type { Disk, Machine } from '@windrose/system'
 import type { CompileRefusal, DatabaseSummary, Geography } from './compiled.ts'
-import { type MapFolder, readSavedMap } from './saved-map.ts'
+import { type MapFolder, readSavedMaps, type SavedMaps } from './saved-map.ts'
 
 /** Opened databases, and the locations of clients in them. */
 export interface Places {
@@ -24,78 +23,72 @@ export interface Places {
   readonly map: PlaceMap
 }
 
+type Geo = Pick<Configuration['geo'], 'databases' | 'mapSpecs'>
+
 /**
- * Compiles client maps for several configurations. Databases and maps that they share are opened and compiled only once. `nowMs`
- * is the time for which the maps are made, in epoch milliseconds: entries of `geo.networks` may end.
+ * Compiles client maps for several configurations. Those that have the same databases and the same specs, in any order, share their
+ * maps. `nowMs` is the time for which the maps are made, in epoch milliseconds: entries of `geo.networks` may end.
  */
 export class Geographies {
   readonly #machine: Machine
   readonly #nowMs: number
   readonly #places: Map<string, Places | CompileRefusal> = new Map()
-  readonly #maps: Map<string, ClientMap> = new Map()
+  /** By the `key` of a geography, and by the paths of its databases: a file that has just changed gives no key. */
+  readonly #known: Map<string, SavedMaps> = new Map()
 
   constructor(machine: Machine, nowMs: number = machine.clock.wallMs()) {
     this.#machine = machine
     this.#nowMs = nowMs
   }
 
-  /** Adds maps that were compiled elsewhere, just now. */
-  know(
-    { databases, mapSpecs }: Pick<Configuration['geo'], 'databases' | 'mapSpecs'>,
-    maps: readonly ClientMap[],
-  ): void {
-    const now = this.#machine.clock.wallMs()
-    for (const [i, spec] of mapSpecs.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), maps[i]!)
+  /** Adds maps that were compiled elsewhere. */
+  know(geography: Geography): void {
+    const files = geography.databases.map(({ file }) => file)
+    this.#known.set(keyOf(files, buildKey(geography.specs.toSorted())), geography)
+    if (geography.key !== undefined) this.#known.set(geography.key, geography)
   }
 
   /**
-   * Maps of `before` and of `folder` are used again if their databases are unchanged. If all are, or no service needs a map,
-   * no database is opened.
+   * The maps of `before` or of `folder` are used again if their databases and specs are unchanged. Then, or if no service needs a
+   * map, no database is opened.
    *
    * If a database cannot be used, compiling fails: a server that silently ignores where its clients are would be worse.
    */
-  compile(
-    { databases, mapSpecs }: Configuration['geo'],
-    before?: Geography,
-    folder?: MapFolder,
-  ): Geography | CompileRefusal {
-    const now = this.#nowMs
+  compile(geo: Geo, before?: Geography, folder?: MapFolder): Geography | CompileRefusal {
+    const { databases, mapSpecs } = geo
     const restored = [...(before?.restored ?? [])]
-    const made = { madeAt: now, ...(folder && { restored }) }
-    if (mapSpecs.length === 0) return { maps: [], databases: [], ...made }
-    const keys = mapSpecs.map((spec) => keyOf(databases, mapSpecKey(spec, now)))
+    const made = { madeAt: this.#nowMs, ...(folder && { restored }) }
+    if (mapSpecs.length === 0) return { maps: [], specs: [], databases: [], ...made }
+    const specs = mapSpecs.map((spec) => mapSpecKey(spec, this.#nowMs))
+    const all = buildKey(specs.toSorted())
     const stamps = databases.map((path) => stampOfDatabase(this.#machine.disk, path))
-    const stamped = stamps.includes(undefined) ? [] : mapSpecs.map((spec) => buildKey([stamps, mapSpecKey(spec, now)]))
-    const kept = new Map(before?.keys?.map((key, i) => [key, before.maps[i]!]))
-    let known = before?.databases
-    for (const [i, key] of stamped.entries()) {
-      const saved = folder === undefined || kept.has(key) ? undefined : readSavedMap(this.#machine.disk, folder, key)
-      if (saved !== undefined) {
-        kept.set(key, saved.map)
-        known = saved.databases
-        restored.push(key)
-      }
-      if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
+    const key = stamps.includes(undefined) ? undefined : buildKey([stamps, all])
+    let known = this.#known.get(keyOf(databases, all))
+    if (key !== undefined) known ??= before?.key === key ? before : this.#known.get(key)
+    if (key !== undefined && known === undefined && folder !== undefined) {
+      known = readSavedMaps(this.#machine.disk, folder, key)
+      if (known !== undefined) restored.push(key)
     }
-    const wanted = mapSpecs.filter((_, i) => !this.#maps.has(keys[i]!))
-    let summaries: Geography['databases'] | undefined = known?.map((summary, i) => ({
-      ...summary,
-      file: databases[i] ?? summary.file,
-    }))
-    if (summaries === undefined || wanted.length > 0) {
-      const places = this.places(databases, mapSpecs)
-      if ('refusal' in places) return places
-      const maps = compileClientMaps(places.map, wanted, now)
-      for (const [i, spec] of wanted.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), maps[i]!)
-      summaries = places.databases.map(summariseDatabase)
-    }
-    return { maps: keys.map((key) => this.#maps.get(key)!), databases: summaries, keys: stamped, ...made }
+    const found = known ?? this.#compile(geo, specs)
+    if ('refusal' in found) return found
+    this.#known.set(keyOf(databases, all), found)
+    const bySpec = new Map(found.specs.map((spec, i) => [spec, found.maps[i]!]))
+    const summaries = found.databases.map((summary, i) => ({ ...summary, file: databases[i]! }))
+    return { maps: specs.map((spec) => bySpec.get(spec)!), specs, databases: summaries, key, ...made }
+  }
+
+  #compile({ databases, mapSpecs }: Geo, specs: readonly string[]): SavedMaps | CompileRefusal {
+    const places = this.places(databases, mapSpecs)
+    if ('refusal' in places) return places
+    const maps = compileClientMaps(places.map, mapSpecs, this.#nowMs)
+    if ('problem' in maps) return { refusal: maps.problem, problems: [] }
+    return { maps, specs, databases: places.databases.map(summariseDatabase) }
   }
 
   /** Locations are distinguished by area only if a policy uses areas. */
   places(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs'] = []): Places | CompileRefusal {
     const learnt = mapSpecs.find((spec) => spec.learnt !== undefined)?.learnt
-    const key = keyOf(files, `${areasOf(mapSpecs).map(matcherKey).sort()} ${learnt?.hash}`)
+    const key = keyOf(files, `${[...new Set(areasOf(mapSpecs).map(matcherKey))].sort()} ${learnt?.hash}`)
     const places = this.#places.get(key) ?? openPlaces(files, mapSpecs)
     this.#places.set(key, places)
     return places

@@ -68,12 +68,14 @@ export interface Kept {
 export interface Geography {
   /** Indexed by the `clientMap` of a service. */
   readonly maps: readonly ClientMap[]
+  /** For each map, the `mapSpecKey` of what it was made for. */
+  readonly specs: readonly string[]
   readonly databases: readonly DatabaseSummary[]
   /** Epoch milliseconds. `geo.networks` entries that expired before this time are not in the maps. */
   readonly madeAt: number
-  /** For each map, a hash of its specification and of the state of the databases. Empty if a database had just changed. */
-  readonly keys?: readonly string[]
-  /** Only at the start of a server: the keys of the maps that it has read from the state directory. */
+  /** A hash of all specs and of the state of the databases. Undefined if a database had just changed. */
+  readonly key?: string | undefined
+  /** Only at the start of a server: the keys of the files that it has read from the state directory. */
   readonly restored?: readonly string[]
 }
 

@@ -1,34 +1,39 @@
 import assert from 'node:assert'
 import fc from 'fast-check'
-import { composeSavedMap, readSavedMap } from './saved-map.ts'
+import { composeSavedMaps, readSavedMaps } from './saved-map.ts'
 
 const numbers = fc.array(fc.nat())
 const record = (fields) => fc.record(fields, { noNullPrototype: true })
-const maps = record({
-  map: record({
-    trie: fc.uint32Array(),
-    classes: fc.array(record({ rule: fc.integer(), view: fc.nat(), sites: numbers, areas: numbers })),
-  }),
-  databases: fc.array(record({ file: fc.string({ unit: 'binary' }), type: fc.constant('two\nlines') })),
+const classes = fc.array(record({ rule: fc.integer(), view: fc.nat(), sites: numbers, areas: numbers }))
+const maps = fc.tuple(fc.uint32Array(), fc.nat(5)).chain(([world, districts]) => {
+  const classOf = fc.uint32Array({ minLength: districts, maxLength: districts })
+  return record({
+    maps: fc.array(record({ key: fc.string(), world: fc.constant(world), classOf, classes }), {
+      minLength: 1,
+      maxLength: 3,
+    }),
+    specs: fc.array(fc.string()),
+    databases: fc.array(record({ file: fc.string({ unit: 'binary' }), type: fc.constant('two\nlines') })),
+  })
 })
 
 async function fileOf(saved) {
   const pieces = []
-  const { octets, write } = composeSavedMap(saved, 'build', 'key')
+  const { octets, write } = composeSavedMaps(saved, 'build', 'key')
   await write({ writeFile: (piece) => pieces.push(piece) })
   assert.equal(Buffer.concat(pieces).length, octets)
   return Buffer.concat(pieces)
 }
 
 const read = (file, build = 'build', key = 'key') =>
-  readSavedMap({ readRegularFile: () => file }, { path: '', build }, key)
+  readSavedMaps({ readRegularFile: () => file }, { path: '', build }, key)
 
 test('a saved map is read back into shared memory, but not by another build or under another key', () =>
   fc.assert(
     fc.asyncProperty(maps, async (saved) => {
       const file = await fileOf(saved)
       assert.deepEqual(read(file), saved)
-      assert(read(file).map.trie.buffer instanceof SharedArrayBuffer)
+      assert(read(file).maps[0].world.buffer instanceof SharedArrayBuffer)
       assert.equal(read(file, 'other') ?? read(file, 'build', 'other'), undefined)
     }),
   ))

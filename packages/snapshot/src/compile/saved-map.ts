@@ -1,19 +1,15 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import type { ClientMap } from '@windrose/steering'
 import type { Disk, Draft } from '@windrose/system'
-import type { DatabaseSummary } from './compiled.ts'
+import type { Geography } from './compiled.ts'
 
 /*
- * The file of a client map has a line of JSON, the words of the trie, and a SHA-256. That covers the build and the map's key too, so
- * a file of another build or another map counts as damaged, and the format needs no version.
+ * The file of a configuration's client maps has a line of JSON, the map of the world, the tables, and a SHA-256. That covers the
+ * build and the geography's key too, so a file of another build or with other maps counts as damaged, and the format needs no version.
  */
 
-/** A client map, with what the status shows of its databases. */
-export interface SavedMap {
-  readonly map: ClientMap
-  readonly databases: readonly DatabaseSummary[]
-}
+/** The client maps of a configuration, with what the status shows of its databases. */
+export type SavedMaps = Pick<Geography, 'maps' | 'specs' | 'databases'>
 
 /** Where client maps are saved, and a name for the code and the included data that compile them. */
 export interface MapFolder {
@@ -24,34 +20,50 @@ export interface MapFolder {
 /** The limit for all files of the folder together. */
 export const SAVED_MAPS_OCTETS_MAX: number = 128 * 1024 * 1024
 
-/** Each file in this folder is named by one of the `keys` of a Geography. */
+/** Each file in this folder is named by the `key` of a Geography. */
 export function mapFolder(stateDir: string, build: string): MapFolder {
   return { path: join(stateDir, 'client-maps'), build }
 }
 
 /** Undefined if the file is missing, unreadable or damaged. */
-export function readSavedMap(disk: Disk, { path, build }: MapFolder, key: string): SavedMap | undefined {
+export function readSavedMaps(disk: Disk, { path, build }: MapFolder, key: string): SavedMaps | undefined {
   const file = disk.readRegularFile(join(path, key), SAVED_MAPS_OCTETS_MAX)
   if ('problem' in file) return undefined
   const body = file.subarray(0, -DIGEST_OCTETS)
   if (!beginHash(build, key).update(body).digest().equals(file.subarray(-DIGEST_OCTETS))) return undefined
   const start = body.indexOf(NEWLINE) + 1
-  const { classes, databases } = JSON.parse(Buffer.from(body.subarray(0, start)).toString())
-  const words = new SharedArrayBuffer(body.length - start)
-  new Uint8Array(words).set(body.subarray(start))
-  return { map: { trie: new Uint32Array(words), classes }, databases }
+  const { maps, districts, ...rest } = JSON.parse(Buffer.from(body.subarray(0, start)).toString()) as Head
+  const words = new Uint32Array(new SharedArrayBuffer(body.length - start))
+  new Uint8Array(words.buffer).set(body.subarray(start))
+  const world = words.subarray(0, words.length - maps.length * districts)
+  const tableOf = (i: number): Uint32Array => words.subarray(world.length + i * districts).subarray(0, districts)
+  return { ...rest, maps: maps.map((map, i) => ({ ...map, world, classOf: tableOf(i) })) }
 }
 
-/** The size of a map's file, and a function that writes it in pieces, with other work of the thread in between. */
-export function composeSavedMap(
-  { map: { trie, classes }, databases }: SavedMap,
+interface Head extends Omit<SavedMaps, 'maps'> {
+  readonly maps: readonly Omit<SavedMaps['maps'][number], 'world' | 'classOf'>[]
+  readonly districts: number
+}
+
+/** The size of the file, and a function that writes it in pieces, with other work of the thread in between. */
+export function composeSavedMaps(
+  { maps, specs, databases }: SavedMaps,
   build: string,
   key: string,
 ): { readonly octets: number; readonly write: (draft: Draft) => Promise<void> } {
-  const head = Buffer.from(`${JSON.stringify({ classes, databases })}\n`)
+  const { world, classOf } = maps[0]!
+  const head: Head = {
+    maps: maps.map(({ key, classes }) => ({ key, classes })),
+    districts: classOf.length,
+    specs,
+    databases,
+  }
+  const parts = [Buffer.from(`${JSON.stringify(head)}\n`), world, ...maps.map((map) => map.classOf)].map(
+    ({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength),
+  )
   const write = async (draft: Draft): Promise<void> => {
     const hash = beginHash(build, key)
-    for (const part of [head, new Uint8Array(trie.buffer, trie.byteOffset, trie.byteLength)]) {
+    for (const part of parts) {
       for (let at = 0; at < part.length; at += PIECE_OCTETS) {
         const piece = part.subarray(at, at + PIECE_OCTETS)
         hash.update(piece)
@@ -60,7 +72,7 @@ export function composeSavedMap(
     }
     await draft.writeFile(hash.digest())
   }
-  return { octets: head.length + trie.byteLength + DIGEST_OCTETS, write }
+  return { octets: parts.reduce((sum, { length }) => sum + length, DIGEST_OCTETS), write }
 }
 
 function beginHash(build: string, key: string): ReturnType<typeof createHash> {

@@ -95,7 +95,8 @@ export function writeTrace(
 
 function traceClient({ service, client, health }: SteeringQuestion, { plan }: Findings): TraceLine[] {
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
-  const order = sites.length === 0 ? "the configuration's order" : `${listTexts(sites)}, then the configuration's order`
+  const rest = client.others === undefined ? "the configuration's order" : 'the others by their distance from the first'
+  const order = sites.length === 0 ? rest : `${listTexts(sites)}, then ${rest}`
   const unordered = plan.areas.length > 0 ? 'no order of its own' : 'location unknown: area default'
   const area =
     client.rule >= 0 ? 'listed in geo.networks' : sites.length > 0 ? 'located by the geo database' : unordered

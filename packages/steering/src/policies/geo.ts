@@ -21,7 +21,7 @@ export const geo: StepRule<GeoStep> = {
     const isListed = ({ position }: PoolState) => area.tiers.some((group) => group.includes(position))
     if (client.rule >= 0) {
       const isFenced = area.isClosed ?? (area.fence && !getsNothing(area))
-      return bySites(isFenced ? tier.filter(isListed) : tier, client.sites)
+      return bySites(isFenced ? tier.filter(isListed) : tier, client)
     }
     const { listed, rest } = byGroups(tier, area.tiers)
     return [...listed, area.fence ? [] : rest].filter((group) => group.length > 0)

@@ -17,7 +17,7 @@ import type { StepRule } from './tier.ts'
 export const latency: StepRule<Extract<Step, { kind: 'latency' }>> = {
   readsClient: true,
   split(tier, { tolerance }, { client, health }) {
-    if (client.rule >= 0) return bySites(tier, client.sites)
+    if (client.rule >= 0) return bySites(tier, client)
     const measured = tier
       .map((state) => ({ state, microseconds: roundTripOf(state, client.view, health) }))
       .filter(({ microseconds }) => microseconds > 0)
@@ -34,7 +34,7 @@ export const latency: StepRule<Extract<Step, { kind: 'latency' }>> = {
     }
     const inFileOrder = bands.map((band) => band.sort((a, b) => a.position - b.position))
     const unknown = tier.filter((state) => !known.has(state))
-    return [...inFileOrder, ...bySites(unknown, client.sites)]
+    return [...inFileOrder, ...bySites(unknown, client)]
   },
 }
 

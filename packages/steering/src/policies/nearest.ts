@@ -1,3 +1,4 @@
+import type { ClientClass } from '../client-map.ts'
 import type { PoolState } from '../pools/pool-state.ts'
 import type { Step } from '../service.ts'
 import type { StepRule, Tier } from './tier.ts'
@@ -5,10 +6,8 @@ import type { StepRule, Tier } from './tier.ts'
 /**
  * Nearest: one tier for each pool, in the site order of the client's class.
  *
- * Distances are not known here: the client map was compiled from them, and the class has the result (the nearest few sites,
- * great-circle, with bias). Sites that the class does not list follow in the configuration's order. A client that could not be
- * placed gets that order alone: it is never placed at 0 degrees, 0 degrees. A site without coordinates is in no class, so it
- * serves only after the listed ones.
+ * Distances are not known here: the client map was compiled from them, and the class has the result. A client that could not be
+ * placed gets the configuration's order: it is never placed at 0 degrees, 0 degrees.
  *
  * Neighbours share a tier. They are the same for all clients, so they add no class and change no scope. A client in `geo.networks`
  * keeps the order that is written there.
@@ -16,7 +15,7 @@ import type { StepRule, Tier } from './tier.ts'
 export const nearest: StepRule<Extract<Step, { kind: 'nearest' }>> = {
   readsClient: true,
   split(tier, { neighbours }, { client }) {
-    const ordered = bySites(tier, client.sites)
+    const ordered = bySites(tier, client)
     return neighbours === undefined || client.rule >= 0 ? ordered : joinNeighbours(ordered, neighbours)
   },
 }
@@ -32,8 +31,9 @@ function joinNeighbours(ordered: readonly Tier[], neighbours: readonly (readonly
   return [...tiers.values()].map((tier) => tier.sort((a, b) => a.position - b.position))
 }
 
-/** One tier for each pool, in the order of `sites`; pools at other sites follow in the configuration's order. */
-export function bySites(tier: Tier, sites: readonly number[]): readonly Tier[] {
+/** One tier for each pool, in the order of the class; pools at sites that it lacks follow in the configuration's order. */
+export function bySites(tier: Tier, client: ClientClass): readonly Tier[] {
+  const sites = client.sites.concat(client.others ?? [])
   const rank = (site: number): number => {
     const listed = sites.indexOf(site)
     return listed < 0 ? sites.length + siteOrder(site) : listed

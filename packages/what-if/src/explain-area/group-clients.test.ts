@@ -1,4 +1,4 @@
-import { BinaryTrie, buildPrefixTrie, findLeaf, leafClass, type Prefix, printPrefix } from '@windrose/ip'
+import { BinaryTrie, buildPrefixTrie, findClass, type Prefix, printPrefix } from '@windrose/ip'
 import { type ClientMap, UNPLACED } from '@windrose/steering'
 import fc from 'fast-check'
 import { groupClients } from './group-clients.ts'
@@ -21,17 +21,19 @@ function addressOf(cell: number): Uint8Array {
 }
 
 function mapOf({ trie, ...roots }: { trie: BinaryTrie; ipv4: number; ipv6: number }): ClientMap {
-  return { trie: buildPrefixTrie(trie, roots), classes: [0, 1, 2, 3].map((rule) => ({ ...UNPLACED, rule })) }
+  const classes = [0, 1, 2, 3].map((rule) => ({ ...UNPLACED, rule }))
+  return { key: '', world: buildPrefixTrie(trie, roots), classOf: Uint32Array.of(0, 1, 2, 3), classes }
 }
 
 test('the clients of an area are counted by their classes in all maps, each once', () => {
-  const anyMaps = fc.array(anySpace, { maxLength: 3 })
+  const anyMaps = fc.tuple(anySpace, fc.array(fc.uint32Array({ minLength: 4, maxLength: 4, max: 3 }), { maxLength: 3 }))
   fc.assert(
-    fc.property(anySpace, anyMaps, fc.subarray([0, 1, 2, 3]), (space, spaces, numbers) => {
+    fc.property(anySpace, anyMaps, fc.subarray([0, 1, 2, 3]), (space, [districts, tables], numbers) => {
       const members = new Set(numbers)
       const places = mapOf(space)
-      const maps = spaces.map(mapOf)
-      const classIn = (map: ClientMap, cell: number): number => leafClass(findLeaf(map.trie, addressOf(cell), 0, 4))
+      const world = mapOf(districts)
+      const maps = tables.map((classOf) => ({ ...world, classOf }))
+      const classIn = (map: ClientMap, cell: number): number => findClass(map, addressOf(cell), 4)
       const counted = new Map<string, number>()
       for (let cell = 0; cell < 2 ** CELL_BITS; cell++) {
         if (!members.has(classIn(places, cell))) continue
@@ -42,7 +44,7 @@ test('the clients of an area are counted by their classes in all maps, each once
       const groups = groupClients({ space, members }, maps).filter(({ units }) => units.ipv4 > 0)
       const found = groups.map(({ units, example }) => {
         expect(example.length).toBe(24)
-        return [maps.map(({ trie }) => leafClass(findLeaf(trie, example.address, 0, 4))).join(), units.ipv4]
+        return [maps.map((map) => findClass(map, example.address, 4)).join(), units.ipv4]
       })
       expect(new Map(found as [string, number][])).toEqual(counted)
       expect(groups.map(({ units }) => units.ipv4)).toEqual(

@@ -1,5 +1,5 @@
 import { walkTogether } from '@windrose/geo'
-import { findLeaf, leafClass, leafLength, type Prefix } from '@windrose/ip'
+import type { Prefix } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import { UNIT_LENGTH } from '../simulate/count-clients.ts'
 import type { AreaMembers } from './area-members.ts'
@@ -12,17 +12,21 @@ export interface ClientGroup {
   readonly example: Prefix
 }
 
-/** Groups the clients of an area by their classes, exactly, with the largest group first. */
-export function groupClients(area: AreaMembers, maps: readonly ClientMap[]): readonly ClientGroup[] {
+/** Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. */
+export function groupClients({ space, members }: AreaMembers, maps: readonly ClientMap[]): readonly ClientGroup[] {
   const groups = new Map<string, GrowingGroup>()
+  const byDistrict: GrowingGroup[] = []
+  const groupOf = (district: number): GrowingGroup => {
+    const key = maps.map(({ classOf }) => classOf[district]).join()
+    if (!groups.has(key)) groups.set(key, { units: { ipv4: 0, ipv6: 0 }, longest: { 4: undefined, 6: undefined } })
+    return groups.get(key)!
+  }
+  const world = maps[0]?.world
   for (const family of [4, 6] as const) {
-    forEachPart(area, maps, family, (classes, octets, length) => {
-      const key = classes.join()
-      let group = groups.get(key)
-      if (group === undefined) {
-        group = { units: { ipv4: 0, ipv6: 0 }, longest: { 4: undefined, 6: undefined } }
-        groups.set(key, group)
-      }
+    walkTogether({ places: space, before: world, after: world }, family, (number, _, district, __, length, octets) => {
+      if (!members.has(number)) return
+      byDistrict[district] ??= groupOf(district)
+      const group = byDistrict[district]
       group.units[family === 4 ? 'ipv4' : 'ipv6'] += 2 ** (UNIT_LENGTH[family] - length)
       const { longest } = group
       if (length < (longest[family]?.length ?? Number.POSITIVE_INFINITY)) {
@@ -43,44 +47,4 @@ interface GrowingGroup {
 /** Resolvers send no more bits of an address (RFC 7871 11.1). */
 function networkOf({ address, length }: Prefix): Prefix {
   return { address, length: Math.max(length, address.length === 4 ? 24 : 56) }
-}
-
-type VisitGroupPart = (classes: readonly number[], octets: Uint8Array, length: number) => void
-
-/** Calls `found` for each prefix of the area in which all maps have one class, in the order of addresses. */
-function forEachPart(
-  { space, members }: AreaMembers,
-  maps: readonly ClientMap[],
-  family: 4 | 6,
-  visit: VisitGroupPart,
-): void {
-  // Prefixes are adjacent: the next one begins where the last one ends.
-  const octets = new Uint8Array(16)
-  walkTogether({ places: space }, family, (number, _network, _before, _after, length) => {
-    if (!members.has(number)) {
-      passPrefix(octets, length)
-      return
-    }
-    let isInside = true
-    while (isInside) {
-      let depth = length
-      const classes = maps.map(({ trie }) => {
-        const leaf = findLeaf(trie, octets, 0, family)
-        depth = Math.max(depth, leafLength(leaf))
-        return leafClass(leaf)
-      })
-      visit(classes, octets, depth)
-      isInside = passPrefix(octets, depth) >= length
-    }
-  })
-}
-
-/** Advances to the first address after a prefix. Returns the position of the first changed bit; -1 after the last prefix. */
-function passPrefix(octets: Uint8Array, length: number): number {
-  for (let bit = length - 1; bit >= 0; bit--) {
-    const mask = 0x80 >> (bit & 7)
-    octets[bit >> 3]! ^= mask
-    if ((octets[bit >> 3]! & mask) !== 0) return bit
-  }
-  return -1
 }

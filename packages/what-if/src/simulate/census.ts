@@ -1,6 +1,7 @@
 import type { Weight } from '@windrose/api'
 import type { ClientMap, Move } from '@windrose/steering'
 import type { ClientSpace } from './client-space.ts'
+import { countClasses } from './count-classes.ts'
 import { type ClassCount, type ClientCount, countClients } from './count-clients.ts'
 import type { MoveSums } from './move-sums.ts'
 import type { ServiceMoves, SidedService } from './service-moves.ts'
@@ -11,8 +12,8 @@ export interface CountedFamily extends ClientCount {
   readonly byCountry: readonly CountryClasses[]
 }
 
-/** What has been counted for a pair of client maps. It can be sent to another thread, and holds until a map or database changes. */
-export type CountedFamilies = Partial<Record<4 | 6, CountedFamily>>
+/** The clients by district. This can be sent to another thread, and holds until the map of the world or a database changes. */
+export type CountedFamilies = Partial<Record<4 | 6, ClientCount & { readonly names: readonly string[] }>>
 
 /** The moves of a service's clients, by their weight. */
 export interface WeighedMoves {
@@ -26,51 +27,58 @@ export interface WeighedMoves {
 
 type Counted = Pick<SidedService, 'side' | 'service'>
 
-/** The one count of clients, for plans, simulations and drains. It counts once for each pair of client maps, and only when asked. */
+/** The one count of clients, for plans, simulations and drains. It walks the world once for all services, and only when asked. */
 export class Census {
+  readonly counted: CountedFamilies
   readonly #openSpace: () => ClientSpace
   #space: ClientSpace | undefined
-  readonly #known: Clients[] = []
+  readonly #known = new Map<string, Clients>()
 
-  constructor(openSpace: () => ClientSpace) {
+  /** `counted` is from an earlier census of the same two states. */
+  constructor(openSpace: () => ClientSpace, counted: CountedFamilies = {}) {
     this.#openSpace = openSpace
+    this.counted = { ...counted }
   }
 
-  /** The clients of a service in both states. `counted` is from an earlier census of the same maps. */
-  of(was: Counted, is: Counted, counted: CountedFamilies = {}): Clients {
+  /** The clients of a service in both states. Every call must be for the same two maps of the world. */
+  of(was: Counted, is: Counted): Clients {
     const [before, after] = [was, is].map(({ side, service }) => service && side.snapshot.maps[service.clientMap])
-    const known = this.#known.find(({ maps }) => maps[0] === before && maps[1] === after)
-    if (known !== undefined) return known
-    const space = (): ClientSpace => {
-      this.#space ??= this.#openSpace()
-      return this.#space
+    const key = `${before?.key} ${after?.key}`
+    const count = (family: 4 | 6): CountedFamily => {
+      const districts = this.#count(was, is, family)
+      const classes = countClasses(districts, before, after)
+      const byCountry = districts.names.map((country, i) => ({ country, classes: classes.countries[i]! }))
+      return Object.assign(classes, { byCountry })
     }
-    this.#known.push(new Clients([before, after], space, { ...counted }))
-    return this.#known.at(-1)!
+    if (!this.#known.has(key)) this.#known.set(key, new Clients([before, after], count))
+    return this.#known.get(key)!
+  }
+
+  #count(was: Counted, is: Counted, family: 4 | 6): NonNullable<CountedFamilies[4]> {
+    if (this.counted[family] === undefined) {
+      this.#space ??= this.#openSpace()
+      const [before, after] = [was, is].map(({ side }) => side.snapshot.maps[0]?.world)
+      this.counted[family] = { ...countClients(this.#space, before, after, family), names: this.#space.countries }
+    }
+    return this.counted[family]
   }
 }
 
 /** All clients, by their classes in two client maps. */
 export class Clients {
-  readonly maps: readonly [before: ClientMap | undefined, after: ClientMap | undefined]
-  readonly counted: CountedFamilies
-  readonly #space: () => ClientSpace
+  readonly #maps: readonly [before: ClientMap | undefined, after: ClientMap | undefined]
+  readonly #count: (family: 4 | 6) => CountedFamily
+  readonly #counted: Partial<Record<4 | 6, CountedFamily>> = {}
   readonly #pairs: Partial<Record<4 | 6, readonly ClassCount[]>> = {}
 
-  constructor(maps: Clients['maps'], space: () => ClientSpace, counted: CountedFamilies) {
-    this.maps = maps
-    this.#space = space
-    this.counted = counted
+  constructor(maps: readonly [ClientMap | undefined, ClientMap | undefined], count: (family: 4 | 6) => CountedFamily) {
+    this.#maps = maps
+    this.#count = count
   }
 
   count(family: 4 | 6): CountedFamily {
-    if (this.counted[family] === undefined) {
-      const space = this.#space()
-      const count = countClients(space, ...this.maps, family)
-      const byCountry = space.countries.map((country, i) => ({ country, classes: count.countries[i]! }))
-      this.counted[family] = { ...count, byCountry }
-    }
-    return this.counted[family]
+    this.#counted[family] ??= this.#count(family)
+    return this.#counted[family]
   }
 
   /** Includes clients without weight, such as private networks. IPv6 takes most of the time, so it comes last. */
@@ -82,7 +90,7 @@ export class Clients {
   /** Each pair of classes that a client can have, without its weight. */
   classPairs(): readonly ClassCount[] {
     if (!this.#isSameMap) return [...this.#pairsOf(4), ...this.#pairsOf(6)]
-    const length = this.maps[0]?.classes.length ?? 1
+    const length = this.#maps[0]?.classes.length ?? 1
     return Array.from({ length }, (_, one) => ({ before: one, after: one, units: 0 }))
   }
 
@@ -120,7 +128,7 @@ export class Clients {
 
   /** The same, but without countries where no client is located: the shares then need no database. */
   weighBriefly(moves: ServiceMoves, recent: Float64Array | undefined): WeighedMoves {
-    if (this.maps.some((map) => map !== undefined)) return this.weigh(moves, recent)
+    if (this.#maps.some((map) => map !== undefined)) return this.weigh(moves, recent)
     return {
       by: recent === undefined ? 'population' : 'queries',
       sums: moves.sum([EVERYBODY]),
@@ -129,7 +137,7 @@ export class Clients {
   }
 
   get #isSameMap(): boolean {
-    return this.maps[0] === this.maps[1]
+    return this.#maps[0]?.key === this.#maps[1]?.key
   }
 
   #splits(moves: ServiceMoves, recent: Float64Array): boolean {

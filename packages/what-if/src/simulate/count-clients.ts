@@ -1,5 +1,4 @@
 import { type Coordinates, walkTogether } from '@windrose/geo'
-import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import { type ClientSpace, EMBEDDING, UNPLACED } from './client-space.ts'
 
 /**
@@ -8,9 +7,9 @@ import { type ClientSpace, EMBEDDING, UNPLACED } from './client-space.ts'
  */
 export const UNIT_LENGTH = { 4: 24, 6: 48 } as const
 
-/** The number of clients with one combination of classes before and after. */
+/** The number of clients with one combination of classes, or of districts, before and after. */
 export interface ClassCount {
-  /** Class numbers; 0 if a state has no client map. */
+  /** 0 if a state has no client map. */
   readonly before: number
   readonly after: number
   /** Number of /24s or /48s. A longer prefix counts as a fraction. */
@@ -28,14 +27,14 @@ export interface ClientCount {
   readonly countries: readonly (readonly ClassCount[])[]
   /** The same clients by cell, as far as they have coordinates. */
   readonly regions: readonly (readonly CountedRegion[])[]
-  /** Clients in networks that the configuration names and no database locates, such as private ones. */
+  /** Clients that no database locates. By class, only those in networks that the configuration names, such as private ones. */
   readonly named: readonly ClassCount[]
   readonly networks: NetworkCount
 }
 
 /** The clients by network, stored in columns because there are hundreds of thousands of rows. */
 export interface NetworkCount {
-  /** Indexes into the space's networks. A network has a row for each pair of classes. */
+  /** Indexes into the space's networks. A network has a row for each pair of districts. */
   readonly networks: readonly number[]
   /** Indexes into `classes`. */
   readonly pairs: readonly number[]
@@ -48,23 +47,22 @@ interface ClassPair {
   readonly after: number
 }
 
-/** Counts the clients of a family exactly, by walking the space and both client maps together. */
+/** Counts the clients of a family by district, exactly, by walking the space and both maps of the world together. */
 export function countClients(
   space: ClientSpace,
-  before: ClientMap | undefined,
-  after: ClientMap | undefined,
+  before: Uint32Array | undefined,
+  after: Uint32Array | undefined,
   family: 4 | 6,
 ): ClientCount {
   const counting = new Counting(space, family)
-  const maps = { before: before?.trie, after: after?.trie }
-  walkTogether({ places: space.places, networks: space.networks, ...maps }, family, counting.add)
+  walkTogether({ places: space.places, networks: space.networks, before, after }, family, counting.add)
   return counting.result()
 }
 
 class Counting {
   readonly #regions: Int32Array
   readonly #weights: Float64Array
-  /** The region number for networks that the configuration names. */
+  /** The region number for addresses without a place. */
   readonly #named: number
   readonly #pairs: ClassPairs = new ClassPairs()
   /** Units by pair and region, in rows of `#rowLength`. */
@@ -87,16 +85,10 @@ class Counting {
     this.#units = new Float64Array(this.#rowLength * 64)
   }
 
-  readonly add = (place: number, network: number, classBefore: number, classAfter: number, length: number): void => {
+  readonly add = (place: number, network: number, before: number, after: number, length: number): void => {
     let region = this.#regions[place]!
     if (region === EMBEDDING) return
-    // A client in special-purpose space is located by its resolver, whose location is unknown here too.
-    const before = classBefore === SPECIAL_CLASS ? 0 : classBefore
-    const after = classAfter === SPECIAL_CLASS ? 0 : classAfter
-    if (region === UNPLACED) {
-      if (before === 0 && after === 0) return
-      region = this.#named
-    }
+    if (region === UNPLACED) region = this.#named
     const pair = this.#pairs.number(before, after)
     const at = pair * this.#rowLength + region
     if (at >= this.#units.length) this.#grow()
@@ -141,7 +133,7 @@ class Counting {
   }
 }
 
-/** Numbers the pairs of classes that occur. Neighbours mostly have the same pair, so the last one is cached. */
+/** Numbers the pairs of districts that occur. Neighbours mostly have the same pair, so the last one is cached. */
 class ClassPairs {
   readonly list: ClassPair[] = []
   readonly #numbers: Map<number, number> = new Map()
@@ -162,8 +154,8 @@ class ClassPairs {
   }
 }
 
-/** Class numbers have 24 bits. */
-const CLASSES = 2 ** 24
+/** Numbers of districts and of classes have 24 bits. */
+export const CLASSES: number = 2 ** 24
 
 /** Units by pair and group (a network or a cell). Neighbours mostly have the same ones, so the last row is cached. */
 class GroupUnits {

@@ -62,9 +62,9 @@ export async function runClients(
   if ('problem' in compared) return compared
   // Exactly one service was requested.
   const { before, after } = compared[0]!
-  const census = openCensus(compiled.configuration, geographies)
+  const census = openCensus(compiled.configuration, geographies, known)
   return orRefusal(() => {
-    const clients = census.of(before, after, known)
+    const clients = census.of(before, after)
     const moves = new ServiceMoves(before, after, type === 'A' ? 'ipv4' : 'ipv6')
     const nameOf = (site: number): string | null => numbers.name(site)
     const { by, sums, movedByCountry } = clients.weigh(moves, present.recent?.get(name))
@@ -94,7 +94,7 @@ export async function runClients(
         countries: Object.fromEntries(countries),
         ...(listsAll && { services: moved }),
       },
-      counted: clients.counted,
+      counted: census.counted,
       moved,
     }
   })

@@ -1,6 +1,6 @@
 import { type Message, type Name, nameInRdata, printName, Rtype, readName } from '@windrose/dns'
 import { classesOf, FAMILIES } from '@windrose/guarantees'
-import { findLeaf, leafClass, type Prefix } from '@windrose/ip'
+import { findClass, type Prefix } from '@windrose/ip'
 import { namesByService, type Served } from '@windrose/snapshot'
 import { type ClientClass, decide, type Family, type HealthTable, type Service, UNPLACED } from '@windrose/steering'
 import { addressesIn } from '../delegation/find-parent.ts'
@@ -54,7 +54,7 @@ function chooseQuestions(
   let hits = 0
   for (let i = 1; i <= NETWORKS_MAX && hits < HITS && questions.length < QUESTIONS_MAX; i++) {
     const address = networkNumber(i)
-    const client = map === undefined ? UNPLACED : map.classes[leafClass(findLeaf(map.trie, address, 0, 4))]
+    const client = map === undefined ? UNPLACED : map.classes[findClass(map, address, 4)]
     if (client === undefined) continue
     if (!moved.has(client)) moved.set(client, movedShares(service, client, target))
     const [ipv4 = 0, ipv6 = 0] = moved.get(client)!

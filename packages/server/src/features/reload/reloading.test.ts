@@ -62,15 +62,15 @@ describe('a reload', () => {
   test('keeps the client maps if the new ones would be equal', async () => {
     const { compiled } = server.served.current
     const everything = jest.spyOn(inlineCompiler, 'everything')
-    const mapsAfter = async (...trie: number[]) => {
-      const maps = [{ trie: Uint32Array.from(trie), classes: [] }]
+    const mapsAfter = async (key: string) => {
+      const maps = [{ key, world: Uint32Array.of(1), classOf: Uint32Array.of(0), classes: [] }]
       everything.mockResolvedValueOnce({ ...compiled, geography: { ...compiled.geography, maps } })
       await server.reloader.reload('SIGHUP')
       return server.served.current.snapshot.maps
     }
-    const first = await mapsAfter(1, 2)
-    expect(await mapsAfter(1, 2)).toBe(first)
-    expect((await mapsAfter(1, 3))[0]!.trie).toEqual(Uint32Array.of(1, 3))
+    const first = await mapsAfter('one')
+    expect(await mapsAfter('one')).toBe(first)
+    expect((await mapsAfter('other'))[0]!.key).toBe('other')
     everything.mockRestore()
   })
 

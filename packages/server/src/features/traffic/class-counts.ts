@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import type { ClientMap } from '@windrose/steering'
 
 /** The recent queries of a service, by the class numbers of its client map. */
@@ -29,20 +28,9 @@ export function fading(ageMs: number): number {
   return Math.exp(-Math.max(0, ageMs) / FADING_MS)
 }
 
-/** Stands for the map of a service whose clients are all alike. */
-const NO_MAP = 'none'
-const fingerprints = new WeakMap<ClientMap, string>()
-
-/** Equal for maps that give every address the same class number, on any server and after any reload. */
+/** Equal for maps that give every address the same class number. A service without a map has clients that are all alike. */
 export function fingerprint(map: ClientMap | undefined): string {
-  if (map === undefined) return NO_MAP
-  const known = fingerprints.get(map)
-  if (known !== undefined) return known
-  // A rule that ends soon changes only the TTL.
-  const classes = JSON.stringify(map.classes.map(({ rule, view, sites, areas }) => [rule, view, sites, areas]))
-  const made = createHash('sha256').update(map.trie).update(classes).digest('base64url').slice(0, 16)
-  fingerprints.set(map, made)
-  return made
+  return map?.key ?? 'none'
 }
 
 /** This server's fading counts of queries by service and client class. A service starts again when its client map changes. */

@@ -45,8 +45,8 @@ export class ClientShares {
   readonly #server: Pick<Server, 'served' | 'fleet' | 'host'>
   readonly #traffic: Pick<Traffic, 'byClass'>
   readonly #kept = new Map<string, Kept>()
-  /** The numbers of clients by geography, then by client map and family. */
-  readonly #counted = new WeakMap<Compiled['geography'], Map<string, CountedClients['counted']>>()
+  /** The numbers of clients in each district of a geography. */
+  readonly #counted = new WeakMap<Compiled['geography'], CountedClients['counted']>()
   #mark = ''
 
   constructor(server: Pick<Server, 'served' | 'fleet' | 'host'>, traffic: Pick<Traffic, 'byClass'>) {
@@ -108,10 +108,6 @@ export class ClientShares {
   ): Promise<Computed> {
     const { served, fleet, host } = this.#server
     const { configuration, geography } = served.current.compiled
-    const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
-    this.#counted.set(geography, counts)
-    const service = configuration.services.find(({ name }) => name === asked.service)
-    const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
     const isWhole = asked.services === 'all' || (withLoads && fleet.capacity.sites(fleet.endpointIndex).length > 0)
     const recent = recentQueries(this.#traffic, isWhole ? configuration.services : [{ name: asked.service }])
@@ -122,8 +118,12 @@ export class ClientShares {
       isWhole ? undefined : asked.service,
     )
     const present = { ...state, ...(isWhole && measured && { measured }), recent }
-    const result = await host.whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) }, caller, signal)
-    if ('counted' in result) counts.set(key, result.counted)
+    const result = await host.whatIf.run(
+      { kind: 'clients', present, asked, counted: this.#counted.get(geography) },
+      caller,
+      signal,
+    )
+    if ('counted' in result) this.#counted.set(geography, result.counted)
     return result
   }
 }

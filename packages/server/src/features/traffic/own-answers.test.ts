@@ -2,7 +2,7 @@ import { Rtype } from '@windrose/dns'
 import { fingerprint } from './class-counts.ts'
 import { weighAskers } from './own-answers.ts'
 
-const MAP = { trie: new Uint32Array(1), classes: [{ sites: [0] }, { sites: [1] }, { sites: [2] }] }
+const MAP = { key: 'map', classes: [{ sites: [0] }, { sites: [1] }, { sites: [2] }] }
 const GROUPS = [MAP.classes.slice(0, 2), MAP.classes.slice(2)].flatMap((classes) =>
   ['ipv4', 'ipv6'].map((family) => ({ classes, family })),
 )

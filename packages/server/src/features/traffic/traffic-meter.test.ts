@@ -17,7 +17,7 @@ const HOUR = 60 * MINUTE
 const DATABASE = { file: join(__dirname, '../../../../../geo-data/test.mmdb'), precision: 'city' }
 
 const mapOf = (...sites: number[]) => ({
-  trie: Uint32Array.of(1, 2),
+  key: sites.join(),
   classes: [UNPLACED, ...sites.map((site) => ({ ...UNPLACED, sites: [site] }))],
 })
 

@@ -18,7 +18,7 @@ afterEach(() => server.close())
 
 const folder = () => join(server.stateDir, 'client-maps')
 const files = () => (existsSync(folder()) ? readdirSync(folder()).sort() : [])
-const keys = () => server.served.configured.geography.keys
+const keys = () => [server.served.configured.geography.key]
 const warnings = () => server.lines.filter(({ event }) => event === 'client_maps_not_saved')
 
 /** Returns the hooks of the saver, so that a test can wait for its writes without stopping the server. */
@@ -74,9 +74,9 @@ test.each([
 ])('a saved map is not used when %s', async (_, config, options) => {
   await openAndSave()
   server.writeConfig(config)
-  const { keys, restored } = await compileForStart(options)
-  expect(keys[0]).toBeDefined()
-  expect(restored).not.toContain(keys[0])
+  const { key, restored } = await compileForStart(options)
+  expect(key).toBeDefined()
+  expect(restored).not.toContain(key)
 })
 
 test('a file above the limit is not read', async () => {

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { composeSavedMap, type Geography, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMap } from '@windrose/snapshot'
+import { composeSavedMaps, type Geography, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMaps } from '@windrose/snapshot'
 import type { Server } from '../../core/server.ts'
 
 /** A key is a SHA-256 in base64url. The folder may be a link or a mount point, so other names belong to the operator. */
@@ -17,7 +17,7 @@ export function saveClientMaps(
 ): void {
   const { path } = mapFolder(stateDir, build)
   const { stopping } = lifecycle
-  const ownMaps = served.configured.configuration.takesRevisions ? mapsOf(own) : new Map<string, SavedMap>()
+  const ownMaps = served.configured.configuration.takesRevisions ? mapsOf(own) : new Map<string, SavedMaps>()
   const ownKeys = [...ownMaps.keys()]
   /** The files that this process has read or written. Any other may be damaged. */
   let intact = new Set(served.configured.geography.restored)
@@ -41,7 +41,7 @@ export function saveClientMaps(
     }
     for (const [key, map] of maps) {
       if (intact.has(key)) continue
-      const { octets, write } = composeSavedMap(map, build, key)
+      const { octets, write } = composeSavedMaps(map, build, key)
       if (octets > room) continue
       await disk.replace(join(path, key), write, 0o600, stopping)
       intact.add(key)
@@ -67,6 +67,6 @@ export function saveClientMaps(
   lifecycle.onStop(() => last)
 }
 
-function mapsOf({ keys = [], maps, databases }: Geography): Map<string, SavedMap> {
-  return new Map(keys.map((key, i) => [key, { map: maps[i]!, databases }]))
+function mapsOf(geography: Geography): Map<string, SavedMaps> {
+  return new Map(geography.key === undefined ? [] : [[geography.key, geography]])
 }

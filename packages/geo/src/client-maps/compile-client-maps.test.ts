@@ -1,10 +1,7 @@
 import {
   type Address,
   containsAddress,
-  findLeaf,
   isSpecialPurpose,
-  leafClass,
-  leafLength,
   maskAddress,
   printPrefix,
   readAddress,
@@ -12,15 +9,12 @@ import {
 } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import fc from 'fast-check'
-import { matchRule } from './areas/match-area.ts'
-import { compileClientMap, compileClientMaps } from './compile-client-map.ts'
-import { SiteOrder } from './distance/site-order.ts'
-import type { MapSpec } from './map-spec.ts'
-import type { Database } from './mmdb/database.ts'
-import { locate } from './places/locate.ts'
-import { mapPlaces } from './places/place-map.ts'
-import { makeDatabase } from './testing/mmdb.ts'
-import { anyAddress, anyNetwork, anyPrefix } from './testing/networks.ts'
+import { matchRule } from '../areas/match-area.ts'
+import type { MapSpec } from '../map-spec.ts'
+import { locate } from '../places/locate.ts'
+import { compileMap as compile, compileMaps, findClass as find, orderOf } from '../testing/areas.ts'
+import { makeDatabase } from '../testing/mmdb.ts'
+import { anyAddress, anyNetwork, anyPrefix } from '../testing/networks.ts'
 
 /** Two sites: 0 in Paris, 1 in Virginia; site 2 has no coordinates, so only rules name it. */
 const SITES = [
@@ -31,13 +25,6 @@ const SITES = [
 function spec(rules: Record<string, readonly number[]> = {}, more: Partial<MapSpec> = {}): MapSpec {
   const list = Object.entries(rules).map(([text, sites]) => ({ prefix: readPrefix(text)!.prefix, sites, comment: '' }))
   return { sites: SITES, preferred: 3, rules: list, ...more }
-}
-
-const compile = (databases: readonly Database[], one: MapSpec) => compileClientMap(mapPlaces(databases), one)
-
-function find(map: ClientMap, address: Address): { number: number; length: number } {
-  const leaf = findLeaf(map.trie, address, 0, address.length === 4 ? 4 : 6)
-  return { number: leafClass(leaf), length: leafLength(leaf) }
 }
 
 /** `rule:sites/length` of an address's class, or `special/length`. */
@@ -177,7 +164,7 @@ describe('classes', () => {
     expect(show(map, '9.1.1.1')).toBe('0:0,1/7')
   })
 
-  test('a class lists no more sites than preferred_sites', () => {
+  test('a class orders no more sites than preferred_sites by their distance from the client', () => {
     const map = compile([HALVES], spec({}, { preferred: 1 }))
     expect(show(map, '20.20.0.0')).toBe('-1:1/4')
   })
@@ -199,16 +186,16 @@ describe('classes', () => {
 })
 
 describe('maps', () => {
-  test('equal specs share one client map, whatever the comments and the order of sites', () => {
+  test('equal specs give maps with one key, whatever the comments and the order of sites', () => {
     const one = spec({ '8.0.0.0/8': [2] })
     const commented = {
       ...one,
       rules: one.rules.map((rule) => ({ ...rule, comment: 'x' })),
       sites: [...SITES].reverse(),
     }
-    const maps = compileClientMaps(mapPlaces([HALVES]), [one, commented, spec()])
-    expect(maps[1]).toBe(maps[0])
-    expect(maps[2]).not.toBe(maps[0])
+    const maps = compileMaps([HALVES], [one, commented, spec()])
+    expect(maps[1].key).toBe(maps[0].key)
+    expect(maps[2].key).not.toBe(maps[0].key)
   })
 
   test.each([
@@ -216,18 +203,18 @@ describe('maps', () => {
     ['a number of sites', spec({}, { preferred: 1 })],
     ['a rule', spec({ '8.0.0.0/8': [0] })],
   ])('client maps differ by %s', (_, other) => {
-    const maps = compileClientMaps(mapPlaces([HALVES]), [spec(), other])
-    expect(maps[1]).not.toBe(maps[0])
+    const maps = compileMaps([HALVES], [spec(), other])
+    expect(maps[1].key).not.toBe(maps[0].key)
   })
 
-  test('a map can be sent to another thread without copying the trie', () => {
+  test('a map can be sent to another thread without copying the world or its table', () => {
     const map = compile([HALVES], spec())
     const sent = structuredClone(map)
     expect(sent.classes).toEqual(map.classes)
-    expect(findLeaf(sent.trie, readAddress('20.1.1.1')!, 0, 4)).toBe(findLeaf(map.trie, readAddress('20.1.1.1')!, 0, 4))
+    expect(show(sent, '20.1.1.1')).toBe(show(map, '20.1.1.1'))
     // Both use the same memory: a change in one is visible in the other.
-    map.trie[0] = 0xabcdef
-    expect(sent.trie[0]).toBe(0xabcdef)
+    map.world[0] = map.classOf[0] = 0xabcdef
+    expect([sent.world[0], sent.classOf[0]]).toEqual([0xabcdef, 0xabcdef])
   })
 })
 
@@ -249,7 +236,7 @@ test('for any database and rules, a class has the matching rule, or is special, 
       const database = makeDatabase(Object.fromEntries(entries))
       const one = { ...spec(Object.fromEntries(laid.map(([prefix, list]) => [printPrefix(prefix), list]))), sites }
       const map = compile([database], one)
-      const order = new SiteOrder(sites, 3)
+      const order = orderOf(sites, 3)
       const firstWith = (index: number) =>
         one.rules.findIndex(({ sites: s }) => s.join() === one.rules[index]!.sites.join())
       const expected = (client: Address) => {
@@ -324,9 +311,8 @@ describe('views', () => {
   })
 
   test('other views make another map', () => {
-    const places = mapPlaces([HALVES])
-    const [one, two, three] = compileClientMaps(places, [spec(), spec({}, { views }), spec()])
-    expect(one).toBe(three)
-    expect(two).not.toBe(one)
+    const [one, two, three] = compileMaps([HALVES], [spec(), spec({}, { views }), spec()])
+    expect(one.key).toBe(three.key)
+    expect(two.key).not.toBe(one.key)
   })
 })

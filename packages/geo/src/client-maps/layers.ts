@@ -1,0 +1,123 @@
+import { BinaryTrie, type Prefix, printPrefix, SPECIAL_PURPOSE, type TrieRoots } from '@windrose/ip'
+import { SPECIAL_CLASS } from '@windrose/steering'
+import { type MapRule, type MapSpec, phaseOf } from '../map-spec.ts'
+import type { Layer } from '../overlay.ts'
+import type { NetworkMap } from '../places/network-map.ts'
+import type { Classifier } from './classifier.ts'
+
+/** A layer over the places of the world, for both address families. */
+export interface ClassLayer extends TrieRoots, Omit<Layer, 'combine'> {
+  /** How a leaf of the layer changes a class of one map; undefined if the layer is not for this map. */
+  readonly combineIn: (classifier: Classifier) => Layer['combine'] | undefined
+}
+
+/** The layer of special-purpose prefixes: such an address reveals nothing about the client's location. */
+export function specialLayer(): ClassLayer {
+  const prefixes = SPECIAL_PURPOSE.map((prefix) => ({ prefix, leaf: SPECIAL_CLASS }))
+  return { ...layPrefixes(prefixes), hidesBelow: true, combineIn: () => () => SPECIAL_CLASS }
+}
+
+/** The layer of networks: a client in a listed network gets its area in each table that names the network. */
+export function networkLayer({ asns, ...networks }: NetworkMap): ClassLayer {
+  const combineIn: ClassLayer['combineIn'] = (classifier) => {
+    if (!hasNetworks(classifier.spec)) return undefined
+    return onceForEachPair((below, above) => {
+      const { areas, ...rest } = classifier.at(below)
+      const named = areas.map((area, table) => classifier.tables[table]!.ofNetwork(asns[above - 1]!)?.area ?? area)
+      return classifier.number({ ...rest, areas: named })
+    })
+  }
+  return { ...networks, hidesBelow: false, combineIn }
+}
+
+export function hasNetworks({ areas = [] }: MapSpec): boolean {
+  return areas.some((table) => table.some(({ of }) => of.kind === 'asn'))
+}
+
+/**
+ * A layer for the prefixes of each area table; equal ones share it. It changes areas, never sites, not even those of rules. The
+ * layers of each map come in the order of its tables, so the numbers of its classes do not depend on the other maps.
+ */
+export function prefixLayers(specs: readonly MapSpec[]): ClassLayer[] {
+  const layers = new Map<string, { readonly table: number; readonly prefixes: LaidPrefix[]; users: Set<MapSpec> }>()
+  for (const spec of specs) {
+    for (const [table, rules] of (spec.areas ?? []).entries()) {
+      const prefixes = rules.flatMap(({ of, area }) =>
+        of.kind === 'prefix' ? { prefix: of.prefix, leaf: area + 1 } : [],
+      )
+      if (prefixes.length === 0) continue
+      const key = `${table} ${prefixes.map(({ prefix, leaf }) => `${printPrefix(prefix)} ${leaf}`)}`
+      if (!layers.has(key)) layers.set(key, { table, prefixes, users: new Set() })
+      layers.get(key)!.users.add(spec)
+    }
+  }
+  return [...layers.values()]
+    .sort((a, b) => a.table - b.table)
+    .map(({ table, prefixes, users }) => {
+      const combineIn: ClassLayer['combineIn'] = (classifier) => {
+        if (!users.has(classifier.spec)) return undefined
+        return onceForEachPair((below, above) => {
+          const { areas, ...rest } = classifier.at(below)
+          return classifier.number({ ...rest, areas: areas.with(table, above - 1) })
+        })
+      }
+      return { ...layPrefixes(prefixes), hidesBelow: false, combineIn }
+    })
+}
+
+/**
+ * The layer of one list of rules. It never changes areas.
+ *
+ * Rules with the same sites and the same view share the class of the first one: their clients get the same decision, and only a
+ * common class lets their prefixes merge into one ECS scope.
+ */
+export function ruleLayer(rules: readonly MapRule[], now: number): ClassLayer {
+  const firstWith = new Map<string, number>()
+  const prefixes = rules.flatMap((rule, index) => {
+    const phase = phaseOf(rule, now)
+    if (phase === 'is over') return []
+    const key = `${rule.view ?? 0} ${rule.sites.join()} ${phase}`
+    if (!firstWith.has(key)) firstWith.set(key, index)
+    return [{ prefix: rule.prefix, leaf: firstWith.get(key)! + 1 }]
+  })
+  const combineIn: ClassLayer['combineIn'] = (classifier) => {
+    if (classifier.spec.rules !== rules) return undefined
+    return onceForEachPair((below, above) => {
+      const rule = rules[above - 1]!
+      const order = classifier.order.startingWith(rule.sites, rule.at)
+      const { areas } = classifier.at(below)
+      const endsSoon = phaseOf(rule, now) === 'ends soon' ? { endsSoon: true as const } : {}
+      return classifier.number({ rule: above - 1, view: rule.view ?? 0, ...order, areas, ...endsSoon })
+    })
+  }
+  return { ...layPrefixes(prefixes), hidesBelow: false, combineIn }
+}
+
+interface LaidPrefix {
+  readonly prefix: Prefix
+  readonly leaf: number
+}
+
+/** Makes a trie of the prefixes and their leaves; the longest prefix wins. */
+export function layPrefixes(prefixes: readonly LaidPrefix[]): TrieRoots & { readonly trie: BinaryTrie } {
+  const trie = new BinaryTrie()
+  const roots = { ipv4: 0, ipv6: 0 }
+  for (const { prefix, leaf } of [...prefixes].sort((a, b) => a.prefix.length - b.prefix.length)) {
+    const family = prefix.address.length === 4 ? 'ipv4' : 'ipv6'
+    roots[family] = trie.withPrefix(roots[family], prefix, leaf)
+  }
+  return { trie, ...roots }
+}
+
+/** Caches results: there are few distinct pairs, but each occurs at many places of a trie. Numbers are below 2^24. */
+export function onceForEachPair(combine: Layer['combine']): Layer['combine'] {
+  const known = new Map<number, number>()
+  return (below, above) => {
+    const key = above * 2 ** 24 + below
+    const made = known.get(key)
+    if (made !== undefined) return made
+    const number = combine(below, above)
+    known.set(key, number)
+    return number
+  }
+}

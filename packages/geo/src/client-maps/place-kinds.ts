@@ -1,0 +1,81 @@
+import { DEFAULT_AREA } from '@windrose/steering'
+import { type SiteDistances, sortByDistance } from '../distance/site-distances.ts'
+import type { Order } from '../distance/site-order.ts'
+import { GLOBAL_VIEW, ViewOrder } from '../distance/view-order.ts'
+import type { MapSpec } from '../map-spec.ts'
+import type { PlaceTable } from '../places/place-table.ts'
+import type { Classifier } from './classifier.ts'
+
+interface Kind {
+  readonly region: number
+  /** The distances of its first place; undefined if that has no coordinates. */
+  readonly km: readonly number[] | undefined
+  /** By each way to choose views. */
+  readonly views: readonly number[]
+}
+
+/**
+ * Groups the places that have one region, one view and one order of all sites. Each map then classifies some thousand kinds, even
+ * if a City database has half a million places. Kind 0 is that of the unknown place.
+ */
+export class PlaceKinds {
+  /** By place number. */
+  readonly kindOf: Int32Array
+  readonly #places: PlaceTable
+  readonly #kinds: Kind[] = [{ region: 0, km: undefined, views: [] }]
+  /** By spec: an index into the `views` of a kind. */
+  readonly #ways = new Map<MapSpec, number>()
+
+  constructor(places: PlaceTable, specs: readonly MapSpec[], distances: SiteDistances) {
+    this.#places = places
+    this.kindOf = new Int32Array(places.size)
+    const ways = new Map<string, number>()
+    const viewOrders: ViewOrder[] = []
+    for (const spec of specs) {
+      const { views = GLOBAL_VIEW, isAlongCables = false } = spec
+      const key = JSON.stringify([views, isAlongCables])
+      if (!ways.has(key)) ways.set(key, viewOrders.push(new ViewOrder(views, isAlongCables)) - 1)
+      this.#ways.set(spec, ways.get(key)!)
+    }
+    const columns = [...distances.sites.keys()]
+    const numbers = new Map<string, number>()
+    for (let place = 1; place < places.size; place++) {
+      const region = places.region(place)
+      const at = places.coordinates(place)
+      const km = places.hasPoint(place) ? distances.from(at) : undefined
+      const views = km === undefined ? [] : viewOrders.map((order) => order.of(at, places.regions[region]!.country))
+      const key = `${region} ${views} ${km && sortByDistance(columns, km)}`
+      if (!numbers.has(key)) numbers.set(key, this.#kinds.push({ region, km, views }) - 1)
+      this.kindOf[place] = numbers.get(key)!
+    }
+  }
+
+  get size(): number {
+    return this.#kinds.length
+  }
+
+  /** Writes the class of each kind in one map. */
+  classify(classifier: Classifier, into: Uint32Array): void {
+    const { spec, tables, order } = classifier
+    const { regions } = this.#places
+    const way = this.#ways.get(spec)!
+    const known = new Map<Order, Map<number, number>>()
+    into[0] = 0
+    for (let kind = 1; kind < this.#kinds.length; kind++) {
+      const { region, km, views } = this.#kinds[kind]!
+      const sites = km === undefined ? NO_ORDER : order.nearest(km)
+      const view = views[way] ?? 0
+      const ofOrder = known.get(sites) ?? known.set(sites, new Map()).get(sites)!
+      const key = view * regions.length + (tables.length === 0 ? 0 : region)
+      let number = ofOrder.get(key)
+      if (number === undefined) {
+        const areas = tables.map((table) => table.ofRegion(regions[region]!)?.area ?? DEFAULT_AREA)
+        number = classifier.number({ rule: -1, view, ...sites, areas })
+        ofOrder.set(key, number)
+      }
+      into[kind] = number
+    }
+  }
+}
+
+const NO_ORDER: Order = { sites: [] }

@@ -1,0 +1,84 @@
+import { Distances } from './distances.ts'
+import type { Coordinates } from './great-circle.ts'
+
+/** A site with coordinates. Sites without them are never chosen by distance. */
+export interface PlacedSite extends Coordinates {
+  /** Index into the configuration's sites. */
+  readonly index: number
+  /** -99 to 99: a positive value attracts clients, a negative one keeps them away. */
+  readonly bias: number
+}
+
+/** The sites of one client map. */
+export interface MeasuredSites {
+  readonly sites: readonly PlacedSite[]
+  /** Left out, distances are great circles. */
+  readonly isAlongCables?: boolean
+}
+
+/**
+ * Measures the distances to the sites of all client maps at once. A site has a column for each bias and kind of distance that
+ * some map gives it. Columns are in the order of the sites' indexes.
+ */
+export class SiteDistances {
+  /** By column: the index of its site. */
+  readonly sites: readonly number[]
+  readonly #columns: ReadonlyMap<string, number>
+  readonly #factors: readonly number[]
+  readonly #measures: readonly { readonly columns: readonly number[]; readonly distances: Distances }[]
+
+  constructor(maps: readonly MeasuredSites[]) {
+    const all = maps.flatMap(({ sites, isAlongCables = false }) => sites.map((site) => ({ site, isAlongCables })))
+    const distinct = new Map(all.map((one) => [keyOf(one.site, one.isAlongCables), one]))
+    const listed = [...distinct.values()].sort((a, b) => a.site.index - b.site.index)
+    this.sites = listed.map(({ site }) => site.index)
+    this.#columns = new Map(listed.map(({ site, isAlongCables }, column) => [keyOf(site, isAlongCables), column]))
+    this.#factors = listed.map(({ site }) => biasFactor(site.bias))
+    this.#measures = [false, true].flatMap((isAlongCables) => {
+      const columns = [...listed.keys()].filter((column) => listed[column]!.isAlongCables === isAlongCables)
+      const points = columns.map((column) => listed[column]!.site)
+      return columns.length === 0 ? [] : { columns, distances: new Distances(points, isAlongCables) }
+    })
+  }
+
+  columnOf(site: PlacedSite, isAlongCables = false): number {
+    return this.#columns.get(keyOf(site, isAlongCables))!
+  }
+
+  /** By column: the kilometres from a point, with the bias applied. */
+  from(at: Coordinates): readonly number[] {
+    const row = this.#factors.slice()
+    for (const { columns, distances } of this.#measures) {
+      const km = distances.km(at)
+      for (let i = 0; i < km.length; i++) row[columns[i]!]! *= km[i]!
+    }
+    return row
+  }
+}
+
+function keyOf({ index, latitude, longitude, bias }: PlacedSite, isAlongCables: boolean): string {
+  return `${index} ${latitude} ${longitude} ${bias} ${isAlongCables}`
+}
+
+/** Sorts columns in place, the nearest first. At equal distance the lower index comes first. */
+export function sortByDistance(columns: number[], km: ArrayLike<number>): number[] {
+  // Most lists have a few sites, and `sort` takes ten times as long for them.
+  if (columns.length > 32) return columns.sort((a, b) => km[a]! - km[b]! || a - b)
+  for (let i = 1; i < columns.length; i++) {
+    const column = columns[i]!
+    let at = i
+    for (; at > 0 && (km[column]! - km[columns[at - 1]!]! || column - columns[at - 1]!) < 0; at--) {
+      columns[at] = columns[at - 1]!
+    }
+    columns[at] = column
+  }
+  return columns
+}
+
+/**
+ * The factor for a distance: 1 - b/100 for a bias b of 0 or more, 1 / (1 + b/100) below 0. So +50 halves a distance and -50
+ * doubles it. (Amazon Route 53 documents only the first formula, which would give 1.5 for -50.)
+ */
+export function biasFactor(bias: number): number {
+  return bias >= 0 ? 1 - bias / 100 : 1 / (1 + bias / 100)
+}

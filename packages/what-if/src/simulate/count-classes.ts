@@ -1,0 +1,43 @@
+import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
+import { CLASSES, type ClassCount, type ClientCount } from './count-clients.ts'
+
+/** Turns a count by district into one by the classes of two client maps. It takes no walk over the addresses. */
+export function countClasses(
+  { countries, regions, named, networks }: ClientCount,
+  before: ClientMap | undefined,
+  after: ClientMap | undefined,
+): ClientCount {
+  const sum = (rows: readonly ClassCount[]): ClassCount[] => {
+    const sums = new Map<number, { before: number; after: number; units: number }>()
+    for (const row of rows) {
+      const [one, other] = [classIn(before, row.before), classIn(after, row.after)]
+      const known = sums.get(one * CLASSES + other)
+      if (known === undefined) sums.set(one * CLASSES + other, { before: one, after: other, units: row.units })
+      else known.units += row.units
+    }
+    return [...sums.values()]
+  }
+  let cells: ClientCount['regions'] | undefined
+  return {
+    countries: countries.map(sum),
+    named: sum(named).filter((row) => row.before !== 0 || row.after !== 0),
+    // Only the services that are shown in detail need these two.
+    get regions() {
+      cells ??= regions.map((ofCountry) => ofCountry.map((cell) => ({ ...cell, classes: sum(cell.classes) })))
+      return cells
+    },
+    get networks() {
+      const classes = networks.classes.map((pair) => ({
+        before: classIn(before, pair.before),
+        after: classIn(after, pair.after),
+      }))
+      return { ...networks, classes }
+    },
+  }
+}
+
+/** A client in special-purpose space is located by its resolver, whose location is unknown here too. */
+function classIn(map: ClientMap | undefined, district: number): number {
+  const number = map?.classOf[district] ?? 0
+  return number === SPECIAL_CLASS ? 0 : number
+}
