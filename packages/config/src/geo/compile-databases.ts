@@ -56,7 +56,7 @@ function openDefault(compilation: Compilation, updated: string): Database[] | un
       if (!newer.schema.hasOldCells) database = newer
       else {
         warn(
-          `${file} was made by an earlier release, and lacks the states of the US; using the database that comes with windrose`,
+          `${file} lacks the states of the US; using the database that comes with windrose`,
           'run "windrose geo update", or delete the file',
         )
       }

@@ -8,7 +8,7 @@ export interface Schema {
   readonly precision: 'city' | 'country' | 'asn'
   /** Whether its points stand for cells of `CELL_KM`: see `reduceDatabases`. */
   readonly hasCells: boolean
-  /** Whether it has cells that ignore states and far places of IPv6, as those of release 0.7.0 do. */
+  /** Whether it has cells that ignore states and far places of IPv6: its type lacks `STATES_SUFFIX`. */
   readonly hasOldCells: boolean
   /** For each field the paths to try, best first; empty if the database does not have the field. */
   readonly fields: Readonly<Record<DatabaseField, readonly FieldPath[]>>
@@ -29,7 +29,7 @@ export const CELL_KM = 500
 /** The only country whose subdivisions a reduced database keeps. */
 export const STATES_COUNTRY = 'US'
 
-/** The type of a reduced database is that of its source, and these two. Release 0.7.0 writes and recognises only the last. */
+/** The type of a reduced database is that of its source, and these two. The last one alone says that it has cells. */
 export const STATES_SUFFIX = '-States'
 export const CELLS_SUFFIX = '-Cells'
 

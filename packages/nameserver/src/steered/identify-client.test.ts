@@ -259,7 +259,7 @@ describe('whoami', () => {
     const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'me.example.org.': 'whoami' },
-      services: Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`s${i}`, own])),
+      services: Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`s${i}`, { ...own }])),
     })
     const [text] = lines(server.ask('me.example.org. TXT', { tcp: true }).answers)
     expect(text).toMatch(/"class 49\/0 [^"]*" "and 1951 more classes"$/)

@@ -200,6 +200,7 @@ test('an edit stays on a machine where 0.5.0 has recorded a file with CRLF', () 
 test.each([server('ns1'), AGENT])('the unedited example of 0.4.0 is not in the way', (files) => {
   const example = readFileSync('deploy/debian/windrose.yaml', 'utf8')
     .replace(/addresses, (sites.*then) restart windrose\./, '$1: systemctl reload windrose')
+    .replace('the token of the control API', 'the token for changes')
     .replace('"127.0.0.1:53"', '"0.0.0.0:53", "[::]:53"')
   write('folder', files)
   write('etc', { 'windrose/windrose.yaml': example })
