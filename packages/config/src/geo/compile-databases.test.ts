@@ -88,7 +88,7 @@ test('a newer update replaces the included database, unless release 0.7.0 made i
   expect(await withUpdate(OLD_CELLS)).toMatchObject({
     databases: ['included.mmdb'],
     isUpdated: true,
-    messages: [expect.stringContaining('regions.mmdb was made by an earlier release')],
+    messages: [expect.stringContaining('regions.mmdb lacks the states')],
   })
 })
 
