@@ -1,5 +1,5 @@
 import { nameKey, readMasterFile, readName } from '@windrose/dns'
-import { BinaryTrie, buildPrefixTrie, type Prefix, readPrefix } from '@windrose/ip'
+import { BinaryTrie, buildPrefixTrie, buildSurroundings, type Prefix, readPrefix } from '@windrose/ip'
 import { composeBodies, type Snapshot } from '@windrose/nameserver'
 import {
   type ClientClass,
@@ -116,7 +116,13 @@ function mapOf(clients: readonly (readonly [Prefix, number])[], classes: readonl
     const family = prefix.address.length === 4 ? 'ipv4' : 'ipv6'
     roots[family] = trie.withPrefix(roots[family], prefix, number % classOf.length)
   }
-  return { key: '', world: buildPrefixTrie(trie, roots), classOf, classes: all }
+  return {
+    key: '',
+    world: buildPrefixTrie(trie, roots),
+    surroundings: buildSurroundings(trie, roots),
+    classOf,
+    classes: all,
+  }
 }
 
 /** Services whose endpoints use existing names. A name has the same target and kind in all services. */

@@ -1,47 +1,42 @@
-import { entryAt, findLeaf, firstEntry, leafLength, leafNumber, NODE_FLAG, TABLE_WORDS } from './prefix-trie.ts'
+import { END } from './build-surroundings.ts'
+import { entryAt, findLeaf, firstEntry, leafLength, leafNumber, NODE_FLAG } from './prefix-trie.ts'
 
 /** A prefix trie, and the class of each number in its leaves. Many tables can share one trie. */
 export interface ClassTable {
   readonly world: Uint32Array
+  /** From `buildSurroundings`. It may be empty if no two numbers have the same class. */
+  readonly surroundings: Uint32Array
   readonly classOf: Uint32Array
 }
 
-export function findClass({ world, classOf }: ClassTable, octets: Uint8Array, family: 4 | 6): number {
-  return classOf[leafNumber(findLeaf(world, octets, 0, family))]!
-}
-
-/** A query reads at most so many leaves to widen its scope. See docs/decisions/one-map-of-the-world.md. */
-export const SCOPE_LEAVES_MAX = 192
-
-/**
- * The length of the widest prefix around an address in which all leaves have the class `wanted`, which must be that of the address.
- * This is the scope of an EDNS client subnet (RFC 7871 section 7.2.1).
- *
- * The prefix doubles until its new half has another class, or until it would have more than SCOPE_LEAVES_MAX leaves. Both depend on
- * the prefix alone, so all its addresses get the same scope, and scopes never overlap.
- */
-export function findScope(
-  { world: words, classOf }: ClassTable,
-  wanted: number,
+export function findClass(
+  { world, classOf }: Omit<ClassTable, 'surroundings'>,
   octets: Uint8Array,
   family: 4 | 6,
 ): number {
-  const widened = widenInNode(words, classOf, wanted, octets, 2, firstEntry(words, octets, 0, family))
-  const table = family === 4 ? 0 : TABLE_WORDS
-  const index = (octets[0]! << 8) | octets[1]!
-  let length = widened & 0xff
-  let left = widened >> 8
-  for (; length > 0 && length <= 16; length--) {
-    const size = 1 << (16 - length)
-    const first = table + ((index & -size) ^ size)
-    for (let at = first; at < first + size; ) {
-      const entry = words[at]! | 0
-      left = countDown(words, classOf, wanted, at, at, 1, left)
-      if (left < 0) return length
-      at += entry < 0 ? 1 : 1 << (16 - leafLength(entry))
-    }
-  }
-  return length
+  return classOf[leafNumber(findLeaf(world, octets, 0, family))]!
+}
+
+/** Inside a /16, a query reads at most so many leaves to widen its scope. See docs/decisions/one-map-of-the-world.md. */
+export const SCOPE_LEAVES_MAX = 32
+
+/**
+ * The length of the widest prefix around an address in which all leaves have the class of its own `leaf`.
+ * This is the scope of an EDNS client subnet (RFC 7871 section 7.2.1).
+ *
+ * The prefix doubles until its new half has another class, or until it would take too long to find that out. Both depend on the
+ * prefix alone, so all its addresses get the same scope, and scopes never overlap.
+ */
+export function findScope(table: ClassTable, leaf: number, octets: Uint8Array, family: 4 | 6): number {
+  const { world, surroundings, classOf } = table
+  if (surroundings.length === 0) return leafLength(leaf)
+  const wanted = classOf[leafNumber(leaf)]!
+  let at = firstEntry(surroundings, octets, 0, family)
+  let word = surroundings[at]!
+  while (leafNumber(word) !== END && classOf[leafNumber(word)] === wanted) word = surroundings[++at]!
+  const length = leafLength(word)
+  if (length <= 16) return length
+  return widenInNode(world, classOf, wanted, octets, 2, firstEntry(world, octets, 0, family)) & 0xff
 }
 
 /**

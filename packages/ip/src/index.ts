@@ -8,6 +8,7 @@
 export { type Address, isWildcard, printAddress, readAddress } from './address.ts'
 export { BinaryTrie, type TrieRoots } from './binary-trie.ts'
 export { buildPrefixTrie } from './build-prefix-trie.ts'
+export { buildSurroundings } from './build-surroundings.ts'
 export type { CodedClient } from './client-code.ts'
 export { printClientCode, readClientCode } from './client-code.ts'
 export { EMBEDDING_PREFIXES, embeddedIpv4 } from './embedded-ipv4.ts'

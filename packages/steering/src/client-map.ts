@@ -7,6 +7,8 @@ export interface ClientMap {
   readonly key: string
   /** The words of a prefix trie (`findClass` of @windrose/ip) with district numbers in its leaves. May lie on shared memory. */
   readonly world: Uint32Array
+  /** The districts around each /16, for wide ECS scopes (`findScope`). The same for all services, like `world`. */
+  readonly surroundings: Uint32Array
   /** By district. May lie on shared memory. */
   readonly classOf: Uint32Array
   /** By class number; number 0 is UNPLACED. */

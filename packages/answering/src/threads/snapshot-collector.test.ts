@@ -7,7 +7,7 @@ const create = () =>
     zones: { images: { buffers: [words(100).buffer] } },
     bodies: { buffers: [words(200).buffer] },
     copies: [{ image: { words: words(300) } }],
-    maps: [{ world: words(300), classOf: words(100) }],
+    maps: [{ world: words(200), surroundings: words(100), classOf: words(100) }],
     health: { cells: words(100), changesAt: words(300), roundTrips: words(100) },
     signing: { table: words(600) },
   }) as unknown as Snapshot

@@ -52,7 +52,7 @@ function largeBuffers({ zones, bodies, copies = [], maps, health, signing }: Sna
     ...zones.images.buffers,
     ...bodies.buffers,
     ...copies.map(({ image }) => image.words.buffer),
-    ...maps.flatMap(({ world, classOf }) => [world.buffer, classOf.buffer]),
+    ...maps.flatMap(({ world, surroundings, classOf }) => [world.buffer, surroundings.buffer, classOf.buffer]),
     ...[health.cells, health.changesAt, health.roundTrips].map(({ buffer }) => buffer),
     ...(signing === undefined ? [] : [signing.table.buffer]),
   ])

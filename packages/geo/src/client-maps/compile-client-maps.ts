@@ -1,4 +1,4 @@
-import { BinaryTrie, buildPrefixTrie } from '@windrose/ip'
+import { BinaryTrie, buildPrefixTrie, buildSurroundings } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import { printNumber } from '@windrose/text'
 import { SiteDistances } from '../distance/site-distances.ts'
@@ -77,11 +77,15 @@ export function compileClientMaps(
     classes.push(classifier.classes)
   }
   const merged = new BinaryTrie(trie.size + 1)
-  const world = buildPrefixTrie(merged, trie.copyLeaves(roots, districts.districtOf, merged))
+  roots = trie.copyLeaves(roots, districts.districtOf, merged)
+  const world = buildPrefixTrie(merged, roots)
+  // With one table, each leaf is already as wide as its class.
+  const surroundings = specs.length > 1 ? buildSurroundings(merged, roots) : new Uint32Array(0)
   return districts.tables().map((table, i) => {
     return {
       key: placeMap.hash.slice(0, 8) + mapSpecKey(specs[i]!, now).slice(0, 14),
       world,
+      surroundings,
       classOf: table,
       classes: classes[i]!,
     }

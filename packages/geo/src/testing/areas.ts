@@ -1,4 +1,4 @@
-import { type Address, findClass as classIn, findScope, readPrefix } from '@windrose/ip'
+import { type Address, findLeaf, findScope, leafNumber, readPrefix } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import type { AreaMatcher, AreaTable } from '../areas/area-table.ts'
 import { namedAreas } from '../areas/named-areas.ts'
@@ -48,8 +48,8 @@ export function compileMap(databases: readonly Database[], spec: Partial<MapSpec
 /** The class of an address and its scope. */
 export function findClass(map: ClientMap, address: Address): { number: number; length: number } {
   const family = address.length === 4 ? 4 : 6
-  const number = classIn(map, address, family)
-  return { number, length: findScope(map, number, address, family) }
+  const leaf = findLeaf(map.world, address, 0, family)
+  return { number: map.classOf[leafNumber(leaf)]!, length: findScope(map, leaf, address, family) }
 }
 
 /** Orders one set of sites for single clients. */

@@ -1,4 +1,4 @@
-import { embeddedIpv4, findClass, findLeaf, findScope, leafLength, leafNumber } from '@windrose/ip'
+import { embeddedIpv4, findClass, findLeaf, findScope, leafNumber } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import type { Exchange } from '../exchange.ts'
 
@@ -43,9 +43,7 @@ export function placeClient(client: Client, octets: Uint8Array, family: 4 | 6, m
   const version = embedded > 0 ? 4 : family
   const leaf = findLeaf(map.world, address, 0, version)
   client.clientClass = map.classOf[leafNumber(leaf)]!
-  // If each class is one district, and special-purpose space another, no leaf can be widened.
-  const isWidest = map.classOf.length === map.classes.length + 1
-  client.scope = embedded + (isWidest ? leafLength(leaf) : findScope(map, client.clientClass, address, version))
+  client.scope = embedded + findScope(map, leaf, address, version)
   if (family === 6 && embedded === 0) client.scope = scopeOutsideEmbeddings(octets, client.scope)
 }
 

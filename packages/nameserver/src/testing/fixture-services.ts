@@ -130,7 +130,13 @@ export function readClients(clients: ClientsSource = {}, sites: readonly string[
     )
   }
   const classOf = Uint32Array.from([...classes.keys()].toSpliced(1, 0, SPECIAL_CLASS))
-  return { key: JSON.stringify(clients), world: buildPrefixTrie(trie, roots), classOf, classes }
+  return {
+    key: JSON.stringify(clients),
+    world: buildPrefixTrie(trie, roots),
+    surroundings: new Uint32Array(0),
+    classOf,
+    classes,
+  }
 }
 
 /** District 1 is special-purpose space. */

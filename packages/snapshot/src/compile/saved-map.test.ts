@@ -5,13 +5,22 @@ import { composeSavedMaps, readSavedMaps } from './saved-map.ts'
 const numbers = fc.array(fc.nat())
 const record = (fields) => fc.record(fields, { noNullPrototype: true })
 const classes = fc.array(record({ rule: fc.integer(), view: fc.nat(), sites: numbers, areas: numbers }))
-const maps = fc.tuple(fc.uint32Array(), fc.nat(5)).chain(([world, districts]) => {
+const maps = fc.tuple(fc.uint32Array(), fc.uint32Array(), fc.nat(5)).chain(([world, surroundings, districts]) => {
   const classOf = fc.uint32Array({ minLength: districts, maxLength: districts })
   return record({
-    maps: fc.array(record({ key: fc.string(), world: fc.constant(world), classOf, classes }), {
-      minLength: 1,
-      maxLength: 3,
-    }),
+    maps: fc.array(
+      record({
+        key: fc.string(),
+        world: fc.constant(world),
+        surroundings: fc.constant(surroundings),
+        classOf,
+        classes,
+      }),
+      {
+        minLength: 1,
+        maxLength: 3,
+      },
+    ),
     specs: fc.array(fc.string()),
     databases: fc.array(record({ file: fc.string({ unit: 'binary' }), type: fc.constant('two\nlines') })),
   })

@@ -4,7 +4,7 @@ import type { Disk, Draft } from '@windrose/system'
 import type { Geography } from './compiled.ts'
 
 /*
- * The file of a configuration's client maps has a line of JSON, the map of the world, the tables, and a SHA-256. That covers the
+ * The file of a configuration's client maps has a line of JSON, the words of the maps, and a SHA-256. That covers the
  * build and the geography's key too, so a file of another build or with other maps counts as damaged, and the format needs no version.
  */
 
@@ -32,17 +32,21 @@ export function readSavedMaps(disk: Disk, { path, build }: MapFolder, key: strin
   const body = file.subarray(0, -DIGEST_OCTETS)
   if (!beginHash(build, key).update(body).digest().equals(file.subarray(-DIGEST_OCTETS))) return undefined
   const start = body.indexOf(NEWLINE) + 1
-  const { maps, districts, ...rest } = JSON.parse(Buffer.from(body.subarray(0, start)).toString()) as Head
+  const { maps, lengths, ...rest } = JSON.parse(Buffer.from(body.subarray(0, start)).toString()) as Head
   const words = new Uint32Array(new SharedArrayBuffer(body.length - start))
   new Uint8Array(words.buffer).set(body.subarray(start))
-  const world = words.subarray(0, words.length - maps.length * districts)
-  const tableOf = (i: number): Uint32Array => words.subarray(world.length + i * districts).subarray(0, districts)
-  return { ...rest, maps: maps.map((map, i) => ({ ...map, world, classOf: tableOf(i) })) }
+  let end = 0
+  const [world, surroundings, ...tables] = lengths.map((length) => {
+    end += length
+    return words.subarray(end - length, end)
+  }) as [Uint32Array, Uint32Array, ...Uint32Array[]]
+  return { ...rest, maps: maps.map((map, i) => ({ ...map, world, surroundings, classOf: tables[i]! })) }
 }
 
 interface Head extends Omit<SavedMaps, 'maps'> {
-  readonly maps: readonly Omit<SavedMaps['maps'][number], 'world' | 'classOf'>[]
-  readonly districts: number
+  readonly maps: readonly Pick<SavedMaps['maps'][number], 'key' | 'classes'>[]
+  /** Of the arrays that follow, in words. */
+  readonly lengths: readonly number[]
 }
 
 /** The size of the file, and a function that writes it in pieces, with other work of the thread in between. */
@@ -51,14 +55,14 @@ export function composeSavedMaps(
   build: string,
   key: string,
 ): { readonly octets: number; readonly write: (draft: Draft) => Promise<void> } {
-  const { world, classOf } = maps[0]!
+  const arrays = [maps[0]!.world, maps[0]!.surroundings, ...maps.map(({ classOf }) => classOf)]
   const head: Head = {
     maps: maps.map(({ key, classes }) => ({ key, classes })),
-    districts: classOf.length,
+    lengths: arrays.map(({ length }) => length),
     specs,
     databases,
   }
-  const parts = [Buffer.from(`${JSON.stringify(head)}\n`), world, ...maps.map((map) => map.classOf)].map(
+  const parts = [Buffer.from(`${JSON.stringify(head)}\n`), ...arrays].map(
     ({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength),
   )
   const write = async (draft: Draft): Promise<void> => {
