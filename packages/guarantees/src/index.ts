@@ -4,7 +4,7 @@
  * Read `loss/loss-predictor.ts` first, then `proof/prove.ts`. `model/` says what proofs make of every setting.
  */
 
-export { classesOf, type Dependants, FAMILIES, kindsOf, listDependants } from './loss/dependants.ts'
+export { classesOf, type Dependants, FAMILIES, kindsAt, kindsOf, listDependants } from './loss/dependants.ts'
 export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
 export { listUnserved, type UnservedGroup } from './loss/list-unserved.ts'

@@ -25,6 +25,8 @@ export class PrefetchState {
   readonly zoneNumbers: Int32Array = new Int32Array(BATCH_MAX)
   /** The next thing to read: a slot, a service, a trie entry or a body. */
   readonly next: Int32Array = new Int32Array(BATCH_MAX)
+  /** The position of the client's list in the `surroundings` of the world. */
+  readonly lists: Int32Array = new Int32Array(BATCH_MAX)
   /** Whether the map of the world is read next, a body or nothing. */
   readonly kinds: Int32Array = new Int32Array(BATCH_MAX)
   /** Position of the client's address, and its family. */

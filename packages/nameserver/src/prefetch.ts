@@ -27,8 +27,8 @@ export function prefetch(batch: PacketBatch, runtime: Runtime): void {
 function readAhead(batch: PacketBatch, runtime: Runtime): void {
   const { zones, zoneBodies } = runtime
   const { services, maps } = runtime.snapshot
-  const world = maps[0]?.world
-  const { next, zoneNumbers, kinds, clients, families } = runtime.prefetchState
+  const { world, surroundings } = maps[0] ?? NO_MAP
+  const { next, lists, zoneNumbers, kinds, clients, families } = runtime.prefetchState
   const { count, octets } = batch
   for (let i = 0; i < count; i++) next[i] = glanceAt(batch, i, runtime)
   prefetchNodes(zones, zoneNumbers, next, count)
@@ -38,18 +38,26 @@ function readAhead(batch: PacketBatch, runtime: Runtime): void {
     if (answer >= 0) {
       const hasMap = answer < services.length && services[answer]!.clientMap >= 0
       kinds[i] = hasMap ? THE_WORLD : NOTHING
-      if (hasMap) next[i] = firstEntry(world!, octets, clients[i]!, families[i] === 4 ? 4 : 6)
+      if (!hasMap) continue
+      const family = families[i] === 4 ? 4 : 6
+      next[i] = firstEntry(world, octets, clients[i]!, family)
+      if (surroundings.length === 0) continue
+      lists[i] = firstEntry(surroundings, octets, clients[i]!, family)
+      touched ^= maps[services[answer]!.clientMap]!.classOf[0]!
     } else {
       kinds[i] = answer === NO_NODE ? NOTHING : A_BODY
       if (answer !== NO_NODE) next[i] = bodyWord(zoneBodies.at(zoneNumbers[i]!), ~answer, Body.start)
     }
   }
   for (let i = 0; i < count; i++) {
-    if (kinds[i] === THE_WORLD) touched ^= touchEntry(world!, next[i]!)
+    if (kinds[i] === THE_WORLD)
+      touched ^= touchEntry(world, next[i]!) ^ (surroundings.length === 0 ? 0 : surroundings[lists[i]!]!)
     else if (kinds[i] === A_BODY) touched ^= zoneBodies.at(zoneNumbers[i]!).octets[next[i]!]!
   }
   runtime.prefetchState.touched = touched
 }
+
+const NO_MAP = { world: new Uint32Array(0), surroundings: new Uint32Array(0) }
 
 /** What is read next. */
 const NOTHING = 0

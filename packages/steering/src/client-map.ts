@@ -32,7 +32,7 @@ export interface ClientClass {
   /** The first sites in the client's order, as site indexes. */
   readonly sites: readonly number[]
   /** The order of the other sites: by their distance from the first one. It may repeat `sites`. */
-  readonly others?: readonly number[]
+  readonly others?: readonly number[] | undefined
   /** The client's area in each area table of the service's `geo` steps; DEFAULT_AREA if it is in none of the written areas. */
   readonly areas: readonly number[]
   /** Set if the matching rule expires soon: answers then get the shortest TTL that the service allows. */

@@ -81,7 +81,7 @@ function checkGuarantees(configuration: Configuration | undefined): {
   return { proofs, problems: problemsOf(proofs) }
 }
 
-/** So few tables reach their limit only with two million districts, which no file has room for. */
+/** Fewer tables reach their limit only with two million districts. Even a City database has fewer places. */
 const FEW_MAPS = 64
 
 /** What was proven, and then each assumption once. */

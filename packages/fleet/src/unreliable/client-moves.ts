@@ -1,4 +1,4 @@
-import { classesOf, kindsOf, leafPools } from '@windrose/guarantees'
+import { classesOf, kindsAt, leafPools } from '@windrose/guarantees'
 import {
   type ClientClass,
   decide,
@@ -78,7 +78,7 @@ export class ClientMoves {
     const { maps } = this.#index
     const near = classesOf(service, maps).filter(({ sites }) => sites[0] === site)
     const orders = [...new Map(near.map(({ sites }) => [sites[1], sites])).values()].slice(0, ORDERS_MAX)
-    return kindsOf(service, maps).flatMap((kind) =>
+    return kindsAt(service, maps, site).flatMap((kind) =>
       (orders.length === 0 ? [[site]] : orders).map((sites) => ({ ...kind, view: 0, sites })),
     )
   }

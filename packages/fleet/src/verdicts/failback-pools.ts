@@ -1,4 +1,4 @@
-import { FAMILIES, kindsOf, leafPools } from '@windrose/guarantees'
+import { FAMILIES, kindsAt, leafPools } from '@windrose/guarantees'
 import {
   cellResult,
   DISPUTED,
@@ -98,8 +98,8 @@ export function answersFor(
     onAllDown: 'serve_all',
     pools: service.pools.filter((one) => !one.isLastResort),
   }
-  return kindsOf(service, maps).flatMap((kind) => {
-    const client = { ...kind, view: 0, sites: [service.pools[position]!.site] }
+  return kindsAt(service, maps, service.pools[position]!.site).flatMap((kind) => {
+    const client = { ...kind, view: 0 }
     const pools = leafPools({ ...service, pools: poolsAfter(tiered, client, position) })
     if (pools.length === 0) return []
     const rows = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))

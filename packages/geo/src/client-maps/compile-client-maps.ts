@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { BinaryTrie, buildPrefixTrie, buildSurroundings } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import { printNumber } from '@windrose/text'
@@ -7,17 +8,10 @@ import { overlay } from '../overlay.ts'
 import type { PlaceMap } from '../places/place-map.ts'
 import { Classifier } from './classifier.ts'
 import { Districts, TABLE_ENTRIES_MAX } from './districts.ts'
-import {
-  type ClassLayer,
-  hasNetworks,
-  networkLayer,
-  onceForEachPair,
-  prefixLayers,
-  ruleLayer,
-  specialLayer,
-} from './layers.ts'
+import { type ClassLayer, hasNetworks, networkLayer, onceForEachPair, ruleLayer, specialLayer } from './layers.ts'
 import { learntLayer } from './learnt-layer.ts'
 import { PlaceKinds } from './place-kinds.ts'
+import { prefixLayer } from './prefix-layer.ts'
 
 /** A layer in the trie. Each leaf of the layer makes a new profile of each profile that it covers. */
 interface Laid {
@@ -38,8 +32,8 @@ interface Laid {
  *   prefixes that areas name     on top again: they only set areas
  *   rules                        on top as well: they only set sites and views; the longest prefix wins
  *
- * Each spec then classifies the profiles, and those that no spec tells apart become one district. So no step takes longer for
- * more addresses and for more specs at once.
+ * Each spec then classifies the profiles, and those that no spec tells apart become one district. So the addresses are walked
+ * once, and a spec costs only its profiles.
  *
  * Everything in the result is either flat and on shared memory, or small: sending it to other threads costs nothing. The place
  * map must have been made for the areas of the specs. `now`, in epoch milliseconds, decides which rules have expired.
@@ -82,13 +76,10 @@ export function compileClientMaps(
   // With one table, each leaf is already as wide as its class.
   const surroundings = specs.length > 1 ? buildSurroundings(merged, roots) : new Uint32Array(0)
   return districts.tables().map((table, i) => {
-    return {
-      key: placeMap.hash.slice(0, 8) + mapSpecKey(specs[i]!, now).slice(0, 14),
-      world,
-      surroundings,
-      classOf: table,
-      classes: classes[i]!,
-    }
+    // Another build may number the classes of the same spec differently.
+    const made = JSON.stringify([placeMap.hash, mapSpecKey(specs[i]!, now), classes[i]])
+    const key = createHash('sha256').update(made).digest('base64url').slice(0, 16)
+    return { key, world, surroundings, classOf: table, classes: classes[i]! }
   })
 }
 
@@ -103,7 +94,7 @@ function listLayers(
     ...[...learnt].map((map) => learntLayer(map, placeMap, distances)),
     ...(placeMap.networks !== undefined && specs.some(hasNetworks) ? [networkLayer(placeMap.networks)] : []),
     specialLayer(),
-    ...prefixLayers(specs),
+    prefixLayer(specs),
     ...[...new Set(specs.map(({ rules }) => rules))].map((rules) => ruleLayer(rules, now)),
   ]
 }

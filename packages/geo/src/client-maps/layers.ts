@@ -1,4 +1,4 @@
-import { BinaryTrie, type Prefix, printPrefix, SPECIAL_PURPOSE, type TrieRoots } from '@windrose/ip'
+import { BinaryTrie, type Prefix, SPECIAL_PURPOSE, type TrieRoots } from '@windrose/ip'
 import { SPECIAL_CLASS } from '@windrose/steering'
 import { type MapRule, type MapSpec, phaseOf } from '../map-spec.ts'
 import type { Layer } from '../overlay.ts'
@@ -32,37 +32,6 @@ export function networkLayer({ asns, ...networks }: NetworkMap): ClassLayer {
 
 export function hasNetworks({ areas = [] }: MapSpec): boolean {
   return areas.some((table) => table.some(({ of }) => of.kind === 'asn'))
-}
-
-/**
- * A layer for the prefixes of each area table; equal ones share it. It changes areas, never sites, not even those of rules. The
- * layers of each map come in the order of its tables, so the numbers of its classes do not depend on the other maps.
- */
-export function prefixLayers(specs: readonly MapSpec[]): ClassLayer[] {
-  const layers = new Map<string, { readonly table: number; readonly prefixes: LaidPrefix[]; users: Set<MapSpec> }>()
-  for (const spec of specs) {
-    for (const [table, rules] of (spec.areas ?? []).entries()) {
-      const prefixes = rules.flatMap(({ of, area }) =>
-        of.kind === 'prefix' ? { prefix: of.prefix, leaf: area + 1 } : [],
-      )
-      if (prefixes.length === 0) continue
-      const key = `${table} ${prefixes.map(({ prefix, leaf }) => `${printPrefix(prefix)} ${leaf}`)}`
-      if (!layers.has(key)) layers.set(key, { table, prefixes, users: new Set() })
-      layers.get(key)!.users.add(spec)
-    }
-  }
-  return [...layers.values()]
-    .sort((a, b) => a.table - b.table)
-    .map(({ table, prefixes, users }) => {
-      const combineIn: ClassLayer['combineIn'] = (classifier) => {
-        if (!users.has(classifier.spec)) return undefined
-        return onceForEachPair((below, above) => {
-          const { areas, ...rest } = classifier.at(below)
-          return classifier.number({ ...rest, areas: areas.with(table, above - 1) })
-        })
-      }
-      return { ...layPrefixes(prefixes), hidesBelow: false, combineIn }
-    })
 }
 
 /**

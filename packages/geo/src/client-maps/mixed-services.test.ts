@@ -112,6 +112,15 @@ describe('the sites beyond the preferred ones', () => {
   })
 })
 
+test('services that name one large prefix beside their own add one district each', () => {
+  const databases = [makeDatabase({ '80.0.0.0/9': { country_code: 'DE' }, '80.128.0.0/9': { country_code: 'US' } })]
+  const specs = Array.from({ length: 200 }, (_, i) => ({ areas: [table('80.0.0.0/8', `80.1.${i}.0/24`)] }))
+  const maps = compileMaps(databases, specs)
+  const areaOf = (map, text) => map.classes[findClass(map, readAddress(text)).number].areas[0]
+  expect(['80.1.7.1', '80.1.8.1', '80.200.0.1', '81.0.0.1'].map((text) => areaOf(maps[7], text))).toEqual([2, 1, 1, 0])
+  expect(maps[0].classOf.length).toBe(3 + specs.length)
+})
+
 test('tables above the limit are refused before they are built', () => {
   const rules = Array.from({ length: 17_000 }, (_, i) => ({
     prefix: prefix(`10.${i >> 8}.${i & 255}.0/24`),

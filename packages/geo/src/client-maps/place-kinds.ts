@@ -15,8 +15,8 @@ interface Kind {
 }
 
 /**
- * Groups the places that have one region, one view and one order of all sites. Each map then classifies some thousand kinds, even
- * if a City database has half a million places. Kind 0 is that of the unknown place.
+ * Groups the places that have one region, one view and one order of all sites. A City database has half a million places, but
+ * with 20 sites only some thousand kinds. Each bias counts as a further site. Kind 0 is that of the unknown place.
  */
 export class PlaceKinds {
   /** By place number. */

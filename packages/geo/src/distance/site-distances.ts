@@ -25,7 +25,12 @@ export class SiteDistances {
   readonly sites: readonly number[]
   readonly #columns: ReadonlyMap<string, number>
   readonly #factors: readonly number[]
-  readonly #measures: readonly { readonly columns: readonly number[]; readonly distances: Distances }[]
+  /** For each kind of distance: its columns, and their indexes among its points. A site is one point with any bias. */
+  readonly #measures: readonly {
+    readonly columns: number[]
+    readonly points: number[]
+    readonly distances: Distances
+  }[]
 
   constructor(maps: readonly MeasuredSites[]) {
     const all = maps.flatMap(({ sites, isAlongCables = false }) => sites.map((site) => ({ site, isAlongCables })))
@@ -36,8 +41,13 @@ export class SiteDistances {
     this.#factors = listed.map(({ site }) => biasFactor(site.bias))
     this.#measures = [false, true].flatMap((isAlongCables) => {
       const columns = [...listed.keys()].filter((column) => listed[column]!.isAlongCables === isAlongCables)
-      const points = columns.map((column) => listed[column]!.site)
-      return columns.length === 0 ? [] : { columns, distances: new Distances(points, isAlongCables) }
+      const keys = columns.map((column) => keyOf({ ...listed[column]!.site, bias: 0 }, isAlongCables))
+      const sites = new Map(keys.map((key, i) => [key, listed[columns[i]!]!.site]))
+      const distinct = [...sites.keys()]
+      const points = keys.map((key) => distinct.indexOf(key))
+      return columns.length === 0
+        ? []
+        : { columns, points, distances: new Distances([...sites.values()], isAlongCables) }
     })
   }
 
@@ -48,9 +58,9 @@ export class SiteDistances {
   /** By column: the kilometres from a point, with the bias applied. */
   from(at: Coordinates): readonly number[] {
     const row = this.#factors.slice()
-    for (const { columns, distances } of this.#measures) {
+    for (const { columns, points, distances } of this.#measures) {
       const km = distances.km(at)
-      for (let i = 0; i < km.length; i++) row[columns[i]!]! *= km[i]!
+      for (let i = 0; i < columns.length; i++) row[columns[i]!]! *= km[points[i]!]!
     }
     return row
   }

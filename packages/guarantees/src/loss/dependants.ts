@@ -52,6 +52,12 @@ export function kindsOf(service: Service, maps: readonly ClientMap[]): readonly 
   return KINDS.get(classes)!
 }
 
+/** Each kind of client, as if a site were its nearest. */
+export function kindsAt(service: Service, maps: readonly ClientMap[], site: number): readonly ClientClass[] {
+  const others = classesOf(service, maps).find(({ sites }) => sites[0] === site)?.others
+  return kindsOf(service, maps).map((kind) => ({ ...kind, sites: [site], others }))
+}
+
 const KINDS = new WeakMap<readonly ClientClass[], readonly ClientClass[]>()
 
 /** Splits classes of clients by the fences of a service. Clients of an area that gets no answer are left out. */

@@ -1,5 +1,6 @@
 import type { Configuration, Guarantee } from '@windrose/config'
 import type { ClientMap } from '@windrose/steering'
+import { Clients } from './clients.ts'
 import type { GuaranteeProof } from './proof.ts'
 import { proveGuarantees } from './prove.ts'
 
@@ -15,19 +16,30 @@ export interface ProvenFiles {
  */
 export function proveChange(before: ProvenFiles | undefined, after: ProvenFiles): readonly GuaranteeProof[] {
   const known = new Map<Guarantee, ReadonlySet<string>>()
+  let clients: Clients | undefined
   const excuse = (guarantee: Guarantee, service: string): string | undefined => {
-    if (before !== undefined && !known.has(guarantee)) known.set(guarantee, findBreakers(before, guarantee))
+    if (before !== undefined && !known.has(guarantee)) {
+      const findClients = (): Clients => {
+        clients ??= new Clients(before.configuration, before.maps)
+        return clients
+      }
+      known.set(guarantee, findBreakers(before, guarantee, findClients))
+    }
     return known.get(guarantee)?.has(service) ? 'it breaks this guarantee, as it did before this change' : undefined
   }
   return proveGuarantees(after.configuration, after.maps, { excuse })
 }
 
 /** The services that break a guarantee in these files; none if the files do not have it. */
-function findBreakers({ configuration, maps }: ProvenFiles, guarantee: Guarantee): ReadonlySet<string> {
+function findBreakers(
+  { configuration, maps }: ProvenFiles,
+  guarantee: Guarantee,
+  findClients: () => Clients,
+): ReadonlySet<string> {
   const same = configuration.guarantees?.find((one) => keyOf(one) === keyOf(guarantee))
   const services = new Set<string>()
   const excuse = (_: Guarantee, service: string): undefined => void services.add(service)
-  if (same !== undefined) proveGuarantees({ ...configuration, guarantees: [same] }, maps, { excuse })
+  if (same !== undefined) proveGuarantees({ ...configuration, guarantees: [same] }, maps, { excuse, findClients })
   return services
 }
 

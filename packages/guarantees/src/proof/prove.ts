@@ -28,19 +28,21 @@ export interface ProofOptions {
   readonly steps?: number
   /** Is asked about each service that breaks a guarantee. If it returns a reason, that service only leaves the guarantee unproven. */
   readonly excuse?: (guarantee: Guarantee, service: string) => string | undefined
+  /** Several proofs of one configuration can share the walk over the addresses. */
+  readonly findClients?: () => Clients
 }
 
 /** Proves each guarantee of a configuration. `maps` are its client maps. Without guarantees it costs nothing. */
 export function proveGuarantees(
   configuration: Configuration,
   maps: readonly ClientMap[],
-  { cells, steps = STEPS_MAX, excuse }: ProofOptions = {},
+  { cells, steps = STEPS_MAX, excuse, findClients = () => new Clients(configuration, maps) }: ProofOptions = {},
 ): readonly GuaranteeProof[] {
   const { guarantees = [], sites, endpoints, services } = configuration
   if (guarantees.length === 0) return []
   let clients: Clients
   try {
-    clients = new Clients(configuration, maps)
+    clients = findClients()
   } catch (error) {
     const message = `geo databases: ${(error as Error).message}`
     return guarantees.map(({ name, text, at }) => ({

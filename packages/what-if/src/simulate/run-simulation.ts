@@ -34,7 +34,8 @@ export async function runSimulation(
   if ('refusal' in present) return present
   const states = await compareStates(present, candidate, whatIf, geographies)
   if (!('before' in states)) return states
-  const places = geographies.places(present.compiled.configuration.geo.databases)
+  const { databases, mapSpecs } = present.compiled.configuration.geo
+  const places = geographies.places(databases, mapSpecs)
   if ('refusal' in places) return places
   const space = spaceOf(places)
   if ('refusal' in space) return space

@@ -1,5 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { FAMILIES, kindsOf } from '@windrose/guarantees'
+import { FAMILIES, kindsAt } from '@windrose/guarantees'
 import { decide, type HealthTable, type Service, type Variant } from '@windrose/steering'
 
 /**
@@ -15,8 +15,8 @@ export function reachOf(
   health: HealthTable,
   countsShares = false,
 ): number {
-  const answers = kindsOf(service, maps)
-    .flatMap((kind) => FAMILIES.map((family) => decide(service, family, { ...kind, sites: [site] }, health)))
+  const answers = kindsAt(service, maps, site)
+    .flatMap((kind) => FAMILIES.map((family) => decide(service, family, kind, health)))
     .filter(({ variants }) => variants.length > 0)
   const names = ({ endpoints }: Variant): boolean =>
     endpoints.some(({ index }) => configuration.endpoints[index]?.site === site)

@@ -1,4 +1,4 @@
-import { FAMILIES, isHealthy, kindsOf } from '@windrose/guarantees'
+import { FAMILIES, isHealthy, kindsAt } from '@windrose/guarantees'
 import { decide, type Service } from '@windrose/steering'
 import type { DrainedTarget } from './drained-target.ts'
 
@@ -11,7 +11,7 @@ export function findServing({ index, rows, services, nearbyOf }: DrainedTarget):
     const sites = new Set(working.map((row) => configuration.endpoints[row]!.site))
     // Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites.
     return [...sites]
-      .flatMap((site) => kindsOf(service, maps).map((kind) => ({ ...kind, sites: [site] })))
+      .flatMap((site) => kindsAt(service, maps, site))
       .flatMap((client) => FAMILIES.map((family) => decide(service, family, client, table.health, table.shares)))
       .flatMap(({ variants }) => variants.flatMap((variant) => variant.endpoints.map((one) => one.index)))
       .filter(works)

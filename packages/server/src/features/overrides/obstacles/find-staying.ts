@@ -1,7 +1,7 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import { poolOf, underOverride } from '@windrose/fleet'
-import { classesOf, type Dependants, kindsOf, listDependants } from '@windrose/guarantees'
+import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
 import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/health'
 import {
   cellAt,
@@ -93,9 +93,9 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
   const isUnchecked = all.every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown)
-  const canLeave = kindsOf(service, index.maps)
-    .filter((kind) => clients.includes(kind))
-    .flatMap((kind) => sites.map((site) => ({ ...kind, sites: [site] })))
+  const kinds = kindsOf(service, index.maps)
+  const canLeave = sites
+    .flatMap((site) => kindsAt(service, index.maps, site).filter((_, i) => clients.includes(kinds[i]!)))
     .every((client) => {
       const works = ({ index: row }: Endpoint): boolean =>
         (health.cells[row]! & DRAINED) === 0 &&
