@@ -25,7 +25,7 @@ export interface MapRule {
   readonly prefix: Prefix
   /** Site indexes, first choice first. */
   readonly sites: readonly number[]
-  /** Where the first of them is, if that is known: the sites that the rule does not list follow by their distance from there. */
+  /** The first location among them: the sites that the rule does not list follow by their distance from there. */
   readonly at?: Coordinates
   /** The view of its clients, whatever their country; left out: the global view. */
   readonly view?: number

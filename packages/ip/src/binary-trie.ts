@@ -49,6 +49,7 @@ export class BinaryTrie {
 
   /**
    * Copies the tries below `roots` into `to`, and replaces every leaf by its number in `numbers`. Returns the new roots.
+   * If `to` is this trie, the copy takes the place of all its nodes.
    *
    * A node is always made after its halves, so one pass over the array is enough. That is several times as fast as a walk from the
    * roots, which also visits a shared node once for each of its parents.
@@ -56,6 +57,7 @@ export class BinaryTrie {
   copyLeaves(roots: TrieRoots, numbers: Int32Array, to: BinaryTrie): TrieRoots {
     const children = this.#children
     const copies = new Int32Array(this.#size)
+    if (to === this) this.#size = 0
     const copyOf = (reference: number): number => (reference < 0 ? copies[~reference]! : numbers[reference]!)
     for (let node = 0; node < copies.length; node++) {
       copies[node] = to.join(copyOf(children[2 * node]!), copyOf(children[2 * node + 1]!))

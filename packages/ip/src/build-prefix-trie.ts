@@ -2,7 +2,7 @@ import type { BinaryTrie, TrieRoots } from './binary-trie.ts'
 import { NodeIndex } from './node-index.ts'
 import { NODE_FLAG, NODE_HEADER_WORDS, TABLE_WORDS } from './prefix-trie.ts'
 
-/** Builds the words that `findLeaf` reads, on shared memory of exactly the needed size. */
+/** Builds the words that `findLeaf` reads, on shared memory. */
 export function buildPrefixTrie(trie: BinaryTrie, roots: TrieRoots): Uint32Array {
   const builder = new PrefixTrieBuilder(trie)
   builder.fillTable(0, roots.ipv4, 0)
@@ -17,7 +17,7 @@ const OPEN_NODES = 14
 /** Writes nodes after their children, because a node's entries are adjacent and contain the positions of the children. */
 class PrefixTrieBuilder {
   readonly #trie: BinaryTrie
-  #words: Uint32Array = new Uint32Array(TABLE_WORDS * 4)
+  #words: Uint32Array
   #end: number = TABLE_WORDS * 2
   readonly #nodes: NodeIndex = new NodeIndex()
   /** The entries and bitmaps of the nodes that are being written, by depth. */
@@ -27,6 +27,8 @@ class PrefixTrieBuilder {
 
   constructor(trie: BinaryTrie) {
     this.#trie = trie
+    // This is enough for the map of the world, which is then never copied. Unused memory costs only address space.
+    this.#words = sharedWords(2 * TABLE_WORDS + 4 * trie.size + NODE_HEADER_WORDS + 256)
   }
 
   /** Fills the part of a table that starts at `index` and is reached after `depth` bits. */
@@ -43,9 +45,7 @@ class PrefixTrieBuilder {
   }
 
   finish(): Uint32Array {
-    const words = new Uint32Array(new SharedArrayBuffer(this.#end * 4))
-    words.set(this.#words.subarray(0, this.#end))
-    return words
+    return this.#words.subarray(0, this.#end)
   }
 
   /** Writes the node for the octet after `depth` bits, and returns the entry that points to it. */
@@ -95,10 +95,14 @@ class PrefixTrieBuilder {
   #reserve(words: number): void {
     this.#end += words
     if (this.#end <= this.#words.length) return
-    const grown = new Uint32Array(this.#words.length * 2)
+    const grown = sharedWords(this.#words.length * 2)
     grown.set(this.#words)
     this.#words = grown
   }
+}
+
+function sharedWords(length: number): Uint32Array {
+  return new Uint32Array(new SharedArrayBuffer(4 * length))
 }
 
 function leafEntry(leaf: number, depth: number): number {

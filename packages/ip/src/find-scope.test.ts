@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { BinaryTrie } from './binary-trie.ts'
 import { buildPrefixTrie } from './build-prefix-trie.ts'
-import { buildSurroundings, SURROUNDINGS_MAX } from './build-surroundings.ts'
-import { findScope, SCOPE_LEAVES_MAX } from './find-scope.ts'
+import { BLOCK_LEAVES_MAX, buildSurroundings, SURROUNDINGS_MAX } from './build-surroundings.ts'
+import { findScope } from './find-scope.ts'
 import { findLeaf, leafLength } from './prefix-trie.ts'
 
 const scopeOf = (table, address) => {
@@ -38,7 +38,7 @@ test.each([4, 16])(
           const [scope, exact] = [scopeOf(table, address), leafLength(findLeaf(own, address, 0, family))]
           // A prefix adds a leaf for each of its bits.
           const leaves = prefixes.reduce((sum, [{ length }]) => sum + Math.max(0, length - exact), 1)
-          if (exact <= 16 || leaves <= SCOPE_LEAVES_MAX) assert.equal(scope, exact)
+          if (exact <= (size === 4 ? 16 : 32) || leaves <= BLOCK_LEAVES_MAX) assert.equal(scope, exact)
           assert(scope >= exact && scope <= leafLength(findLeaf(table.world, address, 0, family)))
         }
       }),
@@ -48,8 +48,8 @@ test.each([4, 16])(
 )
 
 test.each([
-  ['leaves inside a node', (i) => Uint8Array.of(9, 0, i, 0), 24, 24 - Math.log2(SCOPE_LEAVES_MAX)],
-  ['leaves across nodes', (i) => Uint8Array.of(9, 0, i >> 2, (i & 3) << 6), 26, 26 - Math.log2(SCOPE_LEAVES_MAX)],
+  ['leaves inside a node', (i) => Uint8Array.of(9, 0, i, 0), 24, 24 - Math.log2(BLOCK_LEAVES_MAX)],
+  ['leaves across nodes', (i) => Uint8Array.of(9, 0, i >> 2, (i & 3) << 6), 26, 26 - Math.log2(BLOCK_LEAVES_MAX)],
   ['numbers in several /16s', (i) => Uint8Array.of(9, i >> 2, (i & 3) << 6, 0), 18, 18 - Math.log2(SURROUNDINGS_MAX)],
 ])('a scope grows no further than the limit of %s', (_, addressOf, length, scope) => {
   const prefixes = Array.from({ length: 256 }, (_, i) => [{ address: addressOf(i), length }, 1 + i])

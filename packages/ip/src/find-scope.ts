@@ -1,4 +1,4 @@
-import { END } from './build-surroundings.ts'
+import { BLOCK_LEAVES_MAX, DIVIDED, END } from './build-surroundings.ts'
 import { entryAt, findLeaf, firstEntry, leafLength, leafNumber, NODE_FLAG } from './prefix-trie.ts'
 
 /** A prefix trie, and the class of each number in its leaves. Many tables can share one trie. */
@@ -17,25 +17,28 @@ export function findClass(
   return classOf[leafNumber(findLeaf(world, octets, 0, family))]!
 }
 
-/** Inside a /16, a query reads at most so many leaves to widen its scope. See docs/decisions/one-map-of-the-world.md. */
-export const SCOPE_LEAVES_MAX = 32
+/** The position of the list for an address in `surroundings`, which must not be empty. */
+export function findList(surroundings: Uint32Array, octets: Uint8Array, start: number, family: 4 | 6): number {
+  return surroundings[surroundings.length - 1]! + leafNumber(findLeaf(surroundings, octets, start, family))
+}
 
 /**
  * The length of the widest prefix around an address in which all leaves have the class of its own `leaf`.
  * This is the scope of an EDNS client subnet (RFC 7871 section 7.2.1).
  *
  * The prefix doubles until its new half has another class, or until it would take too long to find that out. Both depend on the
- * prefix alone, so all its addresses get the same scope, and scopes never overlap.
+ * prefix alone, so all its addresses get the same scope, and scopes never overlap. See
+ * docs/decisions/one-map-of-the-world.md.
  */
 export function findScope(table: ClassTable, leaf: number, octets: Uint8Array, family: 4 | 6): number {
   const { world, surroundings, classOf } = table
   if (surroundings.length === 0) return leafLength(leaf)
   const wanted = classOf[leafNumber(leaf)]!
-  let at = firstEntry(surroundings, octets, 0, family)
+  let at = findList(surroundings, octets, 0, family)
   let word = surroundings[at]!
   while (leafNumber(word) !== END && classOf[leafNumber(word)] === wanted) word = surroundings[++at]!
   const length = leafLength(word)
-  if (length <= 16) return length
+  if (length !== DIVIDED) return length
   return widenInNode(world, classOf, wanted, octets, 2, firstEntry(world, octets, 0, family)) & 0xff
 }
 
@@ -51,7 +54,7 @@ function widenInNode(
   position: number,
   entry: number,
 ): number {
-  if (entry >= 0 || position === 16) return ((SCOPE_LEAVES_MAX - 1) << 8) | leafLength(entry)
+  if (entry >= 0 || position === 16) return ((BLOCK_LEAVES_MAX - 1) << 8) | leafLength(entry)
   const node = entry & ~NODE_FLAG
   const octet = octets[position]!
   let low = entryAt(words, node, octet)

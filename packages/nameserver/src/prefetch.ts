@@ -1,5 +1,5 @@
 import { EdnsOption, Rtype } from '@windrose/dns'
-import { firstEntry, touchEntry } from '@windrose/ip'
+import { findList, firstEntry, touchEntry } from '@windrose/ip'
 import { likelySlot, likelyZone, NO_NODE, prefetchNodes, scanQname } from '@windrose/zone'
 import type { PacketBatch, PrefetchState } from './prefetch-state.ts'
 import type { Runtime } from './runtime.ts'
@@ -42,7 +42,7 @@ function readAhead(batch: PacketBatch, runtime: Runtime): void {
       const family = families[i] === 4 ? 4 : 6
       next[i] = firstEntry(world, octets, clients[i]!, family)
       if (surroundings.length === 0) continue
-      lists[i] = firstEntry(surroundings, octets, clients[i]!, family)
+      lists[i] = findList(surroundings, octets, clients[i]!, family)
       touched ^= maps[services[answer]!.clientMap]!.classOf[0]!
     } else {
       kinds[i] = answer === NO_NODE ? NOTHING : A_BODY

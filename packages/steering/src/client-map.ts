@@ -7,7 +7,7 @@ export interface ClientMap {
   readonly key: string
   /** The words of a prefix trie (`findClass` of @windrose/ip) with district numbers in its leaves. May lie on shared memory. */
   readonly world: Uint32Array
-  /** The districts around each /16, for wide ECS scopes (`findScope`). The same for all services, like `world`. */
+  /** The districts around each block of addresses, for wide ECS scopes (`findScope`). The same for all services, like `world`. */
   readonly surroundings: Uint32Array
   /** By district. May lie on shared memory. */
   readonly classOf: Uint32Array

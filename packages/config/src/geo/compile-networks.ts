@@ -173,7 +173,8 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
   }
   const order = indexes.join()
   if (!orders.has(order)) {
-    const { latitude, longitude } = sites[indexes[0]!] ?? {}
+    const { latitude, longitude } =
+      indexes.map((index) => sites[index]).find((site) => site?.latitude !== undefined) ?? {}
     const isPlaced = latitude !== undefined && longitude !== undefined
     orders.set(order, { sites: indexes, ...(isPlaced && { at: { latitude, longitude } }) })
   }

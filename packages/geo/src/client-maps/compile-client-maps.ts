@@ -70,11 +70,10 @@ export function compileClientMaps(
     if (districts.size * specs.length > TABLE_ENTRIES_MAX) return { problem: tooLarge(specs.length) }
     classes.push(classifier.classes)
   }
-  const merged = new BinaryTrie(trie.size + 1)
-  roots = trie.copyLeaves(roots, districts.districtOf, merged)
-  const world = buildPrefixTrie(merged, roots)
+  roots = trie.copyLeaves(roots, districts.districtOf, trie)
+  const world = buildPrefixTrie(trie, roots)
   // With one table, each leaf is already as wide as its class.
-  const surroundings = specs.length > 1 ? buildSurroundings(merged, roots) : new Uint32Array(0)
+  const surroundings = specs.length > 1 ? buildSurroundings(trie, roots) : new Uint32Array(0)
   return districts.tables().map((table, i) => {
     // Another build may number the classes of the same spec differently.
     const made = JSON.stringify([placeMap.hash, mapSpecKey(specs[i]!, now), classes[i]])

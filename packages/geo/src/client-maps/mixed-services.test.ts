@@ -73,6 +73,19 @@ describe('with the included database', () => {
     expect(lostBits / clients.length).toBeLessThan(1)
   })
 
+  test('a service by continent keeps its IPv6 scopes beside one with four nearest sites', () => {
+    const spec = { areas: [table('continent:EU')] }
+    const [alone, [shared]] = [
+      compileMap(databases, spec),
+      compileMaps(databases, [spec, { sites: [FRA, IAD, SJC, SIN] }]),
+    ]
+    for (const address of ['2600:1700:1234::', '2607:fb90:1234::', '2600:1010:1234::'].map((text) =>
+      readAddress(text),
+    )) {
+      expect(findClass(shared, address).length).toBe(findClass(alone, address).length)
+    }
+  })
+
   test('every address within a scope has the same class and the same scope, in both families', () => {
     const anyRests = fc.array(octets(16), { minLength: 20, maxLength: 20 })
     fc.assert(

@@ -56,9 +56,13 @@ const FOUND_MAX = 50_000
 
 function searchName(country: string, region: string, city: string): FoundName {
   const { regions, cities } = namesOf(country)
-  const [regionCode, ofRegion] = regions.get(plainName(region)) ?? []
+  const stated = regions.get(plainName(region))
   const namesakes = cities.get(plainName(city)) ?? []
-  const named = ofRegion === undefined ? namesakes[0] : (nearestInside(namesakes, ofRegion) ?? ofRegion)
+  const named = stated === undefined ? namesakes[0] : (nearestInside(namesakes, stated[1]) ?? stated[1])
+  // Without a stated region, a city that has no namesake implies its own.
+  const part = region === '' && namesakes.length === 1 ? named![3] : 0
+  const inPart = part === 0 ? [] : [...new Set(regions.values())].filter(([, one]) => one[3] === part)
+  const [regionCode, ofRegion] = stated ?? (inPart.length === 1 ? inPart[0]! : [])
   return { point: named && pointOf(named), regionCode, regionName: ofRegion?.[0] || undefined }
 }
 

@@ -52,6 +52,16 @@ test.each([
   expect(greatCircleKm(place(text).placed[0].point, { latitude, longitude })).toBeLessThan(km)
 })
 
+test.each([
+  ['8.8.8.0/24,US,,,', 'CA'],
+  ['192.0.2.0/24,US,,San Francisco,', 'CA'],
+  ['8.8.8.0/24,US,US-NY,,', 'NY'],
+  ['8.8.8.0/24,US,,Portland,', ''],
+  ['8.8.8.0/24,JP,,,', ''],
+])('the entry %j is in the region %j', (text, code) => {
+  expect(place(text).placed[0].regionCode).toBe(code)
+})
+
 test('a netmask is not taken for a number with separators of thousands', () => {
   expect(read('network,mask\n10.20.0.0,255.255.255.128')).toMatchObject([{ prefix: '10.20.0.0/25' }])
 })

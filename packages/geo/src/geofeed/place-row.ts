@@ -45,13 +45,16 @@ export function placeRow(
   }
   const found = findName(country, code, row.city)
   const named = hasPoint ? own : found.point
-  const known = named === undefined ? lookUp(prefix.address) : undefined
+  const looked = named === undefined ? lookUp(prefix.address) : undefined
+  const known = looked?.country === country ? looked : undefined
+  // A row without a region must not take its network out of that region's area, which may be a fence.
+  const region = code === '' && known !== undefined ? findName(country, known.subdivision ?? '', '') : found
   return {
     prefix,
-    point: named ?? (known?.country === country ? known.coordinates : undefined) ?? countryCoordinates(country)!,
+    point: named ?? known?.coordinates ?? countryCoordinates(country)!,
     country,
-    regionCode: found.regionCode ?? code,
-    regionName: found.regionName ?? '',
+    regionCode: region.regionCode ?? code,
+    regionName: region.regionName ?? '',
     city: row.city,
     unknownName: (named === undefined && (row.city || row.region)) || undefined,
   }
