@@ -228,6 +228,15 @@ geo:
     ])
   })
 
+  test('a network has the location of the first of its sites that has one', async () => {
+    const { configuration } = await readWritten({
+      'windrose.yaml': `sites: { office: {}, fra: { at: [50, 8] }, iad: { at: [39, -77] } }
+geo: { networks: [{ prefix: 10.20.0.0/16, sites: [office, fra, iad] }] }
+`,
+    })
+    expect(configuration?.geo.rules).toMatchObject([{ at: { latitude: 50, longitude: 8 } }])
+  })
+
   test('a file of networks without any text, as a failed export leaves it, gets a warning', async () => {
     const { problems } = await readWritten({ 'windrose.yaml': 'geo: { networks: [more.yaml] }\n', 'more.yaml': '' })
     expect(problems).toContainEqual(
