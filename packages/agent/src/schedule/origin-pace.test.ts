@@ -16,7 +16,7 @@ async function secondsUntil(world, isDone) {
 }
 
 /** It makes handshakes in their order, also for clients that have left, and hangs up on those that its backlog does not hold. */
-function slowFront(clock, perSecond) {
+function slowFront(clock, perSecond, wayMs = 0) {
   const front = { stallsUntil: 0, freeAt: 0 }
   const answerAt = (at) => (at - clock.monotonicMs() < 2500 ? { ...WELL, afterMs: at - clock.monotonicMs() } : HUNG)
   front.origin = (_, isKept) => {
@@ -24,23 +24,24 @@ function slowFront(clock, perSecond) {
     if (isKept) return answerAt(from + 10)
     if (((front.freeAt - from) * perSecond) / 1000 >= 511) return { ...REFUSED, connects: true }
     front.freeAt = Math.max(front.freeAt, from) + 1000 / perSecond
-    return answerAt(front.freeAt)
+    return answerAt(front.freeAt + wayMs)
   }
   return front
 }
 
 test.each([
-  [1, 30],
-  [3, 90],
-  [3, 66],
+  [1, 30, 0],
+  [3, 90, 0],
+  [3, 66, 0],
+  [1, 30, 600],
 ])(
-  'with %d probers and a front for %d handshakes a second, all endpoints pass within a minute of a stall, and stay up',
-  async (vantages, perSecond) => {
+  'with %d probers and a front for %d handshakes a second, %d ms away, all endpoints pass within a minute of a stall, and stay up',
+  async (vantages, perSecond, wayMs) => {
     const clock = millisecondClock()
     const worlds = []
     for (let i = 0; i < vantages; i++)
       worlds.push(await watchSites([200], AVOID, { clock, name: `ns${i}`, endsAborted: true }))
-    const front = slowFront(clock, perSecond)
+    const front = slowFront(clock, perSecond, wayMs)
     const allUp = () => worlds.reduce((sum, world) => sum + countUp(world), 0)
     for (const world of worlds) world.origin = front.origin
     await clock.advance(10_000)
@@ -180,4 +181,35 @@ test('a target that is removed while it waits is not probed', async () => {
   const world = await watchSites([100], {}, { origin: () => HUNG })
   world.prober.changeTargets([], world.list.ids.slice(1))
   expect(new Set((await world.pass(20_000)).map(({ number }) => number))).toEqual(new Set([0]))
+})
+
+/** An origin whose handshakes take `ms`, give or take `spread` of that. */
+function distant(ms, spread = 0) {
+  let seed = 7
+  return (_, isKept) => {
+    seed = (seed * 48271) % 2147483647
+    return { ...WELL, afterMs: (isKept ? ms / 3 : ms) * (1 + spread * (seed / 2 ** 30 - 1)) }
+  }
+}
+
+test.each([
+  ['800 ms', distant(800), distant(800)],
+  ['600 to 1,000 ms', distant(800, 0.25), distant(800, 0.25)],
+  ['800 ms since the stall', () => WELL, distant(800)],
+])('600 endpoints whose handshakes take %s return within 20 s of a stall', async (_, before, after) => {
+  const world = await watchSites([600], AVOID, { origin: before, poolOf: (number) => `p${number >> 2}` })
+  world.origin = () => HUNG
+  await world.pass(30_000)
+  expect(countUp(world)).toBe(0)
+  world.origin = after
+  expect(await secondsUntil(world, () => countUp(world) === 600)).toBeLessThanOrEqual(20)
+})
+
+test('a distant site that hangs again in the middle of its return gets as few handshakes as before', async () => {
+  const world = await watchSites([1000], {}, { origin: () => HUNG })
+  world.origin = distant(800)
+  await world.pass(6000)
+  world.origin = () => HUNG
+  await world.pass(20_000)
+  expect((await world.pass(10_000)).length).toBe(48)
 })

@@ -1,5 +1,5 @@
 import { type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
-import type { Cancel } from '@windrose/system'
+import type { Cancel, Timing } from '@windrose/system'
 import type { Entry } from './entry.ts'
 import type { Owner } from './owner-counts.ts'
 import { PoolQueue } from './pool-queue.ts'
@@ -12,6 +12,10 @@ interface Site {
   others: number
   /** How many of the paced ones have been answered. */
   answers: number
+  /** The room of the paced ones. It is more than `ROOM` while handshakes spend their time on the way, and not in a queue. */
+  room: number
+  /** The shortest paced handshake since the site last had none. */
+  fastestMs: number
   readonly waiting: PoolQueue<() => void>
 }
 
@@ -29,13 +33,20 @@ export interface PaceWatch {
  *
  * So few of these handshakes run at each site. An origin that answers gets them as fast as it answers, and one that does not gets far
  * fewer than at rest. Targets that are down have room of their own, so endpoints that hang take nothing from those that work.
+ * A distant origin is slow too, but more handshakes at a time make it no slower. So it gets more room, until they do.
  */
 export class OriginPace {
   readonly #sites = new Map<string | undefined, Site>()
+  readonly #clock: Timing
+
+  constructor(clock: Timing) {
+    this.#clock = clock
+  }
 
   /** Whether the probe of a target that is down may begin. */
   hasRoom({ site }: ProbeTarget): boolean {
-    return this.#siteOf(site).paced < ROOM
+    const { paced, room } = this.#siteOf(site)
+    return paced < room
   }
 
   /** Whether a renewal or a quick sample may begin. */
@@ -59,9 +70,12 @@ export class OriginPace {
     const kind = isPaced ? 'paced' : 'others'
     let reached: Entry['reached'] = 'nothing'
     let weight = 0
+    const startedAt = this.#clock.monotonicMs()
     const weigh = (isWaiting: boolean): void => {
+      if (isPaced && !isWaiting && weight > 0)
+        resize(site, target, this.#clock.monotonicMs() - startedAt, reached === 'handshake')
       site[kind] -= weight
-      weight = isWaiting ? Math.ceil(60_000 / target.check.timeoutMs) : 0
+      weight = isWaiting ? weightOf(target) : 0
       site[kind] += weight
       if (isPaced && !isWaiting) this.#admit(site, reached === 'handshake' ? target : undefined)
     }
@@ -92,24 +106,51 @@ export class OriginPace {
    */
   #admit(site: Site, answered: ProbeTarget | undefined): void {
     const { waiting } = site
-    if (answered !== undefined && site.paced < ROOM && ++site.answers % ANSWERS_IN_A_ROW !== 0) {
+    if (answered !== undefined && site.paced < site.room && ++site.answers % ANSWERS_IN_A_ROW !== 0) {
       const { owner, pool = '' } = answered
       const firstOf = (outlook: Outlook, ofPool?: string): (() => void) | undefined => {
         const [first] = waiting.itemsOf(groupOf(owner, outlook), ofPool)
         return first
       }
-      const next = firstOf('hangs lately', pool) ?? firstOf('hangs', pool) ?? firstOf('answers')
-      if (next !== undefined) waiting.delete(next)
-      next?.()
+      while (site.paced < site.room) {
+        const next = firstOf('hangs lately', pool) ?? firstOf('hangs', pool) ?? firstOf('answers')
+        if (next === undefined) break
+        waiting.delete(next)
+        next()
+      }
     }
-    while (waiting.groupCount > 0 && site.paced < ROOM) waiting.take()()
+    while (waiting.groupCount > 0 && site.paced < site.room) waiting.take()()
+    if (site.paced === 0) Object.assign(site, AT_REST)
   }
 
   #siteOf(name: string | undefined): Site {
-    if (!this.#sites.has(name)) this.#sites.set(name, { paced: 0, others: 0, answers: 0, waiting: new PoolQueue() })
+    if (!this.#sites.has(name))
+      this.#sites.set(name, { paced: 0, others: 0, answers: 0, ...AT_REST, waiting: new PoolQueue() })
     return this.#sites.get(name)!
   }
 }
+
+function weightOf({ check }: ProbeTarget): number {
+  return Math.ceil(60_000 / check.timeoutMs)
+}
+
+/**
+ * Adapts the room to a paced handshake that has ended after `ms`, as TCP Vegas adapts its window. What a handshake takes beyond the
+ * fastest one, it has spent in a queue. The room at most doubles in the time of one handshake, and so does that time. Therefore only
+ * one that took less than half of its timeout adds room.
+ */
+function resize(site: Site, target: ProbeTarget, ms: number, isAnswered: boolean): void {
+  const { timeoutMs } = target.check
+  if (isAnswered) site.fastestMs = Math.min(site.fastestMs, ms)
+  const isPrompt = isAnswered && ms < Math.min(site.fastestMs + QUEUED_SHARE * timeoutMs, timeoutMs / 2)
+  if (!isPrompt) site.room = Math.max(ROOM, isAnswered ? site.room - weightOf(target) : site.room / 2)
+  else if (site.waiting.groupCount > 0 && ms > NEAR_SHARE * timeoutMs) site.room += weightOf(target)
+}
+
+/** A handshake that has waited for this share of its timeout shows a queue. Less may be jitter. */
+const QUEUED_SHARE = 1 / 8
+/** Faster handshakes return 150 endpoints a second in the usual room. More would only go to those that hang. */
+const NEAR_SHARE = 1 / 32
 
 /** These take turns, so an endpoint that restarts does not wait behind all that have hung for days. */
 type Outlook = 'answers' | 'hangs lately' | 'hangs'
@@ -126,3 +167,5 @@ const ANSWERS_IN_A_ROW = 16
  * each before it is late (`Doubts`). With the default timeout, that is 12 of each kind.
  */
 const ROOM: number = 0.95 * 60 * (RENEWALS_PER_SECOND / 4)
+
+const AT_REST: Pick<Site, 'room' | 'fastestMs'> = { room: ROOM, fastestMs: Number.POSITIVE_INFINITY }

@@ -50,7 +50,7 @@ export class ProbeRunner {
   readonly #queue: StartQueue
   readonly #connections: KeptConnections
   readonly #limits = new Map<CheckLoad, LimitQueue>()
-  readonly #pace = new OriginPace()
+  readonly #pace: OriginPace
   readonly #targets = new OwnerCounts()
   readonly #running = new OwnerCounts()
   #forgotten = sumCounts([])
@@ -61,6 +61,7 @@ export class ProbeRunner {
     this.#onEnd = onEnd
     const { clock, isCongested, descriptors = 0, renewalsPerSecond } = options
     const keptMax = descriptors - Math.max(RUNNING_MIN, descriptors / 4)
+    this.#pace = new OriginPace(clock)
     this.#queue = new StartQueue(clock, isCongested)
     this.#connections = new KeptConnections(clock, keptMax, renewalsPerSecond)
   }
