@@ -40,3 +40,17 @@ test('a long write that makes progress is not a hang', async () => {
   await clock.advance(12_000)
   await expect(written).resolves.toBeUndefined()
 })
+
+test('a call of ten steps is not a hang, however long each turn of a starved thread takes', async () => {
+  // As in Node.js, a timer that is overdue runs once in a turn.
+  const timers = new Set<() => void>()
+  const every = (_, run) => timers.add(run) && (() => timers.delete(run))
+  const read = async () => {
+    for (let step = 0; step < 10; step++) {
+      await new Promise(setImmediate)
+      for (const run of timers) run()
+    }
+    return 'content'
+  }
+  expect(await guardDisk({ read }, { every }).read('/state/a')).toBe('content')
+})

@@ -46,6 +46,11 @@ export function isDiskHang(error: unknown): boolean {
 const HANG_CODE = 'ETIMEDOUT'
 /** Less than the time for which commands wait for the control API. */
 const HANG_SECONDS = 5
+/**
+ * A call has up to ten steps, and each waits for a turn of this thread. Each turn has one tick at most, and a hang takes many more.
+ * So neither a pause of the process nor a slow processor is taken for a hang.
+ */
+const TICK_MS = 100
 const RUNNING_MAX = 2
 
 function watch(draft: Draft, onProgress: () => void): Draft {
@@ -97,16 +102,15 @@ class CallQueue {
 
   async #start(folder: string, { start, reject }: Call): Promise<void> {
     this.#running.add(folder)
-    // Ticks are counted, so that a pause of the whole process is not taken for a hang.
-    let seconds = 0
-    const cancel = this.#clock.every(1000, () => {
-      if (++seconds !== HANG_SECONDS) return
+    let ticks = 0
+    const cancel = this.#clock.every(TICK_MS, () => {
+      if (++ticks !== (1000 * HANG_SECONDS) / TICK_MS) return
       this.#hung.add(folder)
       reject(this.#hangError())
       this.#dispatch()
     })
     await start(() => {
-      seconds = 0
+      ticks = 0
     }).catch(reject)
     cancel()
     this.#running.delete(folder)
