@@ -27,9 +27,17 @@ export function printNote(text: string): void {
 /** Marks the line breaks in all texts of a JSON value, so that they are shown as `\n` in whatever line they become a part of. */
 export function withForeignTexts<T>(value: T): T {
   if (typeof value === 'string') return foreignText(value) as T
-  if (Array.isArray(value)) return value.map(withForeignTexts) as T
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withForeignTexts(one)])) as T
+  // A value may have a million parts, and hardly any has a line break. Only those are copied.
+  let copy: T | undefined
+  for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
+    const part = value[key as keyof T]
+    const marked = withForeignTexts(part)
+    if (Object.is(marked, part)) continue
+    copy ??= (Array.isArray(value) ? [...value] : { ...value }) as T
+    copy[key as keyof T] = marked
+  }
+  return copy ?? value
 }
 
 /** The lines of a text of `withForeignTexts` that is meant to have several. */

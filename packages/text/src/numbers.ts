@@ -8,8 +8,13 @@ export function printLargeNumber(number: number): string {
   if (number >= 1e12) return `${(number / 1e12).toFixed(1)} trillion`
   if (number >= 1e9) return `${(number / 1e9).toFixed(1)} billion`
   if (number >= 1e8) return `${printNumber(number / 1e6)} million`
-  return number.toLocaleString('en-US', { maximumFractionDigits: number < 10 ? 2 : 0 })
+  if (number >= 10) return printNumber(number)
+  withFractions ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 2 })
+  return withFractions.format(number)
 }
+
+/** `toLocaleString` would make one for each number, which takes much longer than using it. */
+let withFractions: Intl.NumberFormat | undefined
 
 /** `1 endpoint`, `6,000 endpoints`. `noun` is a singular whose plural ends in an added s. */
 export function printCount(count: number, noun: string): string {

@@ -14,7 +14,9 @@ import type { WhatIfResult, WhatIfTask } from './what-if-task.ts'
 export function runWhatIf(task: WhatIfTask, readSource?: ReadSource): Promise<WhatIfResult> {
   switch (task.kind) {
     case 'simulate':
-      return runSimulation(task.present, task.whatIf, CLOCK, task.candidate)
+      return runSimulation(task.present, task.whatIf, CLOCK, task.candidate).then((result) =>
+        'services' in result ? { json: JSON.stringify(result) } : result,
+      )
     case 'clients':
       return runClients(task.present, task.asked, task.counted)
     case 'plan':

@@ -4,7 +4,6 @@ import type {
   ExplanationBody,
   ReplayBody,
   ReplayRequest,
-  SimulationBody,
   WhatIf,
 } from '@windrose/api'
 import type { FileContents, packBareRevision } from '@windrose/config'
@@ -50,7 +49,8 @@ export interface ClientsTask {
 }
 
 interface WhatIfBodies {
-  readonly simulate: SimulationBody
+  /** A `SimulationBody`. As objects, its megabytes would hold up the thread that receives them for most of a second. */
+  readonly simulate: { readonly json: string }
   readonly clients: CountedClients
   readonly plan: ComputedPlan
   readonly prove: ReturnType<typeof proveServed>
@@ -66,6 +66,14 @@ export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
 
 /** Runs such tasks. */
 export interface WhatIfRunner {
-  /** `caller` has asked for it; by default the server itself. With `signal` the task leaves the line, or stops. */
-  run<Task extends WhatIfTask>(task: Task, caller?: string, signal?: AbortSignal): Promise<WhatIfResult<Task>>
+  /**
+   * `caller` has asked for it; by default the server itself. With `signal` the task leaves the line, or stops. A task that `isUrgent`
+   * belongs to a rollback, and waits for no other kind.
+   */
+  run<Task extends WhatIfTask>(
+    task: Task,
+    caller?: string,
+    signal?: AbortSignal,
+    isUrgent?: boolean,
+  ): Promise<WhatIfResult<Task>>
 }

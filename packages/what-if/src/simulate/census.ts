@@ -1,14 +1,14 @@
 import type { Weight } from '@windrose/api'
 import type { ClientMap, Move } from '@windrose/steering'
 import type { ClientSpace } from './client-space.ts'
-import { countClasses } from './count-classes.ts'
+import { type CountByClass, countClasses } from './count-classes.ts'
 import { type ClassCount, type ClientCount, countClients } from './count-clients.ts'
 import type { MoveSums } from './move-sums.ts'
 import type { ServiceMoves, SidedService } from './service-moves.ts'
 import { type CountryClasses, unitsOf, type WeighedClients, weighClients } from './weigh-clients.ts'
 
 /** The clients of one family, with the names of their countries. */
-export interface CountedFamily extends ClientCount {
+export interface CountedFamily extends CountByClass {
   readonly byCountry: readonly CountryClasses[]
 }
 

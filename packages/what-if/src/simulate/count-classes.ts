@@ -1,12 +1,18 @@
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
-import { CLASSES, type ClassCount, type ClientCount } from './count-clients.ts'
+import { CLASSES, type ClassCount, type ClientCount, type CountedRegion } from './count-clients.ts'
+
+/** The number of clients by the classes of a service. */
+export interface CountByClass extends Omit<ClientCount, 'regions'> {
+  /** The clients of a country by cell. Each call sums them again. */
+  readonly regionsOf: (country: number) => readonly CountedRegion[]
+}
 
 /** Turns a count by district into one by the classes of two client maps. It takes no walk over the addresses. */
 export function countClasses(
   { countries, regions, named, networks }: ClientCount,
   before: ClientMap | undefined,
   after: ClientMap | undefined,
-): ClientCount {
+): CountByClass {
   const sum = (rows: readonly ClassCount[]): ClassCount[] => {
     const sums = new Map<number, { before: number; after: number; units: number }>()
     for (const row of rows) {
@@ -17,15 +23,11 @@ export function countClasses(
     }
     return [...sums.values()]
   }
-  let cells: ClientCount['regions'] | undefined
   return {
     countries: countries.map(sum),
     named: sum(named).filter((row) => row.before !== 0 || row.after !== 0),
-    // Only the services that are shown in detail need these two.
-    get regions() {
-      cells ??= regions.map((ofCountry) => ofCountry.map((cell) => ({ ...cell, classes: sum(cell.classes) })))
-      return cells
-    },
+    // Only the services that are shown in detail need these two, and regions only for countries with several sites.
+    regionsOf: (country) => regions[country]!.map((cell) => ({ ...cell, classes: sum(cell.classes) })),
     get networks() {
       const classes = networks.classes.map((pair) => ({
         before: classIn(before, pair.before),

@@ -8,13 +8,13 @@ import type { SiteNumbers } from './site-numbers.ts'
  * after the change. `whole` has the sites of the whole country.
  */
 export function mapRegions(
-  regions: readonly CountedRegion[],
+  listRegions: () => readonly CountedRegion[],
   whole: Pick<PopulationBody, 'before' | 'after'>,
   moves: ServiceMoves,
   sites: SiteNumbers,
 ): readonly RegionBody[] {
   if (whole.before.length < 2 && whole.after.length < 2) return []
-  const mapped = regions.map(({ latitude, longitude, classes }) => {
+  const mapped = listRegions().map(({ latitude, longitude, classes }) => {
     const sums = moves.sum(classes)
     const largest = (when: 'before' | 'after'): string | null =>
       sites.name([...sums.bySite(when)].sort(([a, one], [b, other]) => other - one || a - b)[0]![0])

@@ -22,12 +22,22 @@ export class MoveSums {
 
   /** Units that move to another site. */
   moved(): number {
-    return this.#sum(({ from, to }) => (from === to ? undefined : 'moved')).get('moved') ?? 0
+    let sum = 0
+    for (const [moves, units] of this.#units)
+      for (const { from, to, share } of moves) if (from !== to) sum += units * share
+    return sum
   }
 
   /** Units by site number, before or after the change. */
   bySite(when: 'before' | 'after'): Map<number, number> {
-    return this.#sum(({ from, to }) => (when === 'before' ? from : to))
+    const sums = new Map<number, number>()
+    for (const [moves, units] of this.#units) {
+      for (const { from, to, share } of moves) {
+        const site = when === 'before' ? from : to
+        sums.set(site, (sums.get(site) ?? 0) + units * share)
+      }
+    }
+    return sums
   }
 
   /** The sums in the format of the API. `nameOf` returns the name of a site, or null for no site. */
@@ -35,30 +45,35 @@ export class MoveSums {
     const { units } = this
     // Weights are not whole numbers, so the sum of all clients may miss `units` in its last digits.
     const shareOf = (sum: number): number => (sum / units > 1 - 1e-13 ? 1 : sum / units)
-    const shares = (when: 'before' | 'after'): SiteShareBody[] =>
-      [...this.bySite(when)].map(([site, sum]) => ({ site: nameOf(site), share: shareOf(sum) })).sort(byShare)
-    const moves = [...this.#sum(({ from, to }) => (from === to ? undefined : `${from} ${to}`))].map(
-      ([key, sum]): MoveBody => {
-        const [from, to] = key.split(' ')
-        return { from: nameOf(Number(from)), to: nameOf(Number(to)), share: shareOf(sum) }
-      },
-    )
+    const shares = (when: 'before' | 'after'): SiteShareBody[] => {
+      const list: SiteShareBody[] = []
+      for (const [site, sum] of this.bySite(when)) list.push({ site: nameOf(site), share: shareOf(sum) })
+      return list.sort(byShare)
+    }
+    const moves: MoveBody[] = []
+    for (const { from, to, sum } of this.#byWay())
+      moves.push({ from: nameOf(from), to: nameOf(to), share: shareOf(sum) })
     const moved = units === 0 ? 0 : shareOf(this.moved())
     return { units, before: shares('before'), after: shares('after'), moved, moves: moves.sort(byShare) }
   }
 
-  /** Sums the units by the key that `keyOf` returns for a move; moves without a key are left out. */
-  #sum<Key>(keyOf: (move: Move) => Key | undefined): Map<Key, number> {
-    const sums = new Map<Key, number>()
+  /** The units that move from one site to another. */
+  #byWay(): Iterable<{ readonly from: number; readonly to: number; readonly sum: number }> {
+    const ways = new Map<number, { readonly from: number; readonly to: number; sum: number }>()
     for (const [moves, units] of this.#units) {
-      for (const move of moves) {
-        const key = keyOf(move)
-        if (key !== undefined) sums.set(key, (sums.get(key) ?? 0) + units * move.share)
+      for (const { from, to, share } of moves) {
+        if (from === to) continue
+        const way = ways.get(from * SITES + to) ?? { from, to, sum: 0 }
+        ways.set(from * SITES + to, way)
+        way.sum += units * share
       }
     }
-    return sums
+    return ways.values()
   }
 }
+
+/** More than there are numbers of sites. */
+const SITES = 2 ** 20
 
 /** Sorts by size, and equal ones by name, so that the output is stable. */
 function byShare(a: SiteShareBody | MoveBody, b: SiteShareBody | MoveBody): number {

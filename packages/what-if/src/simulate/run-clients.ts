@@ -69,9 +69,9 @@ export async function runClients(
     const nameOf = (site: number): string | null => numbers.name(site)
     const { by, sums, movedByCountry } = clients.weigh(moves, present.recent?.get(name))
     const movedWeights = movedByCountry()
-    const { byCountry, regions } = clients.count(type === 'A' ? 4 : 6)
+    const { byCountry, regionsOf } = clients.count(type === 'A' ? 4 : 6)
     const counted = byCountry
-      .map((one, index) => ({ ...one, regions: regions[index]! }))
+      .map((one, index) => ({ ...one, regions: () => regionsOf(index) }))
       .filter(({ classes }) => classes.length > 0)
       .sort((a, b) => unitsOf(b.classes) - unitsOf(a.classes) || (a.country < b.country ? -1 : 1))
     const countries = counted.map(({ country, classes, regions }) => {

@@ -3,7 +3,8 @@ import type { Family, Service } from '@windrose/steering'
 import type { Clients } from './census.ts'
 import { checkCapacity } from './check-capacity.ts'
 import type { ClientSpace } from './client-space.ts'
-import type { ClassCount, ClientCount } from './count-clients.ts'
+import type { CountByClass } from './count-classes.ts'
+import type { ClassCount } from './count-clients.ts'
 import { mapRegions } from './map-regions.ts'
 import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
@@ -33,7 +34,7 @@ export function simulateService(
 ): SimulatedKind {
   const moves = new ServiceMoves(before, after, family)
   const counts = { ipv4: clients.count(4), ipv6: clients.count(6) }
-  const sumFamilies = (pick: (count: ClientCount) => readonly ClassCount[]): SummedFamilies => ({
+  const sumFamilies = (pick: (count: CountByClass) => readonly ClassCount[]): SummedFamilies => ({
     ipv4: moves.sum(pick(counts.ipv4)),
     ipv6: moves.sum(pick(counts.ipv6)),
   })
@@ -69,7 +70,7 @@ export function simulateService(
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
       .map(({ country, index, sums }) => {
         const families = print(sums)
-        const regions = mapRegions(counts.ipv4.regions[index]!, families.ipv4, moves, sites)
+        const regions = mapRegions(() => counts.ipv4.regionsOf(index), families.ipv4, moves, sites)
         return { country, ...families, movedWeight: movedWeights.get(country)!, regions }
       })
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import { type Name, ROOT, readName } from '@windrose/dns'
 import { type AddedEndpoint, type Generation, namesByService } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
@@ -75,7 +76,9 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     const result = await run({ kind: 'simulate', present: weighed, whatIf, candidate: other?.files }, call)
-    return orThrowConcealed(result, other)
+    const { json } = await orThrowConcealed(result, other)
+    call.reply.type('application/json; charset=utf-8')
+    return Readable.from([json])
   })
 
   routes.add('POST /api/v1/replay', async ({ files, ...request }, call) => {
