@@ -146,21 +146,14 @@ const ON_ONE_CORE = [
   /(?<=Cpus_allowed_list:\s+)\d+/.exec(readFileSync('/proc/self/status', 'utf8'))![0],
 ]
 
+const HELPING_NICE = process.getuid() === 0 ? 6 : 10
+const AS_HELPER = `setPriority(Math.max(${HELPING_NICE}, getPriority()))`
+
 test.each([
-  [
-    'a busy helper, up to the limit',
-    'while (true);',
-    'system.yieldHelpers()',
-    getPriority() < (process.getuid() === 0 ? 6 : 10),
-  ],
-  ['no helper that sleeps', 'Atomics.wait(workerData, 0, 0)', 'system.yieldHelpers()', false],
+  ['a busy helper, up to the limit', `${AS_HELPER}; while (true);`, '', getPriority() < HELPING_NICE],
+  ['no helper that sleeps', `${AS_HELPER}; Atomics.wait(workerData, 0, 0)`, '', false],
   ['no other busy thread of a low priority', 'system.yieldThread(); while (true);', '', false],
-  [
-    'nobody if its own priority is as low',
-    'while (true);',
-    'system.yieldHelpers(); setPriority(Math.max(10, getPriority()))',
-    false,
-  ],
+  ['nobody if its own priority is as low', `${AS_HELPER}; while (true);`, AS_HELPER, false],
 ])('on one core, a thread waits for %s', (_, work, prepare, waits) => {
   const script = `
     import { once } from 'node:events'
@@ -183,6 +176,19 @@ test.each([
     process.exit()`
   expect(runWith('thread-priority.ts', script, ON_ONE_CORE)).toBe(String(waits))
 })
+
+test.each([undefined, '2'])(
+  'files are read at the priority of the process, with a UV_THREADPOOL_SIZE of %s',
+  (size) => {
+    const script = `
+    import { readFile } from 'node:fs/promises'
+    await system.yieldHelpers()
+    const niceOf = async (thread) => (await readFile('/proc/' + thread + '/stat', 'latin1')).split(') ')[1].split(' ')[16]
+    const readers = await Promise.all(Array(200).fill('thread-self').map(niceOf))
+    console.log(readers.every((nice) => nice === readers[0]) && readers[0] === (await niceOf('self')))`
+    expect(runWith('thread-priority.ts', script, size ? ['env', `UV_THREADPOOL_SIZE=${size}`] : [])).toBe('true')
+  },
+)
 
 const canMount = spawnSync('unshare', ['-rm', 'mount', '-t', 'tmpfs', 'none', folder]).status === 0
 

@@ -85,7 +85,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const loadStatus = new LoadStatus(files, pendingZones, clock.wallMs)
   const context = {
     files,
-    queue: new CompileQueue(options.yieldCpu),
+    queue: new CompileQueue(options.yieldCpu, (isHurried) => options.compiler.hurry?.(isHurried)),
     status: loadStatus,
     log,
     clock,

@@ -40,8 +40,10 @@ export { shareLookups } from './share-lookups.ts'
 export { type Source, Value } from './source.ts'
 export { applyUpgrades, pathOfFormat, type SavedContent, StateFile, type Upgrade } from './state-file.ts'
 export {
+  ownThread,
   preferThread,
   putBehind,
+  restoreThread,
   standBeside,
   waitForHelpers,
   yieldHelpers,

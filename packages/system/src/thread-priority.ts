@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { opendirSync, readFileSync, readlinkSync } from 'node:fs'
+import { access } from 'node:fs/promises'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 
 /* When the processor is busy, answers come first, and what can wait comes last. */
@@ -32,19 +33,38 @@ export function standBeside(): void {
   for (const thread of threadsOfProcess()) if (niceOf(thread) === STARTING_NICE) setNice(thread, 0)
 }
 
-/** Gives the calling thread the lowest priority of the process. */
-export function yieldThread(): void {
-  setNice(0, helpingNice() + 1)
+/** The number by which the system knows the calling thread. Undefined without a /proc of this process. */
+export function ownThread(): number | undefined {
+  try {
+    const [pid, , thread] = readlinkSync('/proc/thread-self').split('/').map(Number)
+    return pid === process.pid ? thread : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** Gives a thread the lowest priority of the process, by default the calling one. False if nothing has changed. */
+export function yieldThread(thread = 0): boolean {
+  return setNice(thread, helpingNice() + 1)
+}
+
+/** Ends `yieldThread`: the thread gets the priority of the calling one. False without CAP_SYS_NICE. */
+export function restoreThread(thread: number): boolean {
+  return setNice(thread, getPriority())
 }
 
 /**
- * Lowers the priority of the threads that V8 and libuv have started: on one busy core, compiling code and collecting garbage during
+ * Lowers the priority of the threads that V8 has started: on one busy core, compiling code and collecting garbage during
  * a reload would take two thirds of the time from answers, and during an outage half of the time from probes.
- * Call it from the main thread, before it starts others.
+ * The pool of libuv keeps its priority, because drains and rollbacks wait for its files. Call it from the main thread, before it
+ * starts others.
  */
-export function yieldHelpers(): void {
+export async function yieldHelpers(): Promise<void> {
+  // The threads of the pool have no names. They start together with its first call, and so are the youngest.
+  await access('/').catch(() => undefined)
+  const poolSize = Number.parseInt(process.env['UV_THREADPOOL_SIZE'] ?? '4', 10) || 1
   const nice = helpingNice()
-  for (const thread of threadsOfProcess()) if (thread !== process.pid) setNice(thread, nice)
+  for (const thread of threadsOfProcess().slice(1, -poolSize)) setNice(thread, nice)
 }
 
 /**
@@ -63,9 +83,14 @@ export function waitForHelpers(limitMs: number): void {
 
 const POLL_MS = 4
 
+/** In the order of their start. `readdirSync` would sort the numbers as texts, and they also wrap around. */
 function threadsOfProcess(): readonly number[] {
   try {
-    return readdirSync('/proc/self/task').map(Number)
+    const folder = opendirSync('/proc/self/task')
+    const threads: number[] = []
+    for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) threads.push(Number(entry.name))
+    folder.closeSync()
+    return threads
   } catch {
     // Another system, or no /proc in a chroot.
     return []

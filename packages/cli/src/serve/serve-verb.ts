@@ -13,7 +13,7 @@ import { saveMemory } from './save-memory.ts'
  */
 export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
   await saveMemory('serve')
-  yieldHelpers()
+  await yieldHelpers()
   const log = createLog()
   const { config: configFile, listen, transport, takeover = false } = input
   const args = takeover ? process.argv.slice(2) : [...process.argv.slice(2), '--takeover']

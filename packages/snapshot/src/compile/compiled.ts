@@ -165,4 +165,6 @@ export interface Compiler {
   /** Compiles only the zones and keeps the client maps. */
   zones(files: ConfigurationFiles, geography: Geography): Promise<CompiledZones | CompileRefusal>
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
+  /** While true, compilations run at normal priority, the running one included. Absent if priorities mean nothing to it. */
+  hurry?(isHurried: boolean): void
 }

@@ -13,14 +13,25 @@ export interface LoadContext extends Pick<Machine, 'clock' | 'disk'> {
 
 type CompileKind = 'config' | 'learnt' | 'geo' | 'zones' | 'keys' | 'hosts'
 
-/** Runs one compilation at a time. */
+interface Turn {
+  readonly isUrgent: boolean
+  readonly begin: () => void
+}
+
+/** Runs one compilation at a time. The way back goes first, and the compilation that it has to wait for is hurried too. */
 export class CompileQueue {
   readonly #yieldCpu: (isBusy: boolean) => void
   readonly #waiting = new Map<CompileKind, Promise<unknown>>()
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #hurry: (isHurried: boolean) => void
+  /** The first turn is running, and the urgent ones follow it. */
+  readonly #turns: Turn[] = []
 
-  /** Compiling takes a core for seconds. `yieldCpu` notifies the answering threads when it starts (true) and ends (false). */
-  constructor(yieldCpu: (isBusy: boolean) => void) {
+  /**
+   * Compiling takes a core for seconds. `yieldCpu` notifies the answering threads when it starts (true) and ends (false). `hurry` is
+   * told whether an urgent turn waits or runs.
+   */
+  constructor(yieldCpu: (isBusy: boolean) => void, hurry: (isHurried: boolean) => void = () => undefined) {
+    this.#hurry = hurry
     this.#yieldCpu = yieldCpu
   }
 
@@ -37,12 +48,22 @@ export class CompileQueue {
   }
 
   /** Takes a turn that is never merged with another request. */
-  alone<Result>(compile: () => Promise<Result>): Promise<Result> {
-    const turn = this.#last.then(async () => {
-      this.#yieldCpu(true)
-      return compile().finally(() => this.#yieldCpu(false))
+  async alone<Result>(compile: () => Promise<Result>, isUrgent = false): Promise<Result> {
+    const turns = this.#turns
+    await new Promise<void>((begin) => {
+      const overtaken = isUrgent ? turns.findIndex((turn, i) => i > 0 && !turn.isUrgent) : -1
+      turns.splice(overtaken < 0 ? turns.length : overtaken, 0, { isUrgent, begin })
+      if (isUrgent) this.#hurry(true)
+      if (turns.length === 1) begin()
     })
-    this.#last = turn.catch(() => undefined)
-    return turn
+    this.#yieldCpu(true)
+    try {
+      return await compile()
+    } finally {
+      this.#yieldCpu(false)
+      turns.shift()
+      this.#hurry(turns[0]?.isUrgent === true)
+      turns[0]?.begin()
+    }
   }
 }

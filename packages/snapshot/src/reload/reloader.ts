@@ -34,7 +34,7 @@ export interface FinishedReload {
 interface ApplyOptions
   extends Pick<Inputs, 'isSent' | 'team' | 'isRollback' | 'signal'>,
     Pick<FinishedReload, 'reason' | 'ofTeam' | 'rollout'> {
-  /** The revision was in force before, or is on other servers: no edit of the own file refuses it, and no guarantee without `isRollback`. */
+  /** The revision was in force before, or is on other servers: no edit of the own file refuses it, and no guarantee without `isRollback`. It goes before other compilations. */
   readonly isWayBack?: boolean
   /** Runs when the revision has compiled, and must call `serve`. So a caller can compare the moments before and after the switch. */
   readonly aroundSwitch?: (serve: () => ReloadOutcome) => Promise<ReloadOutcome>
@@ -152,7 +152,7 @@ export class Reloader {
       if (revision !== undefined && hasChanged(before.contents, files.current.contents))
         this.#editHash = (await this.#readOwnFile())?.hash
       return outcome
-    })
+    }, options.isWayBack)
   }
 
   /** Compiles the own file as it is on the disk, and changes nothing. Undefined if it has errors. */
@@ -168,6 +168,7 @@ export class Reloader {
     const { files, queue } = this.#context
     const [on, prepared] = await queue.alone(
       async () => [files.current, await this.#prepare(revision, options)] as const,
+      options.isWayBack,
     )
     if ('refusal' in prepared) return prepared
     if (options.team !== undefined)

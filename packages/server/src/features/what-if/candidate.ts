@@ -23,6 +23,8 @@ export interface Candidate {
   readonly conceal: (problem: Problem) => Promise<Problem>
   /** Chooses the problems that concern the caller. By default all do. */
   readonly select?: (problems: readonly Problem[]) => readonly Problem[]
+  /** A rollback waits for its plan. */
+  readonly isUrgent?: boolean
 }
 
 /** `orThrow` for a task with a candidate, whose problems may quote files. */
@@ -95,7 +97,7 @@ export function admitRevision(
 export function admitWayBack(revision: RevisionFiles | undefined, compiled: InForce): Candidate {
   const contents = revision === undefined ? copiesIn(compiled) : compiled.contents
   const files = { file: resolve(compiled.configuration.file), contents, revision, holdsGuarantees: false }
-  return { files: withServedKeys(files, compiled), conceal: quoting(() => true) }
+  return { files: withServedKeys(files, compiled), conceal: quoting(() => true), isUrgent: true }
 }
 
 /** A revision in which only the files of one team are new. Those of a rollback were not sent. */
@@ -106,7 +108,12 @@ export function admitTeamRevision(
   select: NonNullable<Candidate['select']>,
 ): Candidate {
   const { files, conceal } = admitWayBack(revision, compiled)
-  return { files: { ...files, team, isSent, isRollback: !isSent, holdsGuarantees: true }, conceal, select }
+  return {
+    files: { ...files, team, isSent, isRollback: !isSent, holdsGuarantees: true },
+    conceal,
+    select,
+    isUrgent: !isSent,
+  }
 }
 
 type InForce = Pick<Compiled, 'configuration' | 'contents' | 'kept'>

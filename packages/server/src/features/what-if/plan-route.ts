@@ -57,7 +57,7 @@ export function createPlanner(
       chainRisks,
       undone = [],
       ...body
-    } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal), candidate)
+    } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal, candidate.isUrgent), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings
     const concealed = await Promise.all(selected.map(candidate.conceal))
     // A warning without its text would only alarm.

@@ -1,12 +1,17 @@
 import { getHeapStatistics } from 'node:v8'
 import { parentPort } from 'node:worker_threads'
-import { shrinkHeap } from '@windrose/system'
+import { ownThread, shrinkHeap, yieldThread } from '@windrose/system'
 
 /**
  * The worker's side of a TaskThread. After `restMs` without a task, it collects its garbage and reports whether it is small enough
  * to be kept. An idle thread never collects by itself, so it would hold the zones and client maps of its last tasks.
+ *
+ * Call it before the code of the tasks is loaded. That takes more than a second on a busy core, and should have their priority.
  */
 export function answerTasks<Task extends object>(answer: (task: Task) => Promise<unknown>, restMs: number): void {
+  const systemThread = ownThread()
+  if (systemThread === undefined) yieldThread()
+  else parentPort?.postMessage({ systemThread })
   let timer: NodeJS.Timeout | undefined
   let last: WeakRef<Task> | undefined
   const rest = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 import { type CompileRequest, compileRequest } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 
-/** What the compile thread loads once its priority is set. A lazy import of the package would load all of it. */
+/** What the compile thread loads for its first task. A lazy import of the package would load all of it. */
 export function compile(request: CompileRequest): Promise<unknown> {
   return compileRequest(realMachine, request)
 }

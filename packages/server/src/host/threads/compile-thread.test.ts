@@ -46,21 +46,18 @@ test('the next compilation uses the same thread, and one that comes while the th
   await clock.advance(61_000)
 })
 
-test('the first compilation begins before it is asked for, at normal priority, in a thread that ends with it', async () => {
+test('the first compilation begins before it is asked for, in a thread that ends with it', async () => {
   const clock = new TestClock()
   const compiler = compileThread(
     clock,
     entry(`import { parentPort, threadId } from 'node:worker_threads'
-      parentPort.on('message', ({ request, isBehind }) => {
-        for (const message of ['loaded', { file: request.files.file, isBehind, threadId }]) parentPort.postMessage(message)
+      parentPort.on('message', ({ request }) => {
+        for (const message of ['loaded', { file: request.files.file, threadId }]) parentPort.postMessage(message)
       })`),
   )
   await compiler.begin({ file: 'first' }, false)
   const [first, next] = [await compiler.everything({ file: 'first' }), await compiler.everything({ file: 'next' })]
-  expect([first, next]).toMatchObject([
-    { file: 'first', isBehind: false },
-    { file: 'next', isBehind: true },
-  ])
+  expect([first, next]).toMatchObject([{ file: 'first' }, { file: 'next' }])
   expect(next.threadId).not.toBe(first.threadId)
   await clock.advance(61_000)
 })

@@ -9,13 +9,6 @@ import {
 import { type Clock, realClock } from '@windrose/system'
 import { type TaskFailure, type TaskOptions, TaskThread } from './task-thread.ts'
 
-/** What the compile thread gets. */
-export interface CompileTask {
-  readonly request: CompileRequest
-  /** Whether it runs at a lower priority than the other threads. */
-  readonly isBehind: boolean
-}
-
 /** A compiler whose thread may already work on the first request. */
 export interface CompileThread extends Compiler {
   /**
@@ -31,22 +24,22 @@ export function compileThread(
   entry: URL = new URL('./compile-worker.js', import.meta.url),
 ): CompileThread {
   const thread = new TaskThread(clock, { name: 'compile', entry })
-  const run = <Result>(task: CompileTask, options: TaskOptions): Promise<Result | CompileRefusal> =>
-    thread.run<Result>(task, options).then(
+  const run = <Result>(request: CompileRequest, options: TaskOptions): Promise<Result | CompileRefusal> =>
+    thread.run<Result>({ request }, options).then(
       (outcome) => ('answer' in outcome ? outcome.answer : refusal(explain(outcome), 'ended')),
       (error: Error) => refusal(error.message, 'not started'),
     )
   const runBehind = <Result>(request: CompileRequest, signal?: AbortSignal): Promise<Result | CompileRefusal> =>
-    run({ request, isBehind: true }, { deadlineMs: COMPILE_LIMIT_MS, signal })
+    run(request, { deadlineMs: COMPILE_LIMIT_MS, signal })
   let begun: Promise<Compiled | CompileRefusal> | undefined
   return {
     begin: (files, isSuccessor) =>
       new Promise((onLoaded) => {
-        const task = { request: { kind: 'everything', files }, isBehind: isSuccessor } as const
         // A reload seldom follows the start, and the thread of the start has the most memory.
         const isLast = (answer: unknown): boolean =>
           !isSuccessor && !mayHaveRevision(answer as Compiled | CompileRefusal)
-        begun = run<Compiled>(task, { isLast, endsAtRest: true, onLoaded }).finally(onLoaded)
+        const options = { isLast, endsAtRest: true, onLoaded, isUrgent: !isSuccessor }
+        begun = run<Compiled>({ kind: 'everything', files }, options).finally(onLoaded)
       }),
     everything: (files, signal) => {
       const first = begun
@@ -55,6 +48,7 @@ export function compileThread(
     },
     zones: (files, geography) => runBehind({ kind: 'zones', files, geography }),
     geography: (geo) => runBehind({ kind: 'geography', geo }),
+    hurry: (isHurried) => thread.hurry(isHurried),
   }
 }
 

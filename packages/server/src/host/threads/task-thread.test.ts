@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Worker } from 'node:worker_threads'
@@ -20,10 +20,17 @@ const noteWorker = (message): void => {
 
 beforeAll(() => {
   const contents = `
+    import { getPriority } from 'node:os'
     import { parentPort, threadId } from 'node:worker_threads'
     import { answerTasks } from './answer-tasks.ts'
+    globalThis.getPriority = getPriority
     answerTasks(async (task) => new Function('task', 'parentPort', task.code)(task, parentPort) ?? threadId, 1)`
-  const alias = { '@windrose/system': join(__dirname, '../../../../system/src/return-memory.ts') }
+  // The whole package needs the bundler of the program.
+  const parts = ['return-memory.ts', 'thread-priority.ts'].map((name) =>
+    join(__dirname, '../../../../system/src', name),
+  )
+  const alias = { '@windrose/system': join(folder, 'system.ts') }
+  writeFileSync(alias['@windrose/system'], parts.map((part) => `export * from ${JSON.stringify(part)}`).join('\n'))
   const stdin = { contents, resolveDir: __dirname }
   buildSync({ stdin, outfile, alias, bundle: true, platform: 'node', format: 'esm', external: ['koffi'] })
   subscribe('worker_threads', noteWorker)
@@ -68,6 +75,33 @@ test.each([
 ])('a thread that %s ends when it comes to rest', async (_, code, options) => {
   expect(await runAndRest(code, options)).not.toBe(await runAndRest())
 })
+
+/** The nice value of the thread. A new thread gets its priority while it begins with its first task. */
+const niceOfTask = async (options = {}) => {
+  await runAndRest('', options)
+  return runAndRest('return getPriority()', options)
+}
+
+test('an urgent task has the priority of the process, also after tasks that had the lowest', async () => {
+  const behind = await niceOfTask()
+  expect(behind).toBeGreaterThanOrEqual(7)
+  expect(await runAndRest('return getPriority()', { isUrgent: true })).toBe(getPriority())
+  expect(await niceOfTask()).toBe(behind)
+})
+
+;(process.getuid() === 0 ? test : test.skip)(
+  'a task that is running gets the priority of the process when it is hurried',
+  async () => {
+    await niceOfTask()
+    await clock.advance(0)
+    const gate = new Int32Array(new SharedArrayBuffer(4))
+    const outcome = thread.run({ code: 'Atomics.wait(task.gate, 0, 0); return getPriority()', gate })
+    thread.hurry(true)
+    Atomics.store(gate, 0, 1)
+    Atomics.notify(gate, 0)
+    expect(await outcome).toEqual({ answer: getPriority() })
+  },
+)
 
 test('a report that crosses the next task does not end the thread', async () => {
   expect(await thread.run({ code: 'parentPort.postMessage("large"); return 7' })).toEqual({ answer: 7 })

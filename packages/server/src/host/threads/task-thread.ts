@@ -1,5 +1,5 @@
 import { type ResourceLimits, Worker } from 'node:worker_threads'
-import { type Cancel, type Clock, keptFile, within } from '@windrose/system'
+import { type Cancel, type Clock, keptFile, restoreThread, within, yieldThread } from '@windrose/system'
 
 export interface ThreadOptions {
   readonly name: string
@@ -19,6 +19,8 @@ export interface TaskOptions {
   readonly isLast?: (answer: unknown) => boolean
   /** The thread takes the tasks that follow at once, but is not kept even if it is small. */
   readonly endsAtRest?: boolean
+  /** It runs at normal priority. Other tasks have the lowest of the process. */
+  readonly isUrgent?: boolean
   /** Called when the thread has loaded its code. */
   readonly onLoaded?: () => void
 }
@@ -37,6 +39,15 @@ interface Job extends TaskOptions {
   readonly reject: (error: unknown) => void
 }
 
+interface Thread {
+  readonly worker: Worker
+  readonly file: URL
+  endsAtRest?: boolean
+  /** Its number in the system, once it has reported that. */
+  systemThread?: number
+  isBehind: boolean
+}
+
 /**
  * Runs tasks one at a time in a worker thread, which starts on demand and ends when it fails or has nothing to do. So the work
  * takes neither time nor lasting memory from the threads that answer. A small thread is kept for a minute, because most of a small
@@ -47,11 +58,12 @@ export class TaskThread {
   readonly #options: ThreadOptions
   /** The waiting tasks by caller. The first caller is next. */
   readonly #lines = new Map<string, Set<Job>>()
-  #thread: { readonly worker: Worker; readonly file: URL; endsAtRest?: boolean } | undefined
+  #thread: Thread | undefined
   #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
   #cancelIdleEnd: Cancel | undefined
   #isWorking = false
   #isStopped = false
+  #isHurried = false
 
   constructor(clock: Clock, options: ThreadOptions) {
     this.#clock = clock
@@ -77,6 +89,17 @@ export class TaskThread {
       void this.#work()
     }).finally(() => signal?.removeEventListener('abort', cancel))
     return outcome as { readonly answer: Answer } | TaskFailure
+  }
+
+  /** Whether a new task would have to wait. */
+  get isBusy(): boolean {
+    return this.#running !== undefined || [...this.#lines.values()].some(({ size }) => size > 0)
+  }
+
+  /** While true, all tasks count as urgent. Without CAP_SYS_NICE, one that is running already stays behind. */
+  hurry(isHurried: boolean): void {
+    this.#isHurried = isHurried
+    if (this.#running !== undefined) this.#setPriority(this.#running.job)
   }
 
   /** Ends the running task and all waiting ones, and refuses later ones. */
@@ -114,6 +137,8 @@ export class TaskThread {
 
   async #perform(job: Job): Promise<void> {
     const { task, deadlineMs, isLast } = job
+    // A new thread begins at normal priority, and needs no permission for that.
+    if (!this.#setPriority(job)) void this.#endThread()
     const worker = this.#demandWorker()
     if (job.endsAtRest) this.#thread!.endsAtRest = true
     worker.postMessage(task)
@@ -130,11 +155,23 @@ export class TaskThread {
     else if (isLast?.(outcome.answer)) void this.#endThread()
   }
 
+  /** False if the thread stays behind, although the job is urgent. */
+  #setPriority({ isUrgent }: Job): boolean {
+    const thread = this.#thread
+    if (thread?.systemThread === undefined) return true
+    if (!isUrgent && !this.#isHurried) {
+      thread.isBehind ||= yieldThread(thread.systemThread)
+      return true
+    }
+    thread.isBehind &&= !restoreThread(thread.systemThread)
+    return !thread.isBehind
+  }
+
   #demandWorker(): Worker {
     const file = keptFile(this.#options.entry)
     // A thread that began before the program was copied would load its parts from the installed one.
     if (this.#thread?.file.href !== file.href) void this.#endThread()
-    this.#thread ??= { worker: this.#start(file), file }
+    this.#thread ??= { worker: this.#start(file), file, isBehind: false }
     this.#thread.worker.ref()
     return this.#thread.worker
   }
@@ -147,6 +184,7 @@ export class TaskThread {
       if (!isPresent()) return
       if (answer === 'loaded') this.#running?.job.onLoaded?.()
       else if (answer === 'small' || answer === 'large') this.#rest(answer)
+      else if (answer?.systemThread !== undefined) this.#identify(answer.systemThread)
       else this.#running?.end({ answer })
     })
     worker.on('error', ({ message }) => {
@@ -158,6 +196,11 @@ export class TaskThread {
       this.#running?.end({ failure: 'exited', code })
     })
     return worker
+  }
+
+  #identify(systemThread: number): void {
+    this.#thread!.systemThread = systemThread
+    if (this.#running !== undefined) this.#setPriority(this.#running.job)
   }
 
   #rest(size: 'small' | 'large'): void {

@@ -3,7 +3,7 @@ import { realMachine } from '@windrose/system'
 import { runWhatIf, type WhatIfTask } from '@windrose/what-if'
 import { onceReader } from '../../features/sources/declared/read-once.ts'
 
-/** What the what-if thread loads once its priority is set. A lazy import of the package would load all of it. */
+/** What the what-if thread loads for its first task. A lazy import of the package would load all of it. */
 export function answer(task: WhatIfTask): Promise<unknown> {
   return runWhatIf(task, onceReader(realMachine.disk, realDnsClient))
 }

@@ -55,6 +55,18 @@ test('a thread that takes too long gives an explanation, and the next question c
   }
 })
 
+test('an urgent task neither waits for a running one nor ends it, and takes the first thread while that is free', async () => {
+  const thread = threadOf(`parentPort.on("message", ({ gate }) => gate && Atomics.wait(gate, 0, 0)); ${ECHO}`)
+  expect(await thread.run(TASK)).toMatchObject({ n: 1 })
+  expect(await thread.run(TASK, '', undefined, true)).toMatchObject({ n: 2 })
+  const gate = new Int32Array(new SharedArrayBuffer(4))
+  const large = thread.run({ ...TASK, gate })
+  expect(await thread.run(TASK, '', undefined, true)).toMatchObject({ n: 1 })
+  Atomics.store(gate, 0, 1)
+  Atomics.notify(gate, 0)
+  expect(await large).toMatchObject({ n: 3 })
+})
+
 test('a cancelled task leaves the line at once, and a running one ends its thread', async () => {
   const thread = threadOf(`${HANGS}; ${ECHO}`)
   expect(await thread.run(TASK)).toMatchObject({ n: 1 })

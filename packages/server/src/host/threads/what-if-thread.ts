@@ -2,10 +2,14 @@ import { type Clock, realClock, Usage } from '@windrose/system'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if'
 import { type TaskFailure, TaskThread } from './task-thread.ts'
 
-/** Runs what-if tasks in a thread with a lower priority than those that answer clients. */
+/**
+ * Runs what-if tasks in a thread with a lower priority than those that answer clients. An urgent task runs at normal priority, and
+ * in a second thread if the first is busy. So it neither waits for a large plan nor displaces it.
+ */
 export class WhatIfThread implements WhatIfRunner {
   readonly #clock: Clock
   readonly #thread: TaskThread
+  readonly #second: TaskThread
   readonly #asked = new Usage()
 
   /** `entry` is the code of the thread. `megabytes` limits its objects; client maps and tries are outside this limit. */
@@ -15,22 +19,26 @@ export class WhatIfThread implements WhatIfRunner {
     megabytes: number = MEGABYTES_MAX,
   ) {
     this.#clock = clock
-    this.#thread = new TaskThread(clock, {
-      name: 'what-if',
-      entry,
-      resourceLimits: { maxOldGenerationSizeMb: megabytes },
-    })
+    const options = { name: 'what-if', entry, resourceLimits: { maxOldGenerationSizeMb: megabytes } }
+    this.#thread = new TaskThread(clock, options)
+    this.#second = new TaskThread(clock, options)
   }
 
-  async run<Task extends WhatIfTask>(task: Task, caller = '', signal?: AbortSignal): Promise<WhatIfResult<Task>> {
+  async run<Task extends WhatIfTask>(
+    task: Task,
+    caller = '',
+    signal?: AbortSignal,
+    isUrgent = false,
+  ): Promise<WhatIfResult<Task>> {
     const overuse = this.#asked.findOveruse(ASKED, caller, 1, ASKED_MAX)
     if (overuse !== undefined) return { unavailable: `${overuse}: try again later` }
     this.#asked.add(ASKED, caller, 1)
     try {
       // Making a large state holds up this thread, and so does sending it: other work comes in between.
       await this.#clock.sleep(0)
-      const options = { caller, signal, deadlineMs: 1000 * SECONDS_MAX }
-      const outcome = await this.#thread.run<WhatIfResult<Task>>(task, options)
+      const isBeside = isUrgent && this.#thread.isBusy
+      const options = { caller, signal, deadlineMs: 1000 * SECONDS_MAX, isUrgent, endsAtRest: isBeside }
+      const outcome = await (isBeside ? this.#second : this.#thread).run<WhatIfResult<Task>>(task, options)
       return 'answer' in outcome ? outcome.answer : { unavailable: explain(outcome) }
     } finally {
       this.#asked.add(ASKED, caller, -1)
@@ -38,8 +46,8 @@ export class WhatIfThread implements WhatIfRunner {
   }
 
   /** Stops the running task and all waiting ones. */
-  stop(): Promise<void> {
-    return this.#thread.stop()
+  async stop(): Promise<void> {
+    await Promise.all([this.#thread.stop(), this.#second.stop()])
   }
 }
 

@@ -12,11 +12,12 @@ export async function packOwn(
   { whatIf }: Host,
   { configuration, contents: all }: Compiled,
   { request, signal }: Call,
+  isUrgent = false,
 ): Promise<RevisionFiles> {
   const file = resolve(configuration.file)
   const saved = [...all].filter(([path]) => path === revisionEntry(file))
   const contents = saved.length === 0 ? all : withRevisionUnpacked(new Map(saved), file)
-  const packed = await whatIf.run({ kind: 'pack', file, contents }, whoAsks(request), signal)
+  const packed = await whatIf.run({ kind: 'pack', file, contents }, whoAsks(request), signal, isUrgent)
   if ('files' in packed) return packed
   if ('unavailable' in packed) throw new ApiError(503, packed.unavailable)
   // A team may not read these files.

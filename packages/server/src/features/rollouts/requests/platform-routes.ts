@@ -61,7 +61,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     if (inForce?.teams === undefined) return own
     // Own files have no teams' files, so this server's become a revision for all.
     const compiled = orRefuse(await reloader.tryRevision(own, { isWayBack: true, signal: call.signal }))
-    return withTeamsOf(await packOwn(host, compiled, call), inForce, overrule)
+    return withTeamsOf(await packOwn(host, compiled, call, true), inForce, overrule)
   }
 
   routes.add('POST /api/v1/rollbacks/plan', async ({ to, overrule }, call) => {
