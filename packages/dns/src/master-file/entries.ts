@@ -200,3 +200,8 @@ const CONTINUES: ReadonlySet<string> = new Set([' ', '\t', '\r', '\n', ';', ')']
 function isBlank(character: string): boolean {
   return character === ' ' || character === '\t' || character === '\r'
 }
+
+/** A directive starts in the first column. In a name, an initial dollar sign is escaped with a backslash. */
+export function isDirective(entry: Entry): boolean {
+  return !entry.isIndented && !entry.words[0]!.quoted && entry.words[0]!.text.startsWith('$')
+}

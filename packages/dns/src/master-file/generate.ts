@@ -1,6 +1,6 @@
 import type { Word } from '../rdata/words.ts'
 import { rtypeOf } from '../rtype.ts'
-import { type Entry, EntryReader } from './entries.ts'
+import { type Entry, EntryReader, isDirective } from './entries.ts'
 import { addError, type OpenFile, type Reading } from './reading.ts'
 import { readRecord } from './record.ts'
 
@@ -20,16 +20,12 @@ export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): vo
     addError(reading, open, range, { message: `invalid range "${range.text}": ${bounds}`, hint: EXAMPLE })
     return
   }
-  const records = Math.floor((bounds.stop - bounds.start) / bounds.step) + 1
   if (reading.countGenerated !== undefined) {
-    reading.countGenerated(records)
+    reading.countGenerated(bounds.records)
     return
   }
-  reading.generated += records
-  if (reading.generated > GENERATED_MAX) {
-    addError(reading, open, directive, { message: `$GENERATE makes more than ${GENERATED_MAX} records in this zone` })
-    return
-  }
+  if (open.isCounted !== true) countFile(reading, open)
+  if (reading.generated > GENERATED_MAX) return
   const series = withoutQuotes(rest)
   const before = reading.problems.length
   const { owner, isOwnerLost } = open
@@ -54,6 +50,20 @@ export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): vo
   }
 }
 
+/** Counts what all lines of a file would make before the first record is made, and reports the line that passes the limit. */
+function countFile(reading: Reading, open: OpenFile): void {
+  open.isCounted = true
+  const entries = new EntryReader(open.text)
+  for (let entry = entries.next(); entry !== undefined && reading.generated <= GENERATED_MAX; entry = entries.next()) {
+    const [directive, range] = entry.words
+    if (entry.fault !== undefined || !isDirective(entry) || directive!.text.toUpperCase() !== '$GENERATE') continue
+    const bounds = readRange(range?.text ?? '')
+    if (typeof bounds !== 'string') reading.generated += bounds.records
+    if (reading.generated <= GENERATED_MAX) continue
+    addError(reading, open, directive!, { message: `$GENERATE makes more than ${GENERATED_MAX} records in this zone` })
+  }
+}
+
 const EXAMPLE = 'such as $GENERATE 1-9 host-$ A 192.0.2.$'
 /**
  * A few lines must not fill the memory: one line makes at most as many names as a /16 has addresses, all lines together sixteen
@@ -62,14 +72,14 @@ const EXAMPLE = 'such as $GENERATE 1-9 host-$ A 192.0.2.$'
 const RECORDS_MAX = 65_536
 const GENERATED_MAX = 16 * RECORDS_MAX
 
-function readRange(text: string): { start: number; stop: number; step: number } | string {
+function readRange(text: string): { start: number; stop: number; step: number; records: number } | string {
   const parts = /^([0-9]{1,9})-([0-9]{1,9})(?:\/([0-9]{1,9}))?$/.exec(text)
   if (parts === null) return 'expected START-STOP or START-STOP/STEP'
   const [start, stop, step] = [Number(parts[1]), Number(parts[2]), Number(parts[3] ?? 1)]
   if (start > stop) return 'it ends before it starts'
   if (step === 0) return 'the step is zero'
   if ((stop - start) / step >= RECORDS_MAX) return `it makes more than ${RECORDS_MAX} records`
-  return { start, stop, step }
+  return { start, stop, step, records: Math.floor((stop - start) / step) + 1 }
 }
 
 /** BIND takes quoted data as one word and parses it after the replacement, so people write `MX "10 host-$"`. */

@@ -402,3 +402,11 @@ describe('any file', () => {
     )
   })
 })
+
+test('$GENERATE past the limit of a zone makes no record, and is reported once', () => {
+  const lines = Array.from({ length: 40 }, (_, i) => `$GENERATE 1-65536 g${i}-$ 1 A 192.0.2.1`)
+  expect(read(lines.join('\n'))).toMatchObject({
+    records: [],
+    problems: ['zone:17:1 error: $GENERATE makes more than 1048576 records in this zone'],
+  })
+})

@@ -5,7 +5,7 @@ import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
-import { type Entry, EntryReader, findUnreadableInMaster } from './entries.ts'
+import { type Entry, EntryReader, findUnreadableInMaster, isDirective } from './entries.ts'
 import { readGenerate } from './generate.ts'
 import { PlainRecords } from './plain-records.ts'
 import { addError, addWarning, type Include, type OpenFile, type Reading } from './reading.ts'
@@ -29,7 +29,7 @@ export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) 
     defaultTtl: undefined,
     lastTtl: undefined,
     isGuessReported: false,
-    scratch: new Writer(new Uint8Array(RDATA_OCTETS_MAX)),
+    scratch: new Writer(SCRATCH),
     countGenerated: source.countGenerated,
     generated: 0,
   }
@@ -63,6 +63,9 @@ export interface MasterFileSource {
   readonly countGenerated?: (records: number) => void
 }
 
+/** It holds one record at a time. Clearing a new one takes longer than reading a small zone. */
+const SCRATCH = new Uint8Array(RDATA_OCTETS_MAX)
+
 /** Files may include files to this depth. */
 const INCLUDE_DEPTH_MAX = 16
 
@@ -85,11 +88,6 @@ function readFile(reading: Reading, open: OpenFile): void {
     else if (isDirective(entry)) readDirective(reading, open, entry)
     else readRecord(reading, open, entry)
   }
-}
-
-/** A directive starts in the first column. In a name, an initial dollar sign is escaped with a backslash. */
-function isDirective(entry: Entry): boolean {
-  return !entry.isIndented && !entry.words[0]!.quoted && entry.words[0]!.text.startsWith('$')
 }
 
 function readDirective(reading: Reading, open: OpenFile, entry: Entry): void {

@@ -21,7 +21,7 @@ export interface Reading {
   isGuessReported: boolean
   readonly scratch: Writer
   readonly countGenerated: ((records: number) => void) | undefined
-  /** Records that $GENERATE has made. */
+  /** Records that $GENERATE makes in the files so far, up to their ends. */
   generated: number
 }
 
@@ -36,6 +36,8 @@ export interface OpenFile {
   owner: Name | undefined
   /** The last owner was invalid: records without an owner of their own are checked but not kept. */
   isOwnerLost: boolean
+  /** Whether `generated` has the records of this file. */
+  isCounted?: boolean
   lines?: readonly string[]
 }
 
