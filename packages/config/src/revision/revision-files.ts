@@ -19,8 +19,8 @@ export interface RevisionFiles {
 
 export const MAIN_FILE = 'windrose.yaml'
 /** Of all paths and texts of a revision. */
-export const REVISION_OCTETS_MAX: number = 8 << 20
-const REVISION_FILES_MAX = 1000
+export const REVISION_OCTETS_MAX: number = 16 << 20
+const REVISION_FILES_MAX = 50_000
 const PATH_MAX = 1024
 
 /** Checks a value from a request, a store or the disk. It does not compile the files. */

@@ -311,8 +311,8 @@ test.each([
   [{ files: {} }, 'has no windrose.yaml'],
   [{ files: { 'windrose.yaml': 1 } }, 'expected a text'],
   ...['../a', '/a', 'a/./b', 'a*', 'a\n', 'a'.repeat(1025)].map((path) => [{ files: { [path]: '' } }, 'invalid path']),
-  [{ files: { 'windrose.yaml': 'a'.repeat(8 << 20) } }, 'larger than 8 MiB'],
-  [{ files: Object.fromEntries(Array.from({ length: 1001 }, (_, i) => [i, ''])) }, 'at most 1000'],
+  [{ files: { 'windrose.yaml': 'a'.repeat(16 << 20) } }, 'larger than 16 MiB'],
+  [{ files: Object.fromEntries(Array.from({ length: 50_001 }, (_, i) => [i, ''])) }, 'at most 50000'],
 ])('an invalid revision is refused (%#)', (value, problem) => {
   expect(readRevisionFiles(value).problem).toContain(problem)
 })

@@ -10,8 +10,10 @@ import type { TeamSettings } from './team-settings.ts'
 /** What one team may have, so that it cannot use up what the others need. */
 export const TEAM_LIMITS = {
   files: 20,
-  /** Of its texts. All teams together have `REVISION_OCTETS_MAX`, in equal parts. */
+  /** Of its texts. */
   octets: 524_288,
+  /** Of the texts of all teams together, in equal parts. */
+  sharedOctets: 8_388_608,
   /** Each use of a service within another counts again. */
   services: 2000,
   endpoints: 5000,

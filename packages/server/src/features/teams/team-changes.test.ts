@@ -1,9 +1,9 @@
-import { REVISION_OCTETS_MAX, TEAM_LIMITS } from '@windrose/config'
+import { TEAM_LIMITS } from '@windrose/config'
 import { admitTexts, problemsFor } from './team-changes.ts'
 
 test.each([
   [1, TEAM_LIMITS.octets],
-  [200, Math.floor(REVISION_OCTETS_MAX / 200)],
+  [200, Math.floor(TEAM_LIMITS.sharedOctets / 200)],
 ])('in a fleet of %i teams, each may send %i bytes', (count, octets) => {
   const admit = (length) => () => admitTexts({ teams: Array(count) }, { 'team.yaml': '#'.repeat(length - 9) })
   expect(admit(octets)).not.toThrow()

@@ -2,7 +2,6 @@ import {
   type Configuration,
   filesOfTeam,
   isError,
-  REVISION_OCTETS_MAX,
   type RevisionFiles,
   readTeamFileName,
   readTexts,
@@ -26,7 +25,7 @@ export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamT
   if (entries.length > TEAM_LIMITS.files)
     throw new ApiError(413, `${entries.length} files: a team may have ${TEAM_LIMITS.files}`)
   const octets = entries.reduce((sum, [path, text]) => sum + Buffer.byteLength(path + text), 0)
-  const max = Math.min(TEAM_LIMITS.octets, Math.floor(REVISION_OCTETS_MAX / configuration.teams!.length))
+  const max = Math.min(TEAM_LIMITS.octets, Math.floor(TEAM_LIMITS.sharedOctets / configuration.teams!.length))
   if (octets <= max) return read.files
   throw new ApiError(
     413,
