@@ -50,6 +50,8 @@ export interface ConfigurationOptions {
   readonly listen?: readonly string[]
   /** The names that sources list endpoints for. Those that a template allows get a service. */
   readonly hosts?: readonly string[] | undefined
+  /** An apex in lower case with its final dot. All other zones are left out, so the result must not be served. */
+  readonly onlyZone?: string | undefined
   /** Settings that differ by machine; by default the environment variables of this process. */
   readonly env?: Readonly<Record<string, string | undefined>>
 }

@@ -20,7 +20,7 @@ import { compileNotify } from './process/compile-notify.ts'
 import { compileProxyProtocol } from './process/compile-proxy-protocol.ts'
 import { compileServer } from './process/compile-server.ts'
 import { stateDirOf } from './process/state-dir.ts'
-import { fleetSettings } from './revision/owners.ts'
+import { printFleetSettings } from './revision/owners.ts'
 import { findLoadTargets } from './services/compile-capacity.ts'
 import type { Inventory } from './services/compile-pools.ts'
 import { compileServices } from './services/compile-services.ts'
@@ -74,7 +74,7 @@ export function compileConfiguration(
     databases: opened,
   })
   const databases = compileDatabases(compilation, opened, { sites, services, mapSpecs })
-  const { zones, transfers, updates } = compileZones(compilation, services)
+  const { zones, transfers, updates } = compileZones(compilation, services, options.onlyZone)
   const templates = compileTemplates(compilation, services)
   reportCircles(compilation, services, zones)
   warnOfLargeAnswers(compilation, services, zones)
@@ -92,7 +92,7 @@ export function compileConfiguration(
   warnOfOverruledAreas(compilation, rules, namedAreas)
   const configuration: Omit<Configuration, 'settings'> = {
     file,
-    revision: reader.revision(file, JSON.stringify(fleetSettings(settings))),
+    revision: reader.revision(file, printFleetSettings(settings)),
     files: reader.files(),
     listen,
     ...(proxyProtocol && { proxyProtocol }),

@@ -63,17 +63,16 @@ export {
 } from './process/receiver-values.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
-export { type KnownKeys, readConfiguration } from './read-configuration.ts'
+export { type KnownKeys, type ReadConfiguration, readConfiguration } from './read-configuration.ts'
 export { maySendSecret } from './revision/inline-secrets.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
-export { listLocalThings, outlineFile } from './revision/outline-file.ts'
-export { packBareRevision, packRevision } from './revision/pack-revision.ts'
+export { type FileOutline, listLocalThings, outlineFile } from './revision/outline-file.ts'
+export { type PackedFolder, packBareRevision, packFolder, packRevision } from './revision/pack-revision.ts'
 export {
   MAIN_FILE,
   octetsOfText,
   ownRevisionOf,
-  REVISION_OCTETS_MAX,
   type RevisionFiles,
   readRevisionFiles,
   readTexts,

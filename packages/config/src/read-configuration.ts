@@ -25,7 +25,7 @@ import { withMachineSettings } from './process/environment.ts'
 import { stateDirOf } from './process/state-dir.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
-import { fleetSettings, machineDigests, machinePathsIn } from './revision/owners.ts'
+import { machineDigests, machinePathsIn, printFleetSettings } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareDigestsOf, bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
@@ -134,7 +134,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
   // The joined settings have the entries of teams, which `withTeamHashes` adds.
   const ownRevision = compiled.joined
-    ? reader.revision(read!.file, JSON.stringify(fleetSettings(read!.settings)))
+    ? reader.revision(read!.file, printFleetSettings(read!.settings))
     : compiled.configuration.revision
   const hashes = {
     revision: admitted?.bare ? storedRevisionOf(read!, reader) : ownRevision,

@@ -2,12 +2,12 @@ import { dirname, resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import type { Compilation } from './compilation.ts'
 import { relativeFile } from './files/relative-file.ts'
-import { readShape } from './read-settings.ts'
+import { type ReadShape, readShape } from './read-settings.ts'
 import { fleetPathsIn, joinSettings, machinePathsIn, ownerOf } from './revision/owners.ts'
-import { configurationSchema } from './schema/settings.ts'
+import { configurationSchema, type Settings } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
 import { includeParts, NAMED_SECTIONS } from './yaml/include-parts.ts'
-import { type ReadDocument, readDocument } from './yaml/read-document.ts'
+import { type ReadDocument, readSettingsText } from './yaml/read-document.ts'
 import { problemAt, type SourceDocument, valueAt } from './yaml/source-document.ts'
 
 /** What a main file and its included files contain. */
@@ -26,7 +26,7 @@ export function readFileSettings(file: string, reading: Reading): FileSettings |
     problems.push({ severity: 'error', position: { file, line: 1, column: 1 }, message: read.problem })
     return undefined
   }
-  const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
+  const { document: main, problems: syntaxProblems } = readSettingsText(file, read.text)
   for (const problem of syntaxProblems) problems.push(problem)
   if (main === undefined) return undefined
   const fleetFile = findFleetFile(main)
@@ -77,7 +77,7 @@ function readIncluded(file: string, { reader }: Reading): ReadDocument | undefin
   // Like every included file, it counts for the revision by its settings and not by its text.
   reader.list(file)
   const read = reader.read(file)
-  return 'problem' in read ? undefined : readDocument(file, read.text)
+  return 'problem' in read ? undefined : readSettingsText(file, read.text)
 }
 
 /** Such a file is joined like any included one. */
@@ -86,8 +86,13 @@ function hasOnlyNamedSections({ value }: SourceDocument): boolean {
   return Object.entries(value).every(([key, one]) => one === null || key.startsWith('x-') || NAMED_SECTIONS.has(key))
 }
 
+/** By the value of a document, which all readings of one text share. */
+const SHAPES = new WeakMap<object, ReadShape<Settings>>()
+
 function checkShape(document: SourceDocument, problems: Problem[]): FileSettings | undefined {
-  const { settings, findings, leftOut } = readShape(document, configurationSchema)
+  const shape = SHAPES.get(document.value as object) ?? readShape(document, configurationSchema)
+  const { settings, findings, leftOut } = shape
+  if (findings.length === 0) SHAPES.set(document.value as object, shape)
   for (const finding of findings) problems.push(problemAt(document, finding))
   return settings && { file: document.source.file, document, settings, leftOut }
 }

@@ -6,7 +6,7 @@ import { NAMED_SECTIONS } from './yaml/include-parts.ts'
 import type { DocumentFinding, SourceDocument } from './yaml/source-document.ts'
 
 /** The settings of a document, as far as its shape is valid. */
-interface ReadShape<Shape> {
+export interface ReadShape<Shape> {
   /** Without the entries whose shape is invalid; missing if too little would be left. */
   readonly settings?: Shape
   /** The problems with the shape. */

@@ -1,4 +1,4 @@
-import { outlineFile, packRevision, type RevisionFiles } from '@windrose/config'
+import { outlineFile, type PackedFolder, packFolder } from '@windrose/config'
 import { pulledContentOf } from '@windrose/provisioning'
 import {
   CommandFailure,
@@ -32,14 +32,17 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const team = await chooseTeam(client, input)
   if (team !== undefined) return applyTeam(client, input, team)
   const { file, allowUnserved, overrule, keepNames } = input
-  const revision = await advisingTeam(file, () => pack(file))
+  const { revision, isCurrent } = await advisingTeam(file, async () => pack(file))
+  const outline = outlineFile(file)
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
   const { head, settled, lost, rollouts } = fleet
-  const { fleetFile = file, machineSettings = {} } = outlineFile(file) ?? {}
+  const { fleetFile = file, machineSettings = {} } = outline ?? {}
   const history = new FolderHistory(fleetFile, fleet)
   progress('planning')
-  const plan = await advisingTeam(file, () => askPlan(client, file, { overrule, since: history.since }))
+  const plan = await advisingTeam(file, () =>
+    askPlan(client, file, { overrule, since: history.since, revision, outline }),
+  )
   ;(input.json ? printNote : print)(planText(plan))
   const compared = await compareMachine(client, machineSettings)
   const notApplied = compared?.differing ?? Object.keys(machineSettings)
@@ -69,7 +72,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   else if (!input.force) history.refuseOutdated(plan)
   const admitted = admitPlan(plan, input)
   refuseFailingChecks(plan, input)
-  if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
+  if (!isCurrent()) {
     throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
   }
   await confirm('Apply this to all servers?', input)
@@ -86,9 +89,9 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })
 }
 
-async function pack(file: string): Promise<RevisionFiles> {
-  const revision = await packRevision(file)
-  if (!('problems' in revision)) return revision
-  reportProblems(revision.problems)
-  throw new CommandFailure(`not applied: ${printCount(revision.problems.length, 'error')}`)
+function pack(file: string): PackedFolder {
+  const packed = packFolder(file)
+  if (!('problems' in packed)) return packed
+  reportProblems(packed.problems)
+  throw new CommandFailure(`not applied: ${printCount(packed.problems.length, 'error')}`)
 }

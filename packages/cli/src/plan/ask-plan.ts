@@ -1,6 +1,14 @@
 import { dirname, join, resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
-import { mainFileBeside, outlineFile, packRevision, packTeam, TEAM_FILE, type TeamTexts } from '@windrose/config'
+import {
+  type FileOutline,
+  mainFileBeside,
+  packRevision,
+  packTeam,
+  type RevisionFiles,
+  TEAM_FILE,
+  type TeamTexts,
+} from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '@windrose/terminal'
@@ -16,6 +24,9 @@ interface PlanOptions {
   readonly overrule?: readonly string[] | undefined
   /** The first rollout whose changes the files may undo. */
   readonly since?: string | undefined
+  readonly outline: FileOutline | undefined
+  /** The file, if the caller has packed it already. */
+  readonly revision?: RevisionFiles
 }
 
 /**
@@ -26,21 +37,23 @@ interface PlanOptions {
 export async function askPlan(
   client: ControlClient,
   file: string,
-  { notesMachineSettings = false, overrule, since }: PlanOptions = {},
+  { notesMachineSettings = false, overrule, since, outline, revision }: PlanOptions,
 ): Promise<PlanBody> {
   const config = resolve(file)
-  const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
+  const request = (await takesRevisions(client))
+    ? await revisionOf(file, revision)
+    : { config, files: await readTexts(config) }
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
   const body = await client.call(
     'POST /api/v1/plan',
     { ...request, overrule, since },
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
-  const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, file) : []
+  const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, outline) : []
   const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
   const uncompared = leftOut.length > 0 && { comparedAll: false, notes: [...body.notes, note] }
   return {
-    ...withoutOwnUndoing(body, outlineFile(file)?.fleetFile ?? file),
+    ...withoutOwnUndoing(body, outline?.fleetFile ?? file),
     after: { ...body.after, file },
     ...uncompared,
   }
@@ -54,8 +67,8 @@ function withoutOwnUndoing(body: PlanBody, file: string): PlanBody {
 }
 
 /** The keys that the file sets, unless the server says that it has the same values. */
-async function findMachineChanges(client: ControlClient, file: string): Promise<readonly string[]> {
-  const { machineSettings = {} } = outlineFile(file) ?? {}
+async function findMachineChanges(client: ControlClient, outline: FileOutline | undefined): Promise<readonly string[]> {
+  const { machineSettings = {} } = outline ?? {}
   const keys = Object.keys(machineSettings)
   return keys.length === 0 ? [] : ((await compareMachine(client, machineSettings))?.differing ?? keys)
 }
@@ -64,8 +77,8 @@ async function takesRevisions(client: ControlClient): Promise<boolean> {
   return (await client.call('GET /api/v1/rollouts')).unavailable === undefined
 }
 
-async function revisionOf(file: string): Promise<PlanRequest> {
-  const revision = await packRevision(file)
+async function revisionOf(file: string, packed: RevisionFiles | undefined): Promise<PlanRequest> {
+  const revision = packed ?? (await packRevision(file))
   return 'problems' in revision ? refuse(revision.problems) : { revision: { files: revision.files } }
 }
 

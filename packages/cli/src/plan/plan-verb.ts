@@ -74,11 +74,12 @@ async function askServer(client: ControlClient, input: InputOf<typeof PLAN>): Pr
   const own = await chooseTeam(client, input)
   // A team may also plan a change that it proposes to the platform.
   const team = own !== input.team && (await isOfPlatform(file)) ? undefined : own
-  const history = await readHistory(client, file, team)
+  const outline = team === undefined ? outlineFile(file) : undefined
+  const history = await readHistory(client, outline?.fleetFile ?? file, team)
   const since = history?.since
   const body =
     team === undefined
-      ? await advisingTeam(file, () => askPlan(client, file, { notesMachineSettings: true, overrule, since }))
+      ? await advisingTeam(file, () => askPlan(client, file, { notesMachineSettings: true, overrule, since, outline }))
       : await askTeamPlan(client, file, team, packTeamFiles(file), since)
   const { message, isRefused } = history?.findObjection(body) ?? {}
   if (message === undefined) return body
@@ -96,10 +97,9 @@ async function isOfPlatform(file: string): Promise<boolean> {
 /** The plan is of use without it, so a failed call is no error. */
 async function readHistory(
   client: ControlClient,
-  file: string,
+  fleetFile: string,
   team: string | undefined,
 ): Promise<FolderHistory | undefined> {
-  const { fleetFile = file } = (team === undefined && outlineFile(file)) || {}
   const all = await client.call('GET /api/v1/rollouts').catch(() => undefined)
   return all && new FolderHistory(fleetFile, ownerView(all, team), team)
 }

@@ -204,7 +204,8 @@ export function createFileReader(
     known,
     files: () => [...contents.keys()],
     contents: () => new Map([...contents].flatMap(([path, one]) => ('octets' in one ? [[path, one.octets]] : []))),
-    knownFiles: () => new Map([...contents].flatMap(([path, one]) => ('digest' in one ? [[path, one]] : []))),
+    knownFiles: () =>
+      new Map([...contents].flatMap(([path, one]) => ('digest' in one && !isMounted(path) ? [[path, one]] : []))),
     revision,
   }
 }

@@ -16,10 +16,13 @@ const GENERATED_MAX = 1 << 20
  *
  * A short request must not fill the memory, so this counts the records that its size does not show: those of $GENERATE, and those
  * of a file that an earlier zone uses too. `excess` is the error if there are too many; reading ends there.
+ *
+ * Without `findsErrors`, only zone files that can include or generate something are parsed.
  */
 export function readNamedFiles(
   { document, settings }: FileSettings,
   reader: FileReader,
+  findsErrors = false,
 ): { readonly problems: readonly Problem[]; readonly excess?: Problem } {
   const problems: Problem[] = []
   const earlier = new Set<string>()
@@ -38,6 +41,9 @@ export function readNamedFiles(
     return text
   }
   const scan = (master: MasterFile, apex: string): void => {
+    const isNew = !earlier.has(resolve(master.file))
+    const text = textOf(master)
+    if (!(findsErrors && isNew) && !/\$(?:INCLUDE|GENERATE)/i.test(text)) return
     const origin = readName(asciiName(apex.replace(/\.?$/, '.')))
     if ('problem' in origin) return
     const include = includeFrom(reader, textOf)
@@ -45,7 +51,7 @@ export function readNamedFiles(
       generated += records
     }
     // Also keeps a key out that is named by mistake: it is not a valid master file.
-    const source = { file: master.file, text: textOf(master), origin, include, toAscii: asciiName, countGenerated }
+    const source = { file: master.file, text, origin, include, toAscii: asciiName, countGenerated }
     for (const problem of scanMasterFile(source, () => {})) if (problem.severity === 'error') problems.push(problem)
   }
 

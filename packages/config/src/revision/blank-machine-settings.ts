@@ -2,6 +2,7 @@ import { isCollection, isMap, isNode, isSeq, type Node, type Pair, parseDocument
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { findComments } from '../yaml/find-comments.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
+import { readSettingsText } from '../yaml/read-document.ts'
 import { ownerOf } from './owners.ts'
 
 /**
@@ -9,7 +10,10 @@ import { ownerOf } from './owners.ts'
  * commented out may hold a secret. Of `x-` keys only the values stay that fleet settings refer to.
  */
 export function blankMachineSettings(original: string): string {
-  const text = blankComments(original)
+  const { document } = readSettingsText('', original)
+  const text = blank(original, document?.comments ?? findComments(original))
+  const top = document?.yaml.contents
+  if (isMap(top) && top.items.every((pair) => isOfFleet(pair, []))) return text
   const yaml = parseDocument(text, { uniqueKeys: false })
   const root = yaml.contents
   if (!isMap(root)) return text
@@ -59,6 +63,14 @@ export function blankMachineSettings(original: string): string {
   return blank(text, ranges)
 }
 
+function isOfFleet(pair: Pair, section: readonly string[]): boolean {
+  const path = [...section, keyText(pair)]
+  const owner = ownerOf(path)
+  return owner === 'both'
+    ? isMap(pair.value) && pair.value.items.every((inner) => isOfFleet(inner, path))
+    : owner === 'fleet'
+}
+
 /** A YAML text without its comments. All else stays where it was. */
 export function blankComments(text: string): string {
   return blank(text, findComments(text))
@@ -72,6 +84,7 @@ interface Range {
 
 /** Keeps all line ends, and the columns of what follows on a line. */
 function blank(text: string, ranges: readonly Range[]): string {
+  if (ranges.length === 0) return text
   let marked = ''
   let at = 0
   for (const { start, end, instead = '' } of ranges.toSorted((a, b) => a.start - b.start)) {

@@ -1,29 +1,30 @@
 import type { Problem } from '@windrose/dns'
 import type { Check, HttpCheck, TcpCheck } from '@windrose/health'
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
+import { isAlias, isCollection, isMap, isPair, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
+import { readSettingsText } from '../yaml/read-document.ts'
+import { positionAt, sourceText } from '../yaml/source-text.ts'
 
 /**
  * Finds secrets in a valid YAML file of fleet settings: errors for what is plainly one, warnings for what may be one. It reads
  * the text and not the settings, because a value that a merge overrides is stored too. No problem quotes a value.
  */
 export function findInlineSecrets(file: string, text: string): readonly Problem[] {
-  const lineCounter = new LineCounter()
-  const yaml = parseDocument(text, { uniqueKeys: false, lineCounter })
+  const source = sourceText(file, text)
+  const yaml = readSettingsText(file, text).document?.yaml ?? parseDocument(text, { uniqueKeys: false })
   const problems = new Map<Scalar, Problem>()
   const report = (node: Scalar, what: string, severity: Severity, hint = HINT): void => {
     if (severity === undefined || problems.get(node)?.severity === 'error') return
-    const { line, col: column } = lineCounter.linePos(node.range![0])
     const message =
       severity === 'error'
         ? `${what}: a revision cannot hold a secret`
         : `${what} may hold a secret, and revisions are not encrypted`
-    problems.set(node, { severity, position: { file, line, column }, message, hint })
+    problems.set(node, { severity, position: positionAt(source, node.range![0]), message, hint })
   }
-  visit(yaml, {
-    Scalar: (_, node) => report(node, 'a URL with a login', LOGIN.test(String(node.value)) ? 'error' : undefined),
-  })
+  visitScalars(yaml.contents, (node) =>
+    report(node, 'a URL with a login', LOGIN.test(String(node.value)) ? 'error' : undefined),
+  )
 
   const targets = aliasTargets(yaml, new Map(), new Map())
   const search = (node: unknown, path: readonly string[]): void => {
@@ -39,6 +40,13 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
   }
   search(yaml.contents, [])
   return [...problems.values()]
+}
+
+/** The library's `visit` copies the path at each node, which takes longer than parsing. */
+function visitScalars(node: unknown, take: (node: Scalar) => void): void {
+  if (isScalar(node)) take(node)
+  else if (isPair(node)) for (const part of [node.key, node.value]) visitScalars(part, take)
+  else if (isCollection(node)) for (const item of node.items) visitScalars(item, take)
 }
 
 /**

@@ -113,10 +113,18 @@ export function machineDigests(settings: Settings): Readonly<Record<string, stri
  * What the hash of a revision covers, so that servers with equal answers have the same one: the fleet settings and the namespace,
  * but not how they are split into files.
  */
-export function fleetSettings(settings: Settings): object {
+export function printFleetSettings(settings: Settings): string {
+  if (PRINTED.has(settings)) return PRINTED.get(settings)!
   const hashed = PATHS.filter((path) => path[1] === 'namespace' || (ownerOf(path) === 'fleet' && path[0] !== 'include'))
-  return Object.fromEntries(hashed.map((path) => [path.at(-1), valueIn(settings, path)]))
+  PRINTED.set(
+    settings,
+    JSON.stringify(Object.fromEntries(hashed.map((path) => [path.at(-1), valueIn(settings, path)]))),
+  )
+  return PRINTED.get(settings)!
 }
+
+/** A compilation makes several hashes of them. */
+const PRINTED = new WeakMap<Settings, string>()
 
 /** The fleet settings of `fleet` with the machine settings of `machine`. Both are settings, or plain values of files. */
 export function joinSettings<Value>(fleet: Value, machine: Value): Value {

@@ -10,7 +10,7 @@ import { isError } from '../problems/is-error.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { findInlineSecrets } from './inline-secrets.ts'
-import { fleetSettings, joinSettings } from './owners.ts'
+import { joinSettings, printFleetSettings } from './owners.ts'
 import { commentRemover } from './remove-comments.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles, readRevisionFiles, textOfOctets } from './revision-files.ts'
 
@@ -20,11 +20,38 @@ import { MAIN_FILE, mountRevision, type RevisionFiles, readRevisionFiles, textOf
  * It opens no secret, key or database, so it works where those are missing. It checks only the shape; a server compiles the rest.
  */
 export async function packRevision(file: string): Promise<RevisionFiles | Unpackable> {
+  const packed = packFolder(file)
+  return 'problems' in packed ? packed : packed.revision
+}
+
+/** A revision, and a test of whether its files still give it. */
+export interface PackedFolder {
+  readonly revision: RevisionFiles
+  readonly isCurrent: () => boolean
+}
+
+/** `packRevision` for a command that takes its time before it sends the result. */
+export function packFolder(file: string): PackedFolder | Unpackable {
   const reader = createFileReader()
   const packed = readAndPack(file, reader)
   if ('problems' in packed) return packed
   const links = findLinksOut(file, reader)
-  return links.length > 0 ? { problems: links } : packed.revision
+  if (links.length > 0) return { problems: links }
+  const { revision } = packed
+  const isCurrent = (): boolean => {
+    if (isUnchanged(reader)) return true
+    const again = packFolder(file)
+    return 'revision' in again && JSON.stringify(again.revision) === JSON.stringify(revision)
+  }
+  return { revision, isCurrent }
+}
+
+/** Whether the disk still has all that a reader has read. */
+function isUnchanged(reader: FileReader): boolean {
+  const [contents, again] = [reader.contents(), createFileReader(undefined, undefined, undefined, reader.knownFiles())]
+  for (const path of contents.keys()) void (path.includes('*') ? again.list(path) : again.readMaster(path))
+  const now = again.contents()
+  return [...contents].every(([path, octets]) => now.has(path) && Buffer.compare(now.get(path)!, octets) === 0)
 }
 
 /** The revision that a server would store of a configuration. With `contents`, nothing is read from the disk. */
@@ -41,7 +68,7 @@ function readAndPack(file: string, reader: FileReader): Record<'revision' | 'bar
   const problems: Problem[] = []
   const read = readFileSettings(file, { reader, problems })
   if (read === undefined || problems.some(isError)) return { problems: problems.filter(isError) }
-  const { revision, bare, problems: found, secrets } = packFiles(read, reader)
+  const { revision, bare, problems: found, secrets } = packFiles(read, reader, true)
   if (revision !== undefined && bare !== undefined) return { revision, bare }
   return { problems: [...secrets.filter(isError), ...hideForeignText(found, file)] }
 }
@@ -59,9 +86,9 @@ export interface PackedFiles {
 
 /**
  * Packs valid settings that `reader` has just read. The command does this, and the server does it again with what it is sent, so
- * it changes nothing in its own result.
+ * it changes nothing in its own result. The server compiles the zones next, so only the command `findsErrors` in them.
  */
-export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
+export function packFiles(read: FileSettings, reader: FileReader, findsErrors = false): PackedFiles {
   const file = read.fleetFile ?? read.file
   const own = read.fleetFile && resolve(read.file)
   const isFile = ([path]: readonly [string, unknown]): boolean => !path.includes('*') && path !== own
@@ -75,7 +102,7 @@ export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
     problems: [errorIn(file, message, hint)],
     secrets,
   })
-  const { problems, excess } = readNamedFiles(read, reader)
+  const { problems, excess } = readNamedFiles(read, reader, findsErrors)
   if (excess !== undefined) return { problems: [excess], secrets }
   if (problems.length > 0 || secrets.some(isError)) return { problems, secrets }
 
@@ -131,7 +158,5 @@ export function hasSettingsOf(revision: RevisionFiles, { file, settings }: FileS
   const problems: Problem[] = []
   const again = readFileSettings(file, { reader, problems })
   if (again === undefined || problems.some(isError)) return false
-  return (
-    JSON.stringify(fleetSettings(joinSettings(again.settings, settings))) === JSON.stringify(fleetSettings(settings))
-  )
+  return printFleetSettings(joinSettings(again.settings, settings)) === printFleetSettings(settings)
 }

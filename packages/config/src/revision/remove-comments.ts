@@ -9,7 +9,7 @@ import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { blankComments } from './blank-machine-settings.ts'
 import { localFileTest } from './local-things.ts'
-import { fleetSettings } from './owners.ts'
+import { printFleetSettings } from './owners.ts'
 import { octetsOfText, REVISION_OCTETS_MAX } from './revision-files.ts'
 
 /**
@@ -44,7 +44,7 @@ export function storedRevisionOf(read: FileSettings, reader: FileReader): string
   return hashEdited(read, reader, commentRemover(read))
 }
 
-/** A hash that comments and empty lines do not change. Files that are far too large for a revision have none: it takes time. */
+/** A hash that comments and empty lines do not change. Files that are too large for a revision have none: it takes time. */
 export function bareRevisionOf(read: FileSettings, reader: FileReader, skipsLocal = false): string | undefined {
   return isTooLarge(read, reader) ? undefined : hashEdited(read, reader, bareEditor(read), skipsLocal)
 }
@@ -70,7 +70,7 @@ function isTooLarge(read: FileSettings, reader: FileReader): boolean {
     (sum, [path, { length }]) => sum + (reader.isCopy(path) || isLocal(path) ? 0 : length),
     0,
   )
-  return size > 2 * REVISION_OCTETS_MAX
+  return size > REVISION_OCTETS_MAX
 }
 
 const editors = new WeakMap<FileSettings, ReturnType<typeof commentRemover>>()
@@ -96,7 +96,7 @@ function hashEdited(
   skipsLocal = false,
 ): string {
   const isLocal = localFileTest(read)
-  const settings = JSON.stringify(fleetSettings(read.settings))
+  const settings = printFleetSettings(read.settings)
   return reader.revision(read.file, settings, (path, own) => {
     if (!isLocal(path)) return edit(path, own)
     return skipsLocal ? undefined : own

@@ -9,7 +9,7 @@ import { configurationSchema } from '../schema/settings.ts'
 import { listProblems, ZONE_FILE } from '../testing/written-configuration.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { ownerOf } from './owners.ts'
-import { packRevision } from './pack-revision.ts'
+import { packFolder, packRevision } from './pack-revision.ts'
 import { octetsOfText, readRevisionFiles, revisionIn, textOfOctets } from './revision-files.ts'
 import { hasSameSettings } from './same-settings.ts'
 
@@ -315,4 +315,31 @@ test.each([
   [{ files: Object.fromEntries(Array.from({ length: 50_001 }, (_, i) => [i, ''])) }, 'at most 50000'],
 ])('an invalid revision is refused (%#)', (value, problem) => {
   expect(readRevisionFiles(value).problem).toContain(problem)
+})
+
+test('a hoster with 5,000 zone files can make a revision, and a server takes it', async () => {
+  const names = Array.from({ length: 5000 }, (_, i) => `z${i}.example`)
+  const main = `${FLEET}zones:\n${names.map((name) => `  ${name}: { records: zones/${name} }\n`).join('')}`
+  const zones = Object.fromEntries(names.map((name) => [`zones/${name}`, ZONE_FILE]))
+  const revision = await packRevision(write({ 'fleet.yaml': main, ...zones }))
+  expect(Object.keys(revision.files)).toHaveLength(5001)
+  const { configuration } = await readConfiguration(write({ 'ns1.yaml': MACHINE }), { revision, isSent: true })
+  expect(configuration.zones).toHaveLength(5000)
+})
+
+test.each([
+  ['nothing changes', {}, true],
+  [
+    'only a comment of the settings changes',
+    { 'fleet.yaml': `include: "parts/*.yaml" # b\n${zone('records: z')}` },
+    true,
+  ],
+  ['a zone file changes', { z: `${ZONE_FILE}a A 192.0.2.9\n` }, false],
+  ['a pattern matches a new file', { 'parts/b.yaml': 'checks: { c: { type: tcp, port: 1 } }' }, false],
+])('a packed folder tells whether it is current after %s', (_, changes, isCurrent) => {
+  const main = `include: "parts/*.yaml" # a\n${zone('records: z')}`
+  const file = write({ 'fleet.yaml': main, z: ZONE_FILE, 'parts/a.yaml': '' })
+  const packed = packFolder(file)
+  for (const [path, text] of Object.entries(changes)) writeFileSync(join(dirname(file), path), text)
+  expect(packed.isCurrent()).toBe(isCurrent)
 })

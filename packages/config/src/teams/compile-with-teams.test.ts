@@ -45,7 +45,6 @@ test.each([
   }
   const cache = new BuildCache()
   const first = await compile(cache)
-  expect([...cache.kept.keys()]).toContainEqual(expect.stringMatching(/^yaml /))
   expect(await compile(new BuildCache(cache.kept))).toEqual(first)
 })
 

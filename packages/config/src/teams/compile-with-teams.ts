@@ -69,8 +69,7 @@ function readMember(
 ): Member {
   const { files = {}, isOverruled = false } = filesOfTeam(all, grant.name) ?? {}
   const texts = upgradedTeamTexts(files)
-  const written =
-    Object.keys(files).length === 0 ? undefined : readTeam(grant.name, texts, compilation.problems, compilation.cache)
+  const written = Object.keys(files).length === 0 ? undefined : readTeam(grant.name, texts, compilation.problems)
   const isSender = grant.name === sentBy
   if (written === undefined || isSender) return { grant, read: written, isSender, leftOut: undefined, closedFences: [] }
   const { settings, dropped, closed } = dropSites(

@@ -1,12 +1,10 @@
 import { type FileRr, type Name, type Problem, readMasterFile, readName } from '@windrose/dns'
-import type { BuildCache } from '@windrose/zone'
 import { masterTextOf } from '../files/file-content.ts'
 import { isError } from '../problems/is-error.ts'
 import { readShape } from '../read-settings.ts'
 import { octetsOfText } from '../revision/revision-files.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { readCachedDocument } from '../yaml/read-cached-document.ts'
-import { readDocument } from '../yaml/read-document.ts'
+import { readSettingsText } from '../yaml/read-document.ts'
 import { problemAt, type SourceDocument } from '../yaml/source-document.ts'
 import { nameTeamFile, pathInTeam, TEAM_FILE, type TeamTexts } from './team-files.ts'
 import { type TeamSettings, teamFileSchema } from './team-settings.ts'
@@ -20,13 +18,8 @@ export interface ReadTeam {
 }
 
 /** Reads a team's texts, and nothing else. Undefined if there is an error among the problems that it adds. */
-export function readTeam(
-  team: string,
-  texts: TeamTexts,
-  problems: Problem[],
-  cache?: BuildCache,
-): ReadTeam | undefined {
-  const main = readTeamMain(nameTeamFile(team, TEAM_FILE), texts[TEAM_FILE] ?? '', problems, cache)
+export function readTeam(team: string, texts: TeamTexts, problems: Problem[]): ReadTeam | undefined {
+  const main = readTeamMain(nameTeamFile(team, TEAM_FILE), texts[TEAM_FILE] ?? '', problems)
   if (main === undefined) return undefined
   const { document, settings } = main
   const found: Problem[] = []
@@ -59,13 +52,8 @@ export function readTeam(
 }
 
 /** The main file alone. An empty one is valid: that is how a team removes all that it has. */
-export function readTeamMain(
-  file: string,
-  text: string,
-  problems: Problem[],
-  cache?: BuildCache,
-): Omit<ReadTeam, 'records'> | undefined {
-  const read = cache === undefined ? readDocument(file, text) : readCachedDocument(file, text, cache)
+export function readTeamMain(file: string, text: string, problems: Problem[]): Omit<ReadTeam, 'records'> | undefined {
+  const read = readSettingsText(file, text)
   const found = [...read.problems]
   const document = read.document && { ...read.document, value: read.document.value ?? {} }
   const { settings, findings = [] } = document === undefined ? {} : readShape(document, teamFileSchema)

@@ -1,13 +1,9 @@
 import { CST, Lexer } from 'yaml'
-
-interface Range {
-  readonly start: number
-  readonly end: number
-}
+import type { TextRange } from './parse-quickly.ts'
 
 /** The offsets of the comments of a YAML text, in order. */
-export function findComments(text: string): Range[] {
-  const comments: Range[] = []
+export function findComments(text: string): TextRange[] {
+  const comments: TextRange[] = []
   let start = 0
   let isScalar = false
   for (const token of new Lexer().lex(text)) {

@@ -1,9 +1,9 @@
-import { type Alias, isMap, type Node } from 'yaml'
+import { type Alias, Document, isMap, type Node, Pair, YAMLMap } from 'yaml'
 import type { Compilation } from '../compilation.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { ownerOf } from '../revision/owners.ts'
 import { keyText } from './mapping-pairs.ts'
-import { type ReadDocument, readDocument } from './read-document.ts'
+import { type ReadDocument, readSettingsText } from './read-document.ts'
 import { type DocumentFinding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
 import type { SourceText } from './source-text.ts'
 
@@ -25,7 +25,14 @@ export function includeParts(
   const { include } = (document.value ?? {}) as { readonly include?: unknown }
   // The schema refuses other values.
   const patterns = [include].flat().filter((pattern): pattern is string => typeof pattern === 'string')
-  const joined: Joined = { main: document, sections: new Map(), sources: new Map(), targets: new Map(document.targets) }
+  if (patterns.length === 0) return document
+  const yaml = Object.assign(new Document(), { contents: copyTop(document.yaml.contents, 2) })
+  const joined: Joined = {
+    main: { ...document, yaml, pairs: new WeakMap() },
+    sections: new Map(),
+    sources: new Map(),
+    targets: new Map(document.targets),
+  }
   for (const [i, pattern] of patterns.entries()) {
     const files = reader.list(relativeFile(document.source.file, pattern))
     const path = Array.isArray(include) ? ['include', i] : ['include']
@@ -42,7 +49,7 @@ export function includeParts(
         report({ severity: 'error', message: read.problem })
         continue
       }
-      const { document: part, problems: faults } = only ?? readDocument(file, read.text)
+      const { document: part, problems: faults } = only ?? readSettingsText(file, read.text)
       for (const fault of faults) problems.push(fault)
       if (part !== undefined) join(joined, part, problems)
     }
@@ -53,7 +60,14 @@ export function includeParts(
     // The last file first: the revision depends on the order of these keys.
     value[name] = mappings.reduceRight((all, mapping) => Object.assign(all, mapping), Object.create(null))
   }
-  return { ...document, value, sources: joined.sources, targets: joined.targets, pairs: new WeakMap() }
+  return { ...document, yaml, value, sources: joined.sources, targets: joined.targets, pairs: new WeakMap() }
+}
+
+/** A copy of so many levels of mappings, to which entries can be added: other readers of the same text have the same nodes. */
+function copyTop(node: unknown, levels: number): unknown {
+  if (!isMap(node) || levels === 0) return node
+  const items = node.items.map(({ key, value }) => new Pair(key, copyTop(value, levels - 1)))
+  return Object.assign(new YAMLMap(), { items, range: node.range })
 }
 
 /** The files so far. Adding one costs only the time of its own entries. */
@@ -115,8 +129,8 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
     if (isMap(target?.value)) for (const entry of added) target.value.items.push(entry)
     else {
       joined.sources.set(name, part.source)
-      if (target === undefined) root.items.push(pair)
-      else target.value = pair.value
+      if (target === undefined) root.items.push(new Pair(pair.key, copyTop(pair.value, 1)))
+      else target.value = copyTop(pair.value, 1)
     }
   }
   for (const [alias, node] of part.targets) joined.targets.set(alias, node)

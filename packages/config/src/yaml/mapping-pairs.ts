@@ -35,6 +35,15 @@ export function mappingPairs(map: YAMLMap, targets: AliasTargets, known: KnownPa
   return pairs
 }
 
+/** One of the `mappingPairs`. A small mapping is searched, which is quicker than listing it. */
+export function pairAt(map: YAMLMap, key: string, targets: AliasTargets, known: KnownPairs): Pair | undefined {
+  const own =
+    map.items.length > UNCACHED_MAX || key === MERGE_KEY
+      ? undefined
+      : map.items.findLast((pair) => keyText(pair) === key)
+  return own ?? mappingPairs(map, targets, known).get(key)
+}
+
 /** Most mappings are small, and their cached entries would take more memory than they do. */
 const UNCACHED_MAX = 16
 

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { Problem } from '@windrose/dns'
 import { findUnreadable } from '@windrose/text'
 import { type Alias, CST, type Document, Lexer, type Node, type YAMLParseError, type YAMLWarning } from 'yaml'
@@ -6,6 +7,8 @@ import { aliasTargets } from './alias-targets.ts'
 import { withoutComments } from './find-comments.ts'
 import type { KnownPairs } from './mapping-pairs.ts'
 import { parseInSlices } from './parse-in-slices.ts'
+import { parseQuickly } from './parse-quickly.ts'
+import { RecentValues } from './recent-values.ts'
 import type { SourceDocument } from './source-document.ts'
 import { lineAt, positionAt, type SourceText, sourceText } from './source-text.ts'
 import { type NodeFault, yamlValue } from './value.ts'
@@ -34,10 +37,26 @@ export function readList(file: string, text: string): Iterable<ReadDocument> {
   return readSlices(sourceText(file, text), true)
 }
 
-/** Like `readDocument`, for a text whose nodes are known. */
-export function readParsed(file: string, text: string, yaml: Document): ReadDocument {
-  return documentOf(sourceText(file, text), yaml, { named: new Map(), targets: new Map(), repeated: 0 })
+/**
+ * Like `readDocument`, but quicker, and the range of a node may have only its start. Packing and compiling ask for the same text
+ * several times, and get the same nodes and values, so nobody may change them.
+ */
+export function readSettingsText(file: string, text: string): ReadDocument {
+  const key = createHash('sha256').update(text, 'utf16le').digest('base64url')
+  const known = RECENT.get(key)
+  if (known !== undefined)
+    return { document: { ...known, source: { ...known.source, file }, first: known }, problems: [] }
+  const source = sourceText(file, text)
+  const quick = (unreadable(source) ?? tooDeep(source)) === undefined ? parseQuickly(text) : undefined
+  const aliases: Aliases = { named: new Map(), targets: new Map(), repeated: 0 }
+  const read = quick === undefined ? readDocument(file, text) : documentOf(source, quick.yaml, aliases)
+  if (read.document === undefined || read.problems.length > 0) return read
+  const first = { ...read.document, comments: quick?.comments }
+  RECENT.set(key, first)
+  return { document: { ...first, first }, problems: [] }
 }
+
+const RECENT = new RecentValues<SourceDocument>()
 
 /** Lets `readDocument` take a file of another program that declares YAML 1.1. All positions stay the same. */
 export function declareYaml12(text: string): string {

@@ -4,7 +4,8 @@ import { type Hint, hintFields } from '../problems/hint.ts'
 import { withFacts } from '../problems/problem-facts.ts'
 import type { AliasTargets } from './alias-targets.ts'
 import { type DocumentPath, printPath } from './document-path.ts'
-import { type KnownPairs, mappingPairs } from './mapping-pairs.ts'
+import { type KnownPairs, mappingPairs, pairAt } from './mapping-pairs.ts'
+import type { TextRange } from './parse-quickly.ts'
 import { lineAt, positionAt, type SourceText } from './source-text.ts'
 
 /** A YAML file that was read: its plain value, and the position of every value. */
@@ -17,6 +18,10 @@ export interface SourceDocument {
   /** Objects, arrays and scalars; undefined if the file is empty. */
   readonly value: unknown
   readonly pairs: KnownPairs
+  /** Undefined if the parser has not told them. */
+  readonly comments?: readonly TextRange[] | undefined
+  /** The first reading of the same text. As long as anything holds it, that text is not parsed again. */
+  readonly first?: SourceDocument
   /** Where the file has a value of `value`, if it has moved: a team's entries are joined with the platform's. */
   readonly writtenPath?: (path: DocumentPath) => DocumentPath
   /** The other document that has the value at a path: for a revision, the server's own file has the machine settings, and a team's file its entries. */
@@ -66,7 +71,7 @@ export function positionOf(whole: SourceDocument, meant: DocumentPath, part: Ent
     const target = isAlias(node) ? document.targets.get(node) : node
     const last = depth === path.length - 1
     if (isMap(target)) {
-      const pair = pairsOf(document, target).get(String(segment))
+      const pair = pairAt(target, String(segment), document.targets, document.pairs)
       node = pair?.value
       offset = startOf(last && part === 'key' ? pair?.key : pair?.value) ?? startOf(pair?.key) ?? offset
     } else if (isSeq(target)) {
@@ -95,7 +100,7 @@ export function nodeAt(whole: SourceDocument, path: DocumentPath): unknown {
   let node: unknown = document.yaml.contents
   for (const segment of document.writtenPath?.(path) ?? path) {
     const target = isAlias(node) ? document.targets.get(node) : node
-    if (isMap(target)) node = pairsOf(document, target).get(String(segment))?.value
+    if (isMap(target)) node = pairAt(target, String(segment), document.targets, document.pairs)?.value
     else if (isSeq(target)) node = target.items[Number(segment)]
     else return undefined
   }

@@ -56,8 +56,13 @@ export function yamlValue(yaml: Document, targets: AliasTargets, known: KnownPai
       if (key === '__proto__') fault({ offset, message: '"__proto__" cannot be a key' })
       if (key === MERGE_KEY && !isMergeable(pair.value)) return undefined
     }
-    const own = new Set(map.items)
     const value = Object.create(null)
+    // Nearly all mappings have just their own entries, each once.
+    if (keys.size === map.items.length && !keys.has(MERGE_KEY) && !keys.has('__proto__')) {
+      for (const pair of map.items) value[keyText(pair)] = plainValue(pair.value) ?? null
+      return value
+    }
+    const own = new Set(map.items)
     for (const [key, pair] of mappingPairs(map, targets, known)) {
       const made = own.has(pair) ? plainValue(pair.value) : repeatedValue(pair.value, offsetOf(pair.key))
       if (key !== '__proto__') value[key] = made ?? null

@@ -22,6 +22,7 @@ import { loadZone } from './load-zone.ts'
 export function compileZones(
   compilation: Compilation,
   services: readonly Service[],
+  only?: string,
 ): {
   readonly zones: readonly ConfiguredZone[]
   readonly transfers: readonly TransferredZone[]
@@ -37,10 +38,12 @@ export function compileZones(
   }
   const transfers = listed.map((zone) => compileTransfer(compilation, zone))
   const updates: UpdateRule[] = []
-  const zones = listed.flatMap(
-    (zone, i) =>
-      compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering, updates) ?? [],
-  )
+  const zones = listed.flatMap((zone, i) => {
+    if (only !== undefined && printName(zone.apex).toLowerCase() !== only) return []
+    return (
+      compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering, updates) ?? []
+    )
+  })
   // Checked only if all zones were built: a missing zone would cause false findings in the others.
   if (zones.length === listed.length) for (const problem of checkZones(zones)) problems.push(problem)
   return { zones: dropHints(zones, cache), transfers: transfers.filter((transfer) => transfer !== undefined), updates }

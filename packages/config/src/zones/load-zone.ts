@@ -45,7 +45,10 @@ export interface LoadedZone {
 }
 
 /** A zone without errors, as it is kept for the next compilation. */
-interface KeptZone extends CompiledZone {
+interface KeptZone extends Omit<CompiledZone, 'hinted'> {
+  readonly hinted: readonly (readonly number[])[]
+  /** The master file, as positions name it. */
+  readonly file: string
   /** The files of $INCLUDE in the order of reading, each with its digest. */
   readonly included: readonly (readonly [file: string, digest: string])[]
   readonly warnings: readonly Problem[]
@@ -57,19 +60,36 @@ interface KeptZone extends CompiledZone {
 export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inputs: ZoneInputs): LoadedZone {
   const { reader, cache } = compilation
   const key = keyOf(inputs)
-  const known = cache.find<KeptZone>(key)
+  const known = asNamed(cache.find<KeptZone>(key), inputs.file.file)
   const isUnchanged = known?.included.every(([file, digest]) => {
     const found = reader.readMaster(file)
     return !('problem' in found) && found.digest === digest
   })
   const built = isUnchanged === true ? known! : buildAround(compilation, inputs)
   if (!('image' in built)) return built
-  const { included, warnings, givenUp, ...compiled } =
+  const { included, warnings, givenUp, image, records, soaPosition, hinted } =
     built.warnings.length > WARNINGS_MAX ? built : cache.keep(key, built)
   const { apex, isSigned, children } = inputs
   const steered = givenUp.length === 0 ? inputs.steered : inputs.steered.filter((_, i) => !givenUp.includes(i))
-  const zone = { apex, steered, isSigned, children, key: buildKey([key, included]), ...compiled }
+  const zone = {
+    apex,
+    steered,
+    isSigned,
+    children,
+    key: buildKey([key, included]),
+    image,
+    records,
+    soaPosition,
+    hinted: hinted.map((octets) => Uint8Array.from(octets)),
+  }
   return { zone, problems: warnings }
+}
+
+/** A plan has another path for the same file. Only a zone that names nothing but the position of its SOA record can take it. */
+function asNamed(known: KeptZone | undefined, file: string): KeptZone | undefined {
+  if (known === undefined || known.file === file) return known
+  if (known.included.length + known.warnings.length > 0) return undefined
+  return { ...known, file, soaPosition: { ...known.soaPosition, file } }
 }
 
 /** A zone with more warnings is not kept: they would be copied between threads at each compilation. */
@@ -79,7 +99,7 @@ const WARNINGS_MAX = 10_000
 function keyOf(inputs: ZoneInputs): string {
   const { apex, steered, isSigned, children, file, teamRecords, isTransferred, signing, check } = inputs
   return buildKey([
-    [printName(apex), file.file, file.digest, isTransferred, isSigned],
+    [printName(apex), file.digest, isTransferred, isSigned],
     steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
     children.map(nameKey),
     signing?.records.map(printRr),
@@ -146,7 +166,16 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const problems = [...(isTransferred ? [] : ofFile), ...leftOut.warnings, ...refused, ...built.problems]
   if (built.zone === undefined || refused.length > 0) return { problems }
   const { image, records, soaPosition, hinted } = built.zone
-  return { image, records, soaPosition, hinted, included, warnings: problems, givenUp: [] }
+  return {
+    file: file.file,
+    image,
+    records,
+    soaPosition,
+    hinted: hinted.map((name) => [...name]),
+    included,
+    warnings: problems,
+    givenUp: [],
+  }
 }
 
 /** A short line of a master file. */

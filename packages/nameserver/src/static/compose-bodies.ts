@@ -45,8 +45,8 @@ import { isDelegation, negativeAnswer, rrsetAnswer } from './static-answer.ts'
 /** The bodies of a zone, and what they have taken from other zones. */
 interface ZoneBodies {
   readonly image: BodyImage
-  /** Names in other zones that its records point to, each with `describeHost`. */
-  readonly hosts: readonly (readonly [host: Name, description: string])[]
+  /** The keys of names in other zones that its records point to, each with `describeHost`. */
+  readonly hosts: readonly (readonly [host: string, description: string])[]
 }
 
 /** What lets bodies be used again. */
@@ -63,29 +63,47 @@ export interface KeptBodies {
 export function composeBodies(zones: ZoneSet, kept?: KeptBodies): BlockList {
   const { cache, keys } = kept ?? { cache: new BuildCache(), keys: [] }
   const writer = new Writer(new Uint8Array(COMPOSED_MAX))
+  // The zones of a hoster all name the same few hosts.
+  const described = new Map<string, string>()
+  const describe = (host: string): string => {
+    if (!described.has(host))
+      described.set(
+        host,
+        describeHost(
+          zones,
+          Uint8Array.from(host, (one) => one.charCodeAt(0)),
+        ),
+      )
+    return described.get(host)!
+  }
   const images = [...openZones(zones)].map((image, zone) => {
     const key = `bodies ${keys[zone] ?? zone}`
     const known = cache.find<ZoneBodies>(key)
-    const isValid = known?.hosts.every(([host, description]) => describeHost(zones, host) === description)
-    return cache.keep(key, isValid === true ? known! : composeZone(zones, image, new BodyStore(writer))).image
+    const isValid = known?.hosts.every(([host, description]) => describe(host) === description)
+    return cache.keep(key, isValid === true ? known! : composeZone(zones, image, new BodyStore(writer), describe)).image
   })
   return listBlocks(images)
 }
 
-function composeZone(zones: ZoneSet, image: ZoneImage, store: BodyStore): ZoneBodies {
-  const hosts = new Map<string, Name>()
+function composeZone(
+  zones: ZoneSet,
+  image: ZoneImage,
+  store: BodyStore,
+  describe: (host: string) => string,
+): ZoneBodies {
+  const hosts = new Set<string>()
   let plain = 0
   for (let rrset = 0; rrset < rrsetCount(image); rrset++) {
     const length = plainLength(image, rrset)
     plain += length
     if (length > 0) continue
     composeRrset(zones, image, rrset, store)
-    for (const host of foreignHosts(zones, image, rrset)) hosts.set(nameKey(host), host)
+    for (const host of foreignHosts(zones, image, rrset)) hosts.add(nameKey(host))
   }
   store.addBelow(negativeBody(image), nodeName(image, APEX), negativeAnswer(image))
   const bodies = store.image(negativeBody(image) + 1, plain)
   writePlainBodies(image, bodies)
-  return { image: bodies, hosts: [...hosts.values()].map((host) => [host, describeHost(zones, host)]) }
+  return { image: bodies, hosts: [...hosts].map((host) => [host, describe(host)]) }
 }
 
 /**

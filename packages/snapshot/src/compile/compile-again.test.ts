@@ -119,3 +119,17 @@ test('the warnings of an unchanged zone are repeated', async () => {
   expect(first.warnings).toContainEqual(expect.objectContaining({ sourceLine: 'mail.example.net. A 192.0.2.1' }))
   expect((await compile(first)).warnings).toEqual(first.warnings)
 })
+
+test('the test queries try only the names whose zone or service has changed', async () => {
+  const take = jest.spyOn(Exchange.prototype, 'take')
+  const countQueries = async (last) => {
+    take.mockClear()
+    return [await compile(last), take.mock.calls.length]
+  }
+  const [first, all] = await countQueries()
+  write('windrose.yaml', CONFIG.replace('192.0.2.20', '192.0.2.21'))
+  const [second, ofService] = await countQueries(first)
+  write('part.zone', 'part TXT two\n')
+  const [third, ofZone] = await countQueries(second)
+  expect([all, ofService, ofZone, (await countQueries(third))[1]]).toEqual([6, 2, 3, 0])
+})

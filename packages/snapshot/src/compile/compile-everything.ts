@@ -115,8 +115,12 @@ export async function compileEverything(
   const aliases = new Map(
     aliasNames(compiled.configuration, zones).map(({ key }) => [key, { ipv4: [], ipv6: [], ttl: 1 }]),
   )
-  const flaw = proveSnapshot(buildSnapshot(compiled, createTable(compiled.configuration), aliases), served)
-  return flaw === undefined ? compiled : { refusal: flaw, problems: [] }
+  const proof = proveSnapshot(
+    buildSnapshot(compiled, createTable(compiled.configuration), aliases),
+    served,
+    before?.proven,
+  )
+  return 'flaw' in proof ? { refusal: proof.flaw, problems: [] } : { ...compiled, kept: { ...compiled.kept, ...proof } }
 }
 
 function changerOf({ isSent, team, teams, isRollback = false }: Omit<ConfigurationFiles, 'file'>): Changer {

@@ -59,6 +59,8 @@ export interface CompiledZones
 export interface Kept {
   readonly files: KnownFiles
   readonly builds: KeptBuilds
+  /** The zones and services that have passed their test queries: see `proveSnapshot`. */
+  readonly proven?: string
   readonly zoneKeys?: KnownKeys | undefined
   /** By apex in lower case: the keys that sign since the start in place of those of the configuration. A reload ends that. */
   readonly heldKeys?: ReadonlyMap<string, HeldKeys> | undefined

@@ -1,3 +1,4 @@
+import { buildKey } from '@windrose/config'
 import {
   composeMessage,
   MESSAGE_OCTETS_MAX,
@@ -17,11 +18,15 @@ import type { Zone } from '@windrose/zone'
 
 /**
  * Tests a snapshot before clients use it: queries the SOA of each zone, and A and AAAA of steered names. Returns a message for
- * the first unexpected answer.
+ * the first unexpected answer. A name is not tried again if its zone and its service are among those that have passed `before`.
  *
  * This finds errors of the program. Errors in the configuration are found when the files are read.
  */
-export function proveSnapshot(snapshot: Snapshot, zones: readonly Zone[]): string | undefined {
+export function proveSnapshot(
+  snapshot: Snapshot,
+  zones: readonly Zone[],
+  before = '',
+): { readonly flaw: string } | { readonly proven: string } {
   const runtime = new Runtime(
     ambientFrom(() => 0),
     snapshot,
@@ -29,15 +34,18 @@ export function proveSnapshot(snapshot: Snapshot, zones: readonly Zone[]): strin
   const exchange = new Exchange(new Uint8Array(0), new Uint8Array(MESSAGE_OCTETS_MAX))
   exchange.takeTransport(true)
   const ask = (qname: Name, qtype: number): string | undefined => flawOf(exchange, runtime, qname, qtype)
-  for (const { apex, steered } of zones) {
-    const flaw = ask(apex, Rtype.SOA)
-    if (flaw !== undefined) return flaw
-    for (const { owner } of steered.slice(0, STEERED_MAX)) {
-      const wrong = ask(owner, Rtype.A) ?? ask(owner, Rtype.AAAA)
-      if (wrong !== undefined) return wrong
+  const passed = new Set(before.split('\n'))
+  const services = snapshot.services.map((one) => buildKey([one, snapshot.maps[one.clientMap]?.key]))
+  const settings = buildKey(snapshot.settings)
+  for (const { apex, steered, key } of zones) {
+    const isKnown = passed.has(settings) && passed.has(key)
+    let flaw = isKnown ? undefined : ask(apex, Rtype.SOA)
+    for (const { owner, service } of steered.slice(0, STEERED_MAX)) {
+      if (!isKnown || !passed.has(services[service] ?? key)) flaw ??= ask(owner, Rtype.A) ?? ask(owner, Rtype.AAAA)
     }
+    if (flaw !== undefined) return { flaw }
   }
-  return undefined
+  return { proven: [settings, ...services, ...zones.map(({ key }) => key)].join('\n') }
 }
 
 /** Maximum number of steered names to test in a zone: even a hundred thousand names use the same few services. */

@@ -1,5 +1,5 @@
 import { copyRecords } from '@windrose/answering'
-import { type RevisionFiles, readConfiguration } from '@windrose/config'
+import { type ReadConfiguration, type RevisionFiles, readConfiguration } from '@windrose/config'
 import { type Problem, printName, printRr } from '@windrose/dns'
 import type { Sign } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
@@ -24,16 +24,13 @@ export async function* exportZone(
   readAdded: (stateDir: string) => readonly AddedEndpoint[] = () => [],
   readRevision: (stateDir: string) => RevisionFiles | undefined = () => undefined,
 ): AsyncGenerator<string, undefined> {
-  const own = await readConfiguration(file, { toleratesMistakes: true })
-  const revision = own.configuration?.takesRevisions ? readRevision(own.configuration.stateDir) : undefined
-  const first = revision === undefined ? own : await readConfiguration(file, { revision })
-  const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
-  const hasHosts = added.length > 0 && first.configuration!.templates.length > 0
-  const options = { contents: first.contents, toleratesMistakes: true, hosts: added.map(({ service }) => service) }
-  const { configuration, zones, problems } = hasHosts ? await readConfiguration(file, options) : first
+  const wanted = name.toLowerCase().replace(/\.?$/, '.')
+  const alone = await readServed(file, wanted, readAdded, readRevision)
+  const { configuration, zones, problems, added } = standsAlone(alone)
+    ? alone
+    : await readServed(file, undefined, readAdded, readRevision)
   if (configuration === undefined) throw new ConfigurationRefused(problems)
   const { services, stateDir } = configuration
-  const wanted = name.toLowerCase().replace(/\.?$/, '.')
   const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
   if (zone === undefined) {
     const known = zones.map(({ apex }) => printName(apex)).join(', ')
@@ -48,4 +45,28 @@ export async function* exportZone(
     yield rrset.map((record) => `${printRr(record)}\n`).join('')
   }
   return undefined
+}
+
+type Served = ReadConfiguration & { readonly added: readonly AddedEndpoint[] }
+
+async function readServed(
+  file: string,
+  onlyZone: string | undefined,
+  readAdded: (stateDir: string) => readonly AddedEndpoint[],
+  readRevision: (stateDir: string) => RevisionFiles | undefined,
+): Promise<Served> {
+  const own = await readConfiguration(file, { toleratesMistakes: true, onlyZone })
+  const revision = own.configuration?.takesRevisions ? readRevision(own.configuration.stateDir) : undefined
+  const first = revision === undefined ? own : await readConfiguration(file, { revision, onlyZone })
+  const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
+  const hasHosts = added.length > 0 && first.configuration!.templates.length > 0 && onlyZone === undefined
+  const options = { contents: first.contents, toleratesMistakes: true, hosts: added.map(({ service }) => service) }
+  return { ...(hasHosts ? await readConfiguration(file, options) : first), added }
+}
+
+/** Other zones decide on address hints, on the room for the hosts of templates, and on what an overruled team loses. */
+function standsAlone({ configuration, zones: [zone], added }: Served): boolean {
+  if (configuration === undefined || zone === undefined || zone.hinted.length > 0) return false
+  const { templates, teams = [] } = configuration
+  return (added.length === 0 || templates.length === 0) && !teams.some(({ isOverruled }) => isOverruled)
 }

@@ -60,7 +60,7 @@ export class Reloader {
   /** The contents that were served before the last revision. */
   #earlier: FileContents | undefined
   #guard: ReloadGuard | undefined
-  /** What was tried for a team, and on what. Teams apply all day, so their first server compiles only once. */
+  /** What was tried, and on what, by the revision in its contents. So the first server of a rollout compiles only once. */
   readonly #tried = new WeakMap<RevisionFiles, { readonly prepared: Prepared; readonly on: Compiled }>()
 
   /** `file` is the path of `windrose.yaml`. */
@@ -171,8 +171,9 @@ export class Reloader {
       options.isWayBack,
     )
     if ('refusal' in prepared) return prepared
-    if (options.team !== undefined)
-      this.#tried.set(revisionIn(prepared.compiled.contents, this.#file)!, { prepared, on })
+    const stored = revision && revisionIn(prepared.compiled.contents, this.#file)!
+    if (stored && (options.team !== undefined || hasWarningsOf(stored, revision, prepared.compiled)))
+      this.#tried.set(stored, { prepared, on })
     return (options.isSent ? this.#findEmptied(prepared) : undefined) ?? prepared.compiled
   }
 
@@ -294,6 +295,13 @@ export class Reloader {
     logProblems(log, problems)
     return { reloaded: false, failure }
   }
+}
+
+/** A revision is stored without comments. A warning must neither quote one, nor be about sending, which quotes no line. */
+function hasWarningsOf(stored: RevisionFiles, tried: RevisionFiles, { warnings }: Compiled): boolean {
+  return warnings.every(
+    ({ position: { file }, sourceLine }) => sourceLine !== undefined && stored.files[file] === tried.files[file],
+  )
 }
 
 function compareOwnFile({ compiled: { configuration } }: Prepared, served: Configuration): OwnFile {

@@ -17,6 +17,9 @@ export async function planUndone(
   { compiled: present, aliases, added }: PresentState,
   { after, compiled: { zones, kept } }: ComparedStates,
 ): Promise<readonly string[]> {
+  const candidate = { configuration: after.configuration, zones }
+  const changes = listChanges(present, candidate)
+  if (changes.length === 0) return []
   // No client is located, so any client maps will do. Most zones are those of the candidate, and are not compiled again.
   const baseline = {
     ...files,
@@ -27,11 +30,11 @@ export async function planUndone(
   }
   const read = await compileEverything(realMachine, baseline, { compile: () => present.geography })
   if ('refusal' in read) return []
-  const [earlier, candidate] = [withAliases(read, aliases, added), { configuration: after.configuration, zones }]
+  const earlier = withAliases(read, aliases, added)
   const back = new Set(listChanges(present, earlier))
   // A line such as "file a.zone changed" has no value, so both plans have it even if the candidate brings a third one.
   const further = new Set(listSettings(earlier, candidate))
-  return listChanges(present, candidate).filter((line) => back.has(line) && !further.has(line))
+  return changes.filter((line) => back.has(line) && !further.has(line))
 }
 
 /** A list of addresses is one setting, so endpoints get lines of their own: two people may edit the same pool. */

@@ -13,7 +13,8 @@ test('keeps only the builds that a compilation asks for, and makes none of them 
   for (const key of ['a', 'b']) first.take(key, () => blockOf(4, 1))
   const second = new BuildCache(first.kept)
   expect(second.take('a', () => blockOf(4, 2)).image.words[0]).toBe(1)
-  expect([...second.kept.keys()]).toEqual(['a'])
+  const third = new BuildCache(structuredClone(second.kept))
+  expect([third.find('a').image.words[0], third.find('b')]).toEqual([1, undefined])
 })
 
 test('puts small blocks into a few buffers, each at a cache line, and leaves a large one where it is', () => {

@@ -1,12 +1,19 @@
-import { type Block, copyBlock } from '../image/block.ts'
+import { type Block, type BlockList, Blocks, copyBlock, listBlocks } from '../image/block.ts'
 
-/** Something that is expensive to make, and whose bulk is one block. */
+/** Something that is expensive to make, and whose bulk is one block. All else in it must survive JSON. */
 export interface Built {
   readonly image: Block
 }
 
-/** The builds of one compilation by their keys, which name their kind and their inputs. It is handed to the next one. */
-export type KeptBuilds = ReadonlyMap<string, Built>
+/**
+ * The builds of one compilation, for the next one. They pass through the main thread, which would take a second to receive and send
+ * the objects of ten thousand builds.
+ */
+export interface KeptBuilds {
+  readonly images: BlockList
+  /** JSON: for each image its key, which names its kind and its inputs, and the rest of its build. */
+  readonly facts: string
+}
 
 /**
  * Lets a compilation use the builds of the one before. Only builds that it asks for are kept, so nothing accumulates.
@@ -14,22 +21,27 @@ export type KeptBuilds = ReadonlyMap<string, Built>
  * Small blocks are moved into common buffers: Node takes time with the square of the number of shared buffers in a message.
  */
 export class BuildCache {
-  readonly #before: KeptBuilds
+  readonly #images: Blocks | undefined
+  readonly #before = new Map<string, { readonly index: number; readonly facts: object }>()
   readonly #kept = new Map<string, Built>()
   #slab = new SharedArrayBuffer(0)
   #used = 0
 
-  constructor(before: KeptBuilds = new Map()) {
-    this.#before = before
+  constructor(before?: KeptBuilds) {
+    this.#images = before && new Blocks(before.images)
+    const listed = JSON.parse(before?.facts ?? '[]') as readonly (readonly [string, object])[]
+    for (const [index, [key, facts]] of listed.entries()) this.#before.set(key, { index, facts })
   }
 
   get kept(): KeptBuilds {
-    return this.#kept
+    const facts = [...this.#kept].map(([key, build]) => [key, { ...build, image: undefined }])
+    return { images: listBlocks([...this.#kept.values()].map(({ image }) => image)), facts: JSON.stringify(facts) }
   }
 
   /** The earlier build with this key. The kind in the key decides its type. */
   find<Kind extends Built>(key: string): Kind | undefined {
-    return this.#before.get(key) as Kind | undefined
+    const known = this.#before.get(key)
+    return known && ({ ...known.facts, image: this.#images!.at(known.index) } as Kind)
   }
 
   /** Keeps a build for the next compilation, and returns it as it is kept. */

@@ -9,7 +9,7 @@ import { SharedParts } from '../../../../fleet/src/entries/part-sharing.ts'
 import { realCompression } from '../../host/real-host.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { PatientClock } from '../../testing/patient-clock.ts'
-import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
+import { CONFIG, inlineCompiler, openFixture, ZONE } from '../../testing/server.ts'
 import { compressRevision, unpackRevision } from './revision-cache.ts'
 import { RolloutPeers } from './rollout-peers.ts'
 import { readSavedRevision } from './saved-revision.ts'
@@ -60,6 +60,30 @@ test('a server without stores applies, saves and rolls back, also to its own fil
   expect(server.reloader.applied).toBeUndefined()
   expect(saved()).toBeUndefined()
   expect(server.lines.filter(({ event }) => event === 'rollout_done')).toHaveLength(4)
+})
+
+test('the first server compiles an apply and a rollback once, and serves what a reload of the stored revision gives', async () => {
+  await open()
+  const { id } = await ended(await apply(filesOf(61)))
+  const commented = { ...filesOf(62), 'gslb.zone': `${ZONE}; a comment\n` }
+  for (const change of [() => apply(commented, id), () => rollBack()]) {
+    const compile = jest.spyOn(inlineCompiler, 'everything')
+    await ended(await change())
+    expect(compile).toHaveBeenCalledTimes(1)
+    compile.mockRestore()
+    const { configuration, warnings } = server.served.configured
+    await server.reloader.reload('api')
+    expect(server.served.configured.configuration).not.toBe(configuration)
+    expect(server.served.configured.configuration).toEqual(configuration)
+    expect(server.served.configured.warnings).toEqual(warnings)
+  }
+})
+
+test('no warning of the served revision quotes a comment that was sent', async () => {
+  await open()
+  await ended(await apply({ ...filesOf(61), 'gslb.zone': `${ZONE}mail.example.net. A 192.0.2.1 ; secret\n` }))
+  const lines = server.served.configured.warnings.map(({ sourceLine }) => sourceLine)
+  expect(lines).toContain('mail.example.net. A 192.0.2.1 ;')
 })
 
 const withCheck = (keys) => ({ ...filesOf(60), 'windrose.yaml': FLEET.replace('port: 80', keys) })

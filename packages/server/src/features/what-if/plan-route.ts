@@ -34,7 +34,7 @@ export function createPlanner(
   const { clock, whatIf } = host
   return async (candidate, { caller, signal, request }, latest) => {
     const isAdministrator = administersFleet(caller)
-    const { keys, configuration } = served.current.compiled
+    const { keys, configuration, kept } = served.current.compiled
     const state = presentState(served.current, fleet, clock.wallMs())
     const present = {
       ...state,
@@ -51,7 +51,7 @@ export function createPlanner(
       vantage: server.self.vantage,
       ...(mayTry ? {} : { whyNotRun: NEEDS_ROLE }),
     }
-    const files = { ...candidate.files, inForce: server.loader.reloader.inForce }
+    const files = { ...candidate.files, inForce: server.loader.reloader.inForce, before: kept }
     const task = { kind: 'plan', present, candidate: files, trial, earlier: latest?.earlier } as const
     const {
       chainRisks,

@@ -40,6 +40,9 @@ export function withoutFormerTeams(
   const kept = Object.entries(revision.teams ?? {}).filter(
     ([name, own]) => has(after, name) || (has(before, name) && !isBlank(own)),
   )
+  // The same object lets the first server use what it has compiled of it.
+  if (revision.teams === undefined || (kept.length > 0 && kept.length === Object.keys(revision.teams).length))
+    return revision
   const { files, filesFormat } = revision
   return { files, filesFormat, ...(kept.length > 0 && { teams: Object.fromEntries(kept) }) }
 }

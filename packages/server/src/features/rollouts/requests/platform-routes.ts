@@ -91,7 +91,8 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     }
     const prepare = async (inForce: RevisionFiles | undefined): Promise<PreparedChange> => {
       const { revision, tried } = await tryWayBack(inForce)
-      const stored = revision?.isOwn ? undefined : revision
+      const stored =
+        revision === undefined || revision.isOwn ? undefined : revisionIn(tried.contents, tried.configuration.file)
       return { ...(await guard(server, tried, stored, input)), rereads: plan.rereads && stored === undefined }
     }
     const about = { ...asked, kind: 'rollback', plan: `Back to ${what}.\n${input.plan}`.trimEnd() } as const

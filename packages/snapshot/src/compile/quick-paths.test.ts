@@ -1,0 +1,115 @@
+import assert from 'node:assert'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative } from 'node:path'
+import { copyRecords } from '@windrose/answering'
+import { readConfiguration } from '@windrose/config'
+import { printName, printRr } from '@windrose/dns'
+import { realMachine } from '@windrose/system'
+import { Blocks } from '@windrose/zone'
+import fc from 'fast-check'
+import { copyZone } from '../copy/copy-zones.ts'
+import { exportZone } from '../copy/export-zone.ts'
+import { compileEverything } from './compile-everything.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'windrose-quick-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const FILE = join(folder, 'windrose.yaml')
+const NOW_MS = 1_800_000_000_000
+const machine = { ...realMachine, clock: { ...realMachine.clock, wallMs: () => NOW_MS } }
+
+const APEXES = ['a.example', 'b.example', 'sub.a.example']
+/** Lines that depend on other zones, on other files or on steered names, and lines with warnings. */
+const LINES = [
+  'mail A 192.0.2.1',
+  'mail AAAA 2001:db8::1',
+  '@ MX 10 MAIL.b.example.',
+  '@ MX 20 www.a.example.',
+  'to CNAME www.b.example.',
+  'svc HTTPS 1 www.b.example. ipv4hint=192.0.2.7',
+  'mail.example.net. A 192.0.2.1',
+  '$INCLUDE part.zone',
+  '$GENERATE 1-2 h$ A 192.0.2.$',
+]
+const zone = fc.record({
+  lines: fc.subarray(LINES, { maxLength: 3 }),
+  service: fc.constantFrom(undefined, 'web', 'api'),
+  isListed: fc.constantFrom(true, true, true, false),
+  hasSecondaries: fc.constantFrom(false, false, true),
+})
+const parts = {
+  0: zone,
+  1: zone,
+  2: zone,
+  services: fc.shuffledSubarray(['web', 'api'], { minLength: 2 }),
+  number: fc.integer({ min: 1, max: 3 }),
+  isRelative: fc.boolean(),
+}
+
+/** Returns the path by which the configuration is read. */
+function write(state) {
+  const zones = APEXES.flatMap((apex, i) => {
+    const { lines, service, isListed, hasSecondaries } = state[i]
+    const head = '$TTL 60\n@ SOA ns.test. host.test. 1 1h 15m 1w 30\n@ NS ns.test.\n'
+    writeFileSync(join(folder, apex), `${head}${lines.join('\n')}\n`)
+    const steer = service ? `, steer: { www: ${service} }` : ''
+    const secondaries = hasSecondaries ? ', secondaries: { allow: [192.0.2.53] }' : ''
+    return isListed || i === 0 ? `  ${apex}: { records: ${apex}${steer}${secondaries} }\n` : []
+  })
+  const services = state.services.map(
+    (name) => `  ${name}: { policy: all, pools: { fra: [192.0.2.${state.number}] } }\n`,
+  )
+  writeFileSync(join(folder, 'part.zone'), `part TXT ${state.number}\n`)
+  const head = `${'#\n'.repeat(state.number)}health: { control: [] }\nstate_dir: state\nsites: { fra: {} }\n`
+  writeFileSync(FILE, `${head}services:\n${services.join('')}zones:\n${zones.join('')}`)
+  return state.isRelative ? relative('.', FILE) : FILE
+}
+
+function describeCompiled({ configuration, zones, bodies, copies, warnings }) {
+  const print = ({ words, octets }) => `${words} ${octets}`
+  const printAll = (list) => Array.from({ length: new Blocks(list).count }, (_, i) => print(new Blocks(list).at(i)))
+  const copied = copies.map(({ image, hash, serial }) => [print(image), hash, serial])
+  return [configuration, printAll(zones.images), printAll(bodies), copied, warnings]
+}
+
+test('after any edits, a compilation that builds on the one before gives the result of a full one', async () => {
+  const edits = fc.array(fc.record(parts, { requiredKeys: [] }), { maxLength: 4 })
+  await fc.assert(
+    fc.asyncProperty(fc.record(parts), edits, async (first, later) => {
+      let [state, before] = [first, undefined]
+      for (const edit of [{}, ...later]) {
+        state = { ...state, ...edit }
+        const file = write(state)
+        const quick = await compileEverything(machine, { file, before })
+        assert.strictEqual(quick.refusal, undefined, JSON.stringify(quick.problems))
+        assert.deepStrictEqual(describeCompiled(quick), describeCompiled(await compileEverything(machine, { file })))
+        before = quick.kept
+      }
+    }),
+    { numRuns: 40 },
+  )
+})
+
+test('an exported zone has the records that it has when all zones are compiled', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.record(parts), async (state) => {
+      const file = write(state)
+      const { configuration, zones } = await readConfiguration(file)
+      for (const one of zones) {
+        const copy = copyZone(one, configuration.services, {}, NOW_MS / 1000)
+        const expected = [...copyRecords(copy, undefined, NOW_MS / 1000)].flat().map((record) => `${printRr(record)}\n`)
+        let text = ''
+        for await (const lines of exportZone(machine, file, printName(one.apex), undefined, () => {})) text += lines
+        assert.strictEqual(text, expected.join(''))
+      }
+    }),
+    { numRuns: 60 },
+  )
+})
+
+test('the export of a zone does not read the files of other zones', async () => {
+  const one = { lines: [], isListed: true }
+  write({ 0: one, 1: { ...one, lines: ['not a record'] }, 2: one, services: ['web'], number: 1 })
+  const { value } = await exportZone(machine, FILE, 'a.example', undefined, () => {}).next()
+  expect(value).toMatch(/^a\.example\. .* SOA /)
+})
