@@ -32,7 +32,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const team = await chooseTeam(client, input)
   if (team !== undefined) return applyTeam(client, input, team)
   const { file, allowUnserved, overrule, keepNames } = input
-  const { revision, isCurrent } = await advisingTeam(file, async () => pack(file))
+  const { revision, isUnchanged } = await advisingTeam(file, async () => pack(file))
   const outline = outlineFile(file)
   // Before the plan: the server refuses the request if another apply ends in between.
   const fleet = await checkFleet(client)
@@ -72,7 +72,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   else if (!input.force) history.refuseOutdated(plan)
   const admitted = admitPlan(plan, input)
   refuseFailingChecks(plan, input)
-  if (!isCurrent()) {
+  if (!isUnchanged() && JSON.stringify(pack(file).revision) !== JSON.stringify(revision)) {
     throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
   }
   await confirm('Apply this to all servers?', input)

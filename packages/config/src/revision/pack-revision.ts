@@ -24,10 +24,10 @@ export async function packRevision(file: string): Promise<RevisionFiles | Unpack
   return 'problems' in packed ? packed : packed.revision
 }
 
-/** A revision, and a test of whether its files still give it. */
+/** A revision, and a test of whether its files are still as they were read. */
 export interface PackedFolder {
   readonly revision: RevisionFiles
-  readonly isCurrent: () => boolean
+  readonly isUnchanged: () => boolean
 }
 
 /** `packRevision` for a command that takes its time before it sends the result. */
@@ -37,13 +37,7 @@ export function packFolder(file: string): PackedFolder | Unpackable {
   if ('problems' in packed) return packed
   const links = findLinksOut(file, reader)
   if (links.length > 0) return { problems: links }
-  const { revision } = packed
-  const isCurrent = (): boolean => {
-    if (isUnchanged(reader)) return true
-    const again = packFolder(file)
-    return 'revision' in again && JSON.stringify(again.revision) === JSON.stringify(revision)
-  }
-  return { revision, isCurrent }
+  return { revision: packed.revision, isUnchanged: () => isUnchanged(reader) }
 }
 
 /** Whether the disk still has all that a reader has read. */

@@ -329,17 +329,12 @@ test('a hoster with 5,000 zone files can make a revision, and a server takes it'
 
 test.each([
   ['nothing changes', {}, true],
-  [
-    'only a comment of the settings changes',
-    { 'fleet.yaml': `include: "parts/*.yaml" # b\n${zone('records: z')}` },
-    true,
-  ],
   ['a zone file changes', { z: `${ZONE_FILE}a A 192.0.2.9\n` }, false],
   ['a pattern matches a new file', { 'parts/b.yaml': 'checks: { c: { type: tcp, port: 1 } }' }, false],
-])('a packed folder tells whether it is current after %s', (_, changes, isCurrent) => {
+])('a packed folder tells whether its files are unchanged after %s', (_, changes, isUnchanged) => {
   const main = `include: "parts/*.yaml" # a\n${zone('records: z')}`
   const file = write({ 'fleet.yaml': main, z: ZONE_FILE, 'parts/a.yaml': '' })
   const packed = packFolder(file)
   for (const [path, text] of Object.entries(changes)) writeFileSync(join(dirname(file), path), text)
-  expect(packed.isCurrent()).toBe(isCurrent)
+  expect(packed.isUnchanged()).toBe(isUnchanged)
 })
