@@ -17,7 +17,7 @@ import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { compareMachine } from '../config/compare-machine.ts'
-import { readTexts } from '../what-if/from-configuration.ts'
+import { readTexts } from '../what-if/read-texts.ts'
 
 interface PlanOptions {
   readonly notesMachineSettings?: boolean

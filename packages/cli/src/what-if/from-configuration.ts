@@ -1,7 +1,5 @@
 import { existsSync } from 'node:fs'
-import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
-import { decodeText } from '@windrose/system'
 import { CommandFailure, ExitCode, reportProblems, withForeignTexts } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 import { Forbidden } from '../client/request-failures.ts'
@@ -32,7 +30,11 @@ export async function fromServer<Request extends { readonly config?: string | un
 ): Promise<Body> {
   const ask = (body: Request): Promise<Body> => send(body, { timeoutMs: WHAT_IF_TIMEOUT_MS })
   const { config } = request
-  const askWithTexts = async (file: string): Promise<Body> => ask({ ...request, files: await readTexts(file) })
+  const askWithTexts = async (file: string): Promise<Body> => {
+    // Most questions have no candidate, and need no code to read one.
+    const { readTexts } = await import('./read-texts.ts')
+    return ask({ ...request, files: await readTexts(file) })
+  }
   try {
     if (config !== undefined && existsSync(config) && (await client.isRemote())) return await askWithTexts(config)
     return await ask(request).catch((error: unknown) => {
@@ -43,11 +45,4 @@ export async function fromServer<Request extends { readonly config?: string | un
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) throw error
     throw new CommandFailure(`${error.message}; ${without}`, ExitCode.unreachable)
   }
-}
-
-/** The texts of a configuration and its files, by path. Errors are left to the server: this machine may lack secrets and databases that the server does not need from it. */
-export async function readTexts(file: string): Promise<Readonly<Record<string, string>>> {
-  const { contents, problems } = await readConfiguration(file)
-  if (!contents.has(file)) throw new CommandFailure(problems[0]!.message)
-  return Object.fromEntries([...contents].map(([path, octets]) => [path, decodeText(octets)]))
 }

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { SimulationBody, SimulationRequest, StateChange } from '@windrose/api'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress, visible } from '@windrose/terminal'
-import { simulateFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SIMULATE } from '../verbs/inspect.ts'
@@ -26,7 +25,7 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCod
           (...sent) => client.call('POST /api/v1/simulate', ...sent),
           'or simulate a file with --current FILE',
         )
-      : await fromConfiguration(() => simulateFromFile(current, request))
+      : await fromConfiguration(async () => (await import('./simulate-file.ts')).simulateFromFile(current, request))
   const { demand } = simulated
   const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
   const code = log === undefined ? ExitCode.done : reportBadLines(input.queries!, badLinesOf(log))
