@@ -1,4 +1,3 @@
-import { delayOptimising } from '@windrose/server'
 import { ExitCode } from '@windrose/terminal'
 import { run } from './run.ts'
 
@@ -8,8 +7,5 @@ process.stdout.on('error', ({ code }: NodeJS.ErrnoException) =>
 )
 // A deploy must still end its drain when nobody reads its notes.
 process.stderr.on('error', () => undefined)
-
-// These read a configuration once, and end.
-if (['apply', 'check', 'plan', 'zone'].includes(process.argv[2] ?? '')) delayOptimising()
 
 process.exitCode = await run(process.argv.slice(2), process)

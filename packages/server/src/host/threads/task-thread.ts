@@ -1,6 +1,5 @@
 import { type ResourceLimits, Worker } from 'node:worker_threads'
 import { type Cancel, type Clock, keptFile, restoreThread, within, yieldThread } from '@windrose/system'
-import { delayOptimising } from './delay-optimising.ts'
 
 export interface ThreadOptions {
   readonly name: string
@@ -143,15 +142,12 @@ export class TaskThread {
     const worker = this.#demandWorker()
     if (job.endsAtRest) this.#thread!.endsAtRest = true
     worker.postMessage(task)
-    // The start has no deadline. Its threads that answer warm up meanwhile.
-    const endDelay = deadlineMs === undefined ? undefined : delayOptimising()
     let cancelDeadline: Cancel | undefined
     const outcome = await new Promise<Outcome>((end) => {
       this.#running = { job, end }
       if (deadlineMs !== undefined) cancelDeadline = this.#clock.after(deadlineMs, () => end({ failure: 'late' }))
     })
     cancelDeadline?.()
-    endDelay?.()
     this.#running = undefined
     job.resolve(outcome)
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
