@@ -1,10 +1,10 @@
 # docker build --tag windrose .
-FROM docker.io/library/node:24-bookworm AS build
+FROM docker.io/library/node:26-bookworm AS build
 WORKDIR /source
 COPY . .
 RUN node scripts/release/lay-out-image.mjs /image
 
-FROM docker.io/library/node:24-bookworm-slim
+FROM docker.io/library/node:26-bookworm-slim
 # With the capability, the image's user may listen on port 53, also in the network of the host.
 RUN apt-get update && apt-get install --yes --no-install-recommends libcap2-bin && rm -rf /var/lib/apt/lists/* \
   && setcap cap_net_bind_service=ep /usr/local/bin/node \

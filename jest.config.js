@@ -6,7 +6,7 @@ import { NEEDS_SANDBOX, TIMEOUT_MS } from './test/support/shared-modules/setting
 const compile = (module = {}) => [
   '@swc/jest',
   {
-    jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+    jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
     module: { type: 'commonjs', ...module },
     sourceMaps: true,
   },
@@ -46,7 +46,6 @@ const sandboxed = {
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +
     'Uint16Array Uint32Array Uint8Array'
   ).split(' '),
-  setupFiles: ['./test/support/release-async-storage.cjs'],
   moduleNameMapper: {
     '^fast-check$': '<rootDir>/test/support/seeded-fast-check.cjs',
     // The languages of zod's messages are a sixth of all modules that a configuration needs.
@@ -54,11 +53,11 @@ const sandboxed = {
     '^@windrose/([^/]+)$': '<rootDir>/packages/$1/src/index.ts',
     '^@windrose/([^/]+)/(.+)$': '<rootDir>/packages/$1/src/$2.ts',
   },
-  // These are ES modules: one that Fastify's `inject` needs, and the decoder of text.
-  transformIgnorePatterns: ['/node_modules/(?!.*(cookie/dist|@exodus/bytes)/)'],
+  // These libraries are only ES modules. Fastify's `inject` needs the first.
+  transformIgnorePatterns: ['/node_modules/(?!.*(cookie/dist|commander|fast-check|@exodus/bytes)/)'],
   transform: {
     '/@exodus/bytes/.*\\.js$': '<rootDir>/test/support/scope-module.cjs',
-    '/cookie/dist/.*\\.js$': compile(),
+    '/(cookie/dist|commander|fast-check)/.*\\.js$': compile(),
     'packages/[^/]+/src/index\\.ts$': compile({ lazy: [...new Set(exported)] }),
     '\\.ts$': compile(),
   },

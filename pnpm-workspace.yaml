@@ -31,9 +31,12 @@ packages:
   - bench
 
 # Nothing that a dependency brings may run at install time.
-onlyBuiltDependencies: []
-ignoredBuiltDependencies:
-  - "@swc/core"
-  - koffi
-  - esbuild
-  - "@parcel/watcher"
+allowBuilds:
+  "@swc/core": false
+  koffi: false
+  esbuild: false
+  "@parcel/watcher": false
+
+# pnpm refuses versions of the last day, except for these.
+minimumReleaseAgeExclude:
+  - zod@4.7.4

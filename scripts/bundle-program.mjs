@@ -24,7 +24,7 @@ export async function bundleProgram(folder, source = 'main.ts', changed = undefi
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     external: ['koffi'],
     // For libraries that are CommonJS.
     banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },

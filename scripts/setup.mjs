@@ -7,9 +7,8 @@ import { listFiles } from './list-files.mjs'
 import { readCommit } from './release/read-commit.mjs'
 import { ROOT } from './run.mjs'
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`windrose needs Node.js 20.19 or later, this is ${process.version}`)
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`windrose needs Node.js 26 or later, this is ${process.version}`)
   process.exit(1)
 }
 

@@ -54,8 +54,7 @@ export function runInOwnNetwork(command) {
 function runInside(command) {
   configure('ip', ['-batch', '-'], LINKS)
   configure('nft', ['-f', '-'], filter(getServers().filter((address) => isIP(address) !== 0)))
-  // No server here needs the machine's extra authorities. With any, Node.js 20 parses all that it trusts at each start, which takes
-  // as long as a short windrose command.
+  // No server here needs the machine's extra authorities. With any, Node.js parses more certificates at each start.
   delete process.env['NODE_EXTRA_CA_CERTS']
   // Only this process keeps the capabilities that the user namespace gave it.
   const code = exitCodeOf(['setpriv', '--ambient-caps', '-all', '--inh-caps', '-all', ...command])

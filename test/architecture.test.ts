@@ -101,7 +101,7 @@ describe('the path packages', () => {
         compilerOptions: { types?: string[]; lib?: string[] }
       }
       expect(config.compilerOptions.types).toEqual([])
-      expect(config.compilerOptions.lib ?? ['es2023']).toEqual(['es2023'])
+      expect(config.compilerOptions.lib ?? ['es2025']).toEqual(['es2025'])
     }
   })
 

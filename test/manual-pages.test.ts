@@ -91,7 +91,7 @@ test('a linked file or folder becomes a page, and a folder with a README leads t
   })
 })
 
-test('in any mix of prose and code, exactly the relative links of the prose are replaced', () => {
+test('in any mix of prose and code, exactly the relative links of the prose are replaced', async () => {
   const links = ['[a](LINK)', '[`a`](LINK)', '[two\nlines](LINK)', '![a](LINK "title")', '\n[a]: LINK\n']
   const code = [
     '`[a](kept)`',
@@ -100,7 +100,7 @@ test('in any mix of prose and code, exactly the relative links of the prose are 
     '\n  ````\n  ```\n[a](kept)\n  ````\n',
   ]
   const part = fc.constantFrom(...links, ...code, '[a](https://example.com)', '\n\n', '` alone\n\n', '(word) 🚨')
-  const texts = fc.sample(fc.array(part), 200).map((parts) => parts.join(' '))
+  const texts = (await fc.sample(fc.array(part), 200)).map((parts) => parts.join(' '))
   const { stdout } = evaluate(
     ['manual/markdown'],
     `${JSON.stringify(texts)}.map((one) => replaceLinks(one, () => 'NEW'))`,

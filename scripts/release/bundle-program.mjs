@@ -53,7 +53,7 @@ export async function bundleProgram(out, { minify = false } = {}) {
     metafile: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     legalComments: 'none',
     logLevel: 'warning',
     define: { WINDROSE_COMMIT: JSON.stringify(readCommit()) },

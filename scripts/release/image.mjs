@@ -24,7 +24,7 @@ export async function writeImage(folder, out, { version, date, architecture, tre
     '--quiet',
     '--variant=extract',
     `--architectures=${architecture}`,
-    '--include=libc6,libstdc++6,libgcc-s1',
+    '--include=libc6,libstdc++6,libgcc-s1,libatomic1',
     'bookworm',
     root,
   ])

@@ -27,8 +27,8 @@ const INPUTS = Number(process.env['FUZZ_INPUTS'] ?? 100)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
 const TSIG_KEY = readTsigKey('key "fleet" { algorithm hmac-sha256; secret "c2VjcmV0"; };') as TsigKey
 
-test('any packet gets a matching response, or none', () => {
-  const [world] = fc.sample(anyWorld, { numRuns: 1, seed: SEED })
+test('any packet gets a matching response, or none', async () => {
+  const [world] = await fc.sample(anyWorld, { numRuns: 1, seed: SEED })
   const { snapshot, names } = world!
   const random = seededRandom(SEED)
   const guard = { gains: createGains(1), cookieSecret: new Uint8Array(16) }

@@ -96,7 +96,7 @@ function startsWith(octets: Uint8Array, start: Uint8Array): boolean {
 function paramOf(rdata: Uint8Array, wanted: number): number[] {
   let at = 2
   while (rdata[at]! > 0) at += 1 + rdata[at]!
-  for (at += 1; at < rdata.length; ) {
+  for (at += 1; at < rdata.length;) {
     const [key, length] = [(rdata[at]! << 8) | rdata[at + 1]!, (rdata[at + 2]! << 8) | rdata[at + 3]!]
     if (key === wanted) return [...rdata.slice(at + 4, at + 4 + length)]
     at += 4 + length

@@ -14,11 +14,11 @@ const KEPT_SEEDS: readonly number[] = [352045007]
 const QUERIES_EACH = 500
 const NEIGHBOURS_EVERY = 4
 
-test(`for any services, verdicts, clients and questions the trace matches the answer (seed ${SEED})`, () => {
+test(`for any services, verdicts, clients and questions the trace matches the answer (seed ${SEED})`, async () => {
   const counts = { queries: 0, steered: 0, empty: 0, byClient: 0, hinted: 0, aliases: 0, neighbours: 0 }
   for (const seed of [...KEPT_SEEDS, SEED]) {
     const isKept = seed !== SEED
-    fc.assert(
+    await fc.assert(
       fc.property(anyWorld, fc.nat(), (world, randomness) => {
         converse(world, seededRandom(randomness), counts)
       }),

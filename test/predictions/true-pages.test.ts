@@ -136,8 +136,8 @@ const forAllHistories = (check) =>
     { numRuns: 300 },
   )
 
-test('the headline, notices and status claim only what is true of each site and service', () => {
-  forAllHistories((history, { status, open }) => {
+test('the headline, notices and status claim only what is true of each site and service', async () => {
+  await forAllHistories((history, { status, open }) => {
     const { heading, lead } = statusHeadline(status)
     const headline = () => ({ heading, isHurt: true })
     const context = { seenFrom: [], link: '', headline, titleOf: String, respondsWithErrors: () => false }
@@ -149,15 +149,15 @@ test('the headline, notices and status claim only what is true of each site and 
   })
 })
 
-test('the text of an incident names every service that is failing at its site', () => {
-  forAllHistories((_, { world, status }) => {
+test('the text of an incident names every service that is failing at its site', async () => {
+  await forAllHistories((_, { world, status }) => {
     const named = status.incidents.flatMap((one) => readClaims(incidentText(one)))
     expect(named).toHaveLength(world.flat().filter((up) => up !== 2).length)
   })
 })
 
-test('the timeline and the history claim only what was true at the time that they give', () => {
-  forAllHistories((history, { status, all }) => {
+test('the timeline and the history claim only what was true at the time that they give', async () => {
+  await forAllHistories((history, { status, all }) => {
     const { heading, lead } = timelineHeadline({ incidents: all, actions: [] }, 'hour', timeOf(0), status)
     expectTrue(`${heading} ${lead}`, history)
     const changes = listChanges({ transitions: [], actions: [], incidents: all })
@@ -171,8 +171,8 @@ test('the timeline and the history claim only what was true at the time that the
   })
 })
 
-test('the first site named and the first button are for the site that is down for most services', () => {
-  forAllHistories((_, { world, status, all }) => {
+test('the first site named and the first button are for the site that is down for most services', async () => {
+  await forAllHistories((_, { world, status, all }) => {
     const { heading, lead } = statusHeadline(status)
     const timeline = timelineHeadline({ incidents: all, actions: [] }, 'hour', timeOf(0), status).heading
     const [offer] = offerDrains(worstIncidentsFirst(status.incidents, status)[0], status)
@@ -183,8 +183,8 @@ test('the first site named and the first button are for the site that is down fo
   })
 })
 
-test('no button offers to drain a healthy pool', () => {
-  forAllHistories((_, { world, status }) => {
+test('no button offers to drain a healthy pool', async () => {
+  await forAllHistories((_, { world, status }) => {
     for (const { target } of status.incidents.flatMap((incident) => offerDrains(incident, status))) {
       const [service, site] = target.split(/[:/]/)
       if (service === 'site') expect(countDown(world, site)).toBe(SERVICES.length)

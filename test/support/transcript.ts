@@ -27,7 +27,7 @@ export function shellOf(bash: ChildProcess): Shell {
   bash.stdin!.on('error', () => undefined)
   const type: Shell = async (command) => {
     bash.stdin!.write(`{ ${command}\n} 2>&1 < /dev/null; echo "<exit $?>"\n`)
-    for (let output = ''; ; ) {
+    for (let output = ''; ;) {
       const { value, done } = await lines.next()
       if (done) throw new Error(`the shell has ended in: ${command}\n${output}`)
       const [, last, code] = /^(.*)<exit (\d+)>$/.exec(value) ?? []

@@ -94,7 +94,7 @@ class FloodRun {
 
   #receive(): void {
     const incoming = this.#incoming
-    for (let received = BATCH; received === BATCH; ) {
+    for (let received = BATCH; received === BATCH;) {
       received = this.#libc.recvmmsg(this.#fd, incoming.address(incoming.header(0)), BATCH, NO_WAIT, 0n)
       for (let slot = 0; slot < received; slot++) this.#count(incoming.octets, incoming.packetStart(slot))
       if (received > 0) incoming.makeRoom(received)

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { LatencyHistogram } from './latency-histogram.ts'
 
-test('a quantile is that of the sorted values, within 1.6 %', () => {
+test('a quantile is that of the sorted values, within 1.6 %', async () => {
   const durations = fc.array(fc.oneof(fc.nat(200), fc.nat(100_000), fc.nat(2 ** 31 - 1)), {
     minLength: 1,
     maxLength: 300,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(durations, fc.double({ min: 0, max: 1, noNaN: true }), (values, q) => {
       const histogram = new LatencyHistogram()
       for (const value of values) histogram.add(value)

@@ -12,7 +12,7 @@ export interface TimedMessage {
 export async function startTimingProxy(port: number, serverPort: number, timed: TimedMessage[]): Promise<Server> {
   const proxy = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: '127.0.0.1', port: serverPort, noDelay: true })
-    client.once('data', (octets) => {
+    client.once('data', (octets: Buffer) => {
       const start = performance.now()
       // The opcode follows the length and the ID.
       const isUpdate = ((octets[4]! >> 3) & 0xf) === Opcode.UPDATE

@@ -33,7 +33,7 @@ export function addResult(
 ): DetailState {
   const { outcome, durationMs, exchangeMs = durationMs, load } = latest
   const known = before?.latencyMs ?? exchangeMs
-  // In Node 20 an object that begins with a spread and then gains a key has a hidden class of its own, so these are changed in place.
+  // These are changed in place, which saves two objects for each probe.
   const { times = {}, results = {} } = before ?? {}
   results[outcome] = latest
   if (outcome !== 'inconclusive') times[outcome === 'success' ? 'passedAt' : 'failedAt'] = timeMs - durationMs

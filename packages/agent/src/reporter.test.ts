@@ -224,9 +224,9 @@ describe('a witness', () => {
     expect(place.states).toBe('DU')
   })
 
-  test('never reports a healthy endpoint as down, however often its network fails and recovers', () => {
+  test('never reports a healthy endpoint as down, however often its network fails and recovers', async () => {
     const spans = fc.array(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 30 })), { maxLength: 8 })
-    fc.assert(
+    await fc.assert(
       fc.property(spans, (history) => {
         const place = new Place()
         place.review()

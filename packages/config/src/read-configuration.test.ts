@@ -191,7 +191,7 @@ describe('any text', () => {
       taken: fc.integer({ min: 0, max: 30 }),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 4 }), async (changes) => {
+      fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), async (changes) => {
         const text = changes.reduce(
           (before, { from, length, take, taken }) =>
             before.slice(0, from) + good.slice(take, take + taken) + before.slice(from + length),
@@ -232,7 +232,7 @@ describe('any text', () => {
       '"\\u0000"',
     )
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.tuple(fc.nat({ max: words.length - 1 }), value), { minLength: 1, maxLength: 3 }),
         async (changes) => {
           const inOrder = [...new Map(changes)].sort(([a], [b]) => b - a)

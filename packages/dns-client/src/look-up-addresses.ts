@@ -23,7 +23,7 @@ export async function lookUpAddresses(
   client?: Prefix,
 ): Promise<AddressLookup> {
   const chain: Rr[] = []
-  for (let owner = name; ; ) {
+  for (let owner = name; ;) {
     const { rcode, answers, authorities } = await resolvers.ask(owner, qtype, client)
     const recordsOf = (rtype: number): Rr[] =>
       answers.filter((one) => one.rtype === rtype && equalNames(one.owner, owner))

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { FrameReader, frameMessage } from './tcp-frames.ts'
 
-test('messages are read unchanged, however the connection divides their octets', () => {
-  fc.assert(
+test('messages are read unchanged, however the connection divides their octets', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 600, size: 'max' })),
       fc.integer({ min: 1, max: 900 }),

@@ -33,14 +33,14 @@ describe('parseClientSubnet', () => {
     })
   })
 
-  test('any octets give a value or undefined, and composing a value gives the same octets', () => {
+  test('any octets give a value or undefined, and composing a value gives the same octets', async () => {
     const data = fc.oneof(
       fc.uint8Array({ maxLength: 24 }),
       fc
         .tuple(fc.constantFrom(0, 1, 2), fc.nat(130), fc.nat(130), fc.uint8Array({ maxLength: 17 }))
         .map(([family, source, scope, address]) => Uint8Array.of(0, family, source, scope, ...address)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(data, (octets) => {
         const subnet = parseClientSubnet(octets)
         if (subnet !== undefined) expect(composeClientSubnet(subnet)).toEqual(octets)

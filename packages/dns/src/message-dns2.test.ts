@@ -101,8 +101,8 @@ function theirs({ id, qname, records }: Sample): dns2.Packet {
   return packet
 }
 
-test('parses a message of dns2 with the same content', () => {
-  fc.assert(
+test('parses a message of dns2 with the same content', async () => {
+  await fc.assert(
     fc.property(message, (sample) => {
       const parsed = parseMessage(theirs(sample).toBuffer()) as Message
       const expected = ours(sample)
@@ -112,8 +112,8 @@ test('parses a message of dns2 with the same content', () => {
   )
 })
 
-test('dns2 parses our messages like its own', () => {
-  fc.assert(
+test('dns2 parses our messages like its own', async () => {
+  await fc.assert(
     fc.property(message, (sample) => {
       const parsed = dns2.Packet.parse(Buffer.from(composeMessage(ours(sample))))
       expect(parsed.errors).toEqual([])
@@ -122,8 +122,8 @@ test('dns2 parses our messages like its own', () => {
   )
 })
 
-test('our messages are never longer than those of dns2', () => {
-  fc.assert(
+test('our messages are never longer than those of dns2', async () => {
+  await fc.assert(
     fc.property(message, (sample) => {
       // dns2 compresses the target of SRV, which RFC 3597 section 4 forbids; leave those out.
       const records = sample.records.filter(({ pair }) => pair.rtype !== 'SRV')

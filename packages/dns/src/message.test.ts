@@ -144,10 +144,10 @@ describe('parseMessage', () => {
     expect(parsed.answers.map(({ rdata }) => rdata.length)).toEqual([0, 0, 3])
   })
 
-  test('any octets give a value and never throw', () => {
+  test('any octets give a value and never throw', async () => {
     const records = fc.array(fc.oneof(fc.constantFrom(0, 1, 0xc0, 12, 41), fc.nat(255)), { maxLength: 80 })
     const counts = fc.tuple(fc.nat(2), fc.nat(2), fc.nat(1), fc.nat(2))
-    fc.assert(
+    await fc.assert(
       fc.property(records, counts, fc.nat(0xffff), (octets, [qd, an, ns, ar], flags) => {
         const header = [0, 1, flags >> 8, flags & 0xff, 0, qd, 0, an, 0, ns, 0, ar]
         expect(parseMessage(Uint8Array.of(...header, ...octets))).toBeDefined()
@@ -157,8 +157,8 @@ describe('parseMessage', () => {
     )
   })
 
-  test('changing or removing one octet of a valid message never makes it throw', () => {
-    fc.assert(
+  test('changing or removing one octet of a valid message never makes it throw', async () => {
+    await fc.assert(
       fc.property(messages(anyName), fc.nat(), fc.nat(255), (message, at, octet) => {
         const octets = composeMessage(message)
         octets[at % octets.length] = octet
@@ -169,8 +169,8 @@ describe('parseMessage', () => {
   })
 })
 
-test('parsing a composed message gives the same message', () => {
-  fc.assert(
+test('parsing a composed message gives the same message', async () => {
+  await fc.assert(
     fc.property(fc.oneof(messages(similarName), messages(anyName)), (message) => {
       expect(foldCompressed(parseMessage(composeMessage(message)))).toEqual(foldCompressed(message))
     }),

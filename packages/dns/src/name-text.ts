@@ -17,7 +17,7 @@ export function readName(text: string, origin?: Name): Name | NameProblem {
   const octets = SCRATCH
   let length = 1
   let labelStart = 0
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const code = text.charCodeAt(at)
     if (code === DOT) {
       if (length - 1 === labelStart) return { problem: at === 0 ? 'a name cannot begin with a dot' : EMPTY_LABEL }
@@ -73,7 +73,7 @@ export const NOT_ASCII_HINT = 'resolvers ask for the xn-- form of such a name'
 export function printName(name: Uint8Array, start = 0): string {
   if (name[start] === 0) return '.'
   let text = ''
-  for (let at = start; name[at]! > 0; ) {
+  for (let at = start; name[at]! > 0;) {
     const end = at + 1 + name[at]!
     for (at++; at < end; at++) text += PRINTED[name[at]!]!
     text += '.'

@@ -58,8 +58,8 @@ describe('compareNames', () => {
     }
   })
 
-  test('compareNames is zero exactly for equal names', () => {
-    fc.assert(fc.property(similarName, similarName, (a, b) => (compareNames(a, b) === 0) === equalNames(a, b)))
+  test('compareNames is zero exactly for equal names', async () => {
+    await fc.assert(fc.property(similarName, similarName, (a, b) => (compareNames(a, b) === 0) === equalNames(a, b)))
   })
 })
 
@@ -127,16 +127,16 @@ describe('readName', () => {
     expect(readName(printName(long))).toEqual(long)
   })
 
-  test('printing and reading any name does not change it', () => {
-    fc.assert(fc.property(anyName, (any) => expect(readName(printName(any), origin)).toEqual(any)))
+  test('printing and reading any name does not change it', async () => {
+    await fc.assert(fc.property(anyName, (any) => expect(readName(printName(any), origin)).toEqual(any)))
   })
 
-  test('a printed name has only ASCII and no blanks', () => {
-    fc.assert(fc.property(anyName, (any) => /^[!-~]+$/.test(printName(any))))
+  test('a printed name has only ASCII and no blanks', async () => {
+    await fc.assert(fc.property(anyName, (any) => /^[!-~]+$/.test(printName(any))))
   })
 
-  test('any text gives a well-formed name or a problem', () => {
-    fc.assert(
+  test('any text gives a well-formed name or a problem', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('a', '.', '\\', '0', '9', '@', 'ü', '"') }), (text) => {
         const read = readName(text, origin)
         return 'problem' in read || isName(read)

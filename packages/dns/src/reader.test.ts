@@ -75,8 +75,8 @@ describe('Reader', () => {
     expect(reader.short).toBe(true)
   })
 
-  test('reads any name back', () => {
-    fc.assert(
+  test('reads any name back', async () => {
+    await fc.assert(
       fc.property(anyName, (name) => {
         const reader = new Reader(name)
         expect(reader.name()).toEqual(name)
@@ -85,9 +85,9 @@ describe('Reader', () => {
     )
   })
 
-  test('gives a name for any octets, and never throws', () => {
+  test('gives a name for any octets, and never throws', async () => {
     const octets = fc.array(fc.oneof(fc.integer({ min: 0, max: 4 }), fc.constant(0xc0), fc.nat(255)), { maxLength: 40 })
-    fc.assert(
+    await fc.assert(
       fc.property(octets, fc.nat(40), (values, at) => {
         const reader = new Reader(Uint8Array.from(values))
         reader.position = Math.min(at, values.length)

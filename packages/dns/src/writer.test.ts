@@ -91,9 +91,9 @@ describe('Writer', () => {
     expect(writer.position).toBe(0x4006)
   })
 
-  test('names are read back as written, with any rollbacks in between', () => {
+  test('names are read back as written, with any rollbacks in between', async () => {
     const step = fc.record({ name: fc.oneof(similarName, anyName), compress: fc.boolean(), undo: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.integer({ min: 0, max: 600 }), (steps, size) => {
         const writer = new Writer(new Uint8Array(1000), 3, 3 + size)
         const kept: Name[] = []

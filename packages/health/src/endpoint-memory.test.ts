@@ -55,9 +55,9 @@ test('the memory of an endpoint is the same object while nothing changes', () =>
   expect(remember(memory, TargetState.failing, START + 1)).toBe(memory)
 })
 
-test('a saved memory behaves the same after a restart', () => {
+test('a saved memory behaves the same after a restart', async () => {
   const turns = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 900_000 })), { maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(turns, fc.nat(3_000_000), (steps, later) => {
       let now = START
       let memory = NO_MEMORY

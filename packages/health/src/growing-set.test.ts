@@ -48,13 +48,13 @@ test('an override that starts later is planned until then, unless it is cleared 
   expect(planned(19, mergeSets(set, setOf([], ['a'])))).toBe(0)
 })
 
-test('a cleared override never comes back, in whatever order sets are merged', () => {
+test('a cleared override never comes back, in whatever order sets are merged', async () => {
   const ids = fc.subarray(['a', 'b', 'c', 'd'])
   const sets = fc.array(
     fc.tuple(ids, ids).map(([live, gone]) => setOf(live, gone)),
     { maxLength: 5 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(sets, fc.gen(), (all, draw) => {
       const merged = all.reduce(mergeSets, EMPTY_SET)
       const shuffled = [...all, ...all].sort(() => draw(fc.nat, 1) - 0.5).reduce(mergeSets, EMPTY_SET)

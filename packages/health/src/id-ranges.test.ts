@@ -9,9 +9,9 @@ const setOf = (made, cleared, more = {}) => ({
   cleared: new Map(cleared.map(idOfNumber).map((id) => [id, { id, by: 'me', at: 1 }])),
 })
 
-test('ranges have exactly the ids that were merged, in whatever order, also after they were printed', () => {
+test('ranges have exactly the ids that were merged, in whatever order, also after they were printed', async () => {
   const range = fc.tuple(fc.nat(40), fc.nat(4)).map(([first, more]) => ({ first, last: first + more, until: 1 + more }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(range)), (lists) => {
       const merged = lists.reduce(mergeRanges, [])
       const isListed = (number) => lists.flat().some(({ first, last }) => first <= number && number <= last)

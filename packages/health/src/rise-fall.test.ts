@@ -69,8 +69,8 @@ const rules: fc.Arbitrary<RiseFallRule> = fc.record(
   { requiredKeys: ['rise', 'fall'] },
 )
 
-test('a verdict changes only after `rise` or `fall` contrary results, whatever the results', () => {
-  fc.assert(
+test('a verdict changes only after `rise` or `fall` contrary results, whatever the results', async () => {
+  await fc.assert(
     fc.property(rules, letters, (rule, text) => {
       let contrary = 0
       let before: RiseFall = UNSEEN
@@ -89,8 +89,8 @@ test('a verdict changes only after `rise` or `fall` contrary results, whatever t
   )
 })
 
-test('`tolerant: 1` is the same as the default', () => {
-  fc.assert(
+test('`tolerant: 1` is the same as the default', async () => {
+  await fc.assert(
     fc.property(rules, letters, (rule, text) => {
       const { tolerant: _, ...without } = rule
       expect(print(run({ ...without, tolerant: 1 }, text))).toBe(print(run(without, text)))

@@ -57,12 +57,12 @@ test('in the view of a vantage, targets that it does not check have the common r
   expect(textOf(vantageView(votes, 'ams', statesOf('UU')))).toBe('DU')
 })
 
-test('the order of the reporters makes no difference', () => {
+test('the order of the reporters makes no difference', async () => {
   const vote = fc.record({
     vantage: fc.constantFrom('ams', 'ord', 'sin'),
     states: fc.array(fc.nat(3), { minLength: 5, maxLength: 5 }).map((states) => Uint8Array.from(states)),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(vote), fc.gen(), (votes, draw) => {
       const shuffled = [...votes].sort(() => draw(fc.nat, 1) - 0.5)
       const states = new Uint8Array(5)
@@ -71,8 +71,8 @@ test('the order of the reporters makes no difference', () => {
   )
 })
 
-test('packed states can be unpacked, and a text of another length is refused', () => {
-  fc.assert(
+test('packed states can be unpacked, and a text of another length is refused', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(3), { maxLength: 50 }), (states) => {
       const packed = packStates(Uint8Array.from(states))
       expect([...unpackStates(packed, states.length)!]).toEqual(states)

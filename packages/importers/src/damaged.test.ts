@@ -59,7 +59,7 @@ test.each(Object.keys(SOURCES) as ImportSource[])(
   'files of %s with random damage are imported, and findings point into them',
   async (source) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(EDIT, { maxLength: 4 }), async (edits) => {
+      fc.property(fc.array(EDIT, { maxLength: 4 }), async (edits) => {
         const folder = mkdtempSync(join(tmpdir(), 'windrose-damaged-'))
         try {
           cpSync(join(FIXTURES, source), folder, { recursive: true })

@@ -71,21 +71,21 @@ describe('any address', () => {
       .map((octets) => Uint8Array.from(octets)),
   )
 
-  test('any address is read back as it was printed', () => {
-    fc.assert(fc.property(addresses, (address) => assert.deepEqual(readAddress(printAddress(address)), address)))
+  test('any address is read back as it was printed', async () => {
+    await fc.assert(fc.property(addresses, (address) => assert.deepEqual(readAddress(printAddress(address)), address)))
   })
 
-  test('any address is printed in a form that Node accepts for its family', () => {
-    fc.assert(fc.property(addresses, (address) => isIP(printAddress(address)) === (address.length === 4 ? 4 : 6)))
+  test('any address is printed in a form that Node accepts for its family', async () => {
+    await fc.assert(fc.property(addresses, (address) => isIP(printAddress(address)) === (address.length === 4 ? 4 : 6)))
   })
 
-  test('reads exactly the texts that Node accepts as addresses', () => {
+  test('reads exactly the texts that Node accepts as addresses', async () => {
     const texts = fc.oneof(
       fc.ipV4(),
       fc.ipV6(),
       fc.string({ unit: fc.constantFrom('0', '1', 'f', 'F', ':', '::', '.', '255', '256', '01', 'g', ' ') }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const address = readAddress(text)
         return (address === undefined ? 0 : address.length === 4 ? 4 : 6) === isIP(text)

@@ -13,10 +13,10 @@ test('a code contains the client and the time, in twelve characters for IPv4', (
   expect(readClientCode(code)).toEqual({ at: AT, prefix: client('81.2.69.0', 24), isResolver: false })
 })
 
-test('a code is read in any spelling, and refused with one wrong character', () => {
+test('a code is read in any spelling, and refused with one wrong character', async () => {
   const lengths = fc.constantFrom(4, 16)
   const addresses = lengths.chain((length) => fc.uint8Array({ minLength: length, maxLength: length }))
-  fc.assert(
+  await fc.assert(
     fc.property(
       addresses,
       fc.boolean(),

@@ -29,8 +29,8 @@ test.each([
   expect([...out]).toEqual([0, 0, 0, 0])
 })
 
-test('ignores octets before the start', () => {
-  fc.assert(
+test('ignores octets before the start', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 8 }), fc.uint8Array({ minLength: 4, maxLength: 4 }), (before, ipv4) => {
       const octets = Uint8Array.of(...before, ...readAddress('::ffff:0:0')!.subarray(0, 12), ...ipv4)
       const out = new Uint8Array(4)
@@ -40,9 +40,9 @@ test('ignores octets before the start', () => {
   )
 })
 
-test('finds an IPv4 address exactly in the listed prefixes', () => {
+test('finds an IPv4 address exactly in the listed prefixes', async () => {
   const anyEnd = fc.uint8Array({ minLength: 16, maxLength: 16 })
-  fc.assert(
+  await fc.assert(
     fc.property(anyEnd, fc.nat(EMBEDDING_PREFIXES.length), fc.nat(128), (octets, which, kept) => {
       const start = EMBEDDING_PREFIXES[which]?.address ?? octets
       const address = octets.map((octet, i) => (i * 8 < kept ? start[i]! : octet))

@@ -20,7 +20,7 @@ function worldOf(prefixes) {
 
 test.each([4, 16])(
   'for addresses of %i octets, a scope is never wider than its class, and is exact within the limits',
-  (size) => {
+  async (size) => {
     const family = size === 4 ? 4 : 6
     // Few values for each octet keep the prefixes close together.
     const anyAddress = fc
@@ -29,7 +29,7 @@ test.each([4, 16])(
     const anyPrefix = fc.record({ address: anyAddress, length: fc.integer({ min: 0, max: 8 * size }) })
     const anyPrefixes = fc.array(fc.tuple(anyPrefix, fc.nat(4)), { minLength: 1, maxLength: 8 })
     const anyTable = fc.array(fc.nat(1), { minLength: 5, maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(anyPrefixes, anyTable, fc.array(anyAddress), (prefixes, classes, probes) => {
         const table = { ...worldOf(prefixes), classOf: Uint32Array.from(classes) }
         const everything = [{ address: new Uint8Array(size), length: 0 }, 0]

@@ -159,8 +159,8 @@ function scan(rules: readonly { prefix: Prefix; number: number }[], address: Uin
 }
 
 describe('for any rules', () => {
-  test('the class is that of the longest prefix that contains the address', () => {
-    fc.assert(
+  test('the class is that of the longest prefix that contains the address', async () => {
+    await fc.assert(
       fc.property(ruleSet, ({ rules, addresses }) => {
         const words = build(rules)
         for (const address of addresses) {
@@ -171,8 +171,8 @@ describe('for any rules', () => {
     )
   })
 
-  test('every address inside the length of a leaf has its class', () => {
-    fc.assert(
+  test('every address inside the length of a leaf has its class', async () => {
+    await fc.assert(
       fc.property(ruleSet, ({ rules, addresses }) => {
         const words = build(rules)
         for (const address of addresses) {
@@ -185,8 +185,8 @@ describe('for any rules', () => {
     )
   })
 
-  test('no leaf could be wider: its neighbour has another class, or is split', () => {
-    fc.assert(
+  test('no leaf could be wider: its neighbour has another class, or is split', async () => {
+    await fc.assert(
       fc.property(ruleSet, ({ rules, addresses }) => {
         const words = build(rules)
         for (const address of addresses) {

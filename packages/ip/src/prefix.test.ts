@@ -58,8 +58,8 @@ describe('any prefix', () => {
     }),
   )
 
-  test('any prefix is the same after printing and reading', () => {
-    fc.assert(
+  test('any prefix is the same after printing and reading', async () => {
+    await fc.assert(
       fc.property(addressAndLength, ({ address, length }) => {
         const prefix = { address: maskAddress(address, length), length }
         expect(readPrefix(printPrefix(prefix))).toEqual({ prefix, hostBitsSet: false })
@@ -67,9 +67,9 @@ describe('any prefix', () => {
     )
   })
 
-  test('contains an address exactly when their leading bits are the same', () => {
+  test('contains an address exactly when their leading bits are the same', async () => {
     const bits = (address: Uint8Array) => Array.from(address, (octet) => octet.toString(2).padStart(8, '0')).join('')
-    fc.assert(
+    await fc.assert(
       fc.property(addressAndLength, fc.nat(), ({ address, length }, flip) => {
         const other = address.slice()
         const bit = flip % (address.length * 8)

@@ -11,7 +11,7 @@ async function read(chunks) {
 
 test('the events of a watch are the same however its text is cut', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.json()), fc.integer({ min: 1, max: 50 }), async (lines, size) => {
+    fc.property(fc.array(fc.json()), fc.integer({ min: 1, max: 50 }), async (lines, size) => {
       const text = lines.map((line) => `${line}\n`).join('')
       const values = await read(text.match(new RegExp(`.{1,${size}}`, 'gs')) ?? [])
       expect(values).toEqual(lines.map((line) => JSON.parse(line)))

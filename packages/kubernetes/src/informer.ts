@@ -56,7 +56,7 @@ export class Informer {
   /** Resolves when the signal has ended it. */
   async run(): Promise<void> {
     const { signal, times } = this.#parts
-    for (let backoffMs = times.retryMs; !signal.aborted; ) {
+    for (let backoffMs = times.retryMs; !signal.aborted;) {
       const startedAt = performance.now()
       let waitMs = times.absentMs
       try {

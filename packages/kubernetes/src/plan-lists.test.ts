@@ -99,9 +99,9 @@ test('a load balancer that was never resolved stays in the list by its name, so 
   })
 })
 
-test('any annotations give valid lists and one printable line', () => {
+test('any annotations give valid lists and one printable line', async () => {
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.domain(), fc.nat(70_000).map(String))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), text, fc.oneof(text, fc.ipV4()), (hosts, weight, address) => {
       const { lists, events } = plan({
         Service: [service('a', hosts.join(), [A], { 'windrose/weight': weight, 'windrose/address': address })],

@@ -31,9 +31,9 @@ test('the first file that has a name or a current context wins, and paths are re
   })
 })
 
-test('any values are read, or refused in one line that names the file and the key', () => {
+test('any values are read, or refused in one line that names the file and the key', async () => {
   const user = fc.dictionary(fc.constantFrom('token', 'tokenFile', 'exec', 'as-groups'), fc.jsonValue())
-  fc.assert(
+  await fc.assert(
     fc.property(user, (fields) => {
       let result = ''
       try {

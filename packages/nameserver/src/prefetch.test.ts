@@ -25,8 +25,8 @@ function batchOf(packets: readonly Uint8Array[], family: 4 | 6): PacketBatch {
 
 const anyPackets = fc.array(anyPacket, { maxLength: BATCH_MAX })
 
-test('prefetching changes neither packets nor answers, for any packets', () => {
-  fc.assert(
+test('prefetching changes neither packets nor answers, for any packets', async () => {
+  await fc.assert(
     fc.property(anyFixture, anyPackets, fc.constantFrom(4 as const, 6 as const), (fixture, packets, family) => {
       const answered = packets.map((packet) => fixture.send(packet))
       const batch = batchOf(packets, family)

@@ -10,8 +10,8 @@ import { composeQuery, exchangeOf, type Fixture, parse, type QueryParts, scope }
 import { anyClient, anyFixture, anyPacket, anyQueryParts, anyQuestion } from './testing/worlds.ts'
 
 describe('for any octets', () => {
-  test('only packets that are too short and responses get no answer; all others get a response to their query within its size limit', () => {
-    fc.assert(
+  test('only packets that are too short and responses get no answer; all others get a response to their query within its size limit', async () => {
+    await fc.assert(
       fc.property(
         anyFixture,
         fc.array(fc.tuple(anyPacket, fc.boolean()), { minLength: 20, maxLength: 40 }),
@@ -59,8 +59,8 @@ const anyDialogue = fc.tuple(
 )
 
 describe('for any zones, services, clients and questions', () => {
-  test('a response written over its query is the same as one written to another buffer', () => {
-    fc.assert(
+  test('a response written over its query is the same as one written to another buffer', async () => {
+    await fc.assert(
       fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
           const query = composeQuery(question, parts)
@@ -77,8 +77,8 @@ describe('for any zones, services, clients and questions', () => {
     )
   })
 
-  test('a UDP response is the same as over TCP if it fits; otherwise it lacks additional records or is truncated', () => {
-    fc.assert(
+  test('a UDP response is the same as over TCP if it fits; otherwise it lacks additional records or is truncated', async () => {
+    await fc.assert(
       fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
           const query = composeQuery(question, parts)
@@ -105,8 +105,8 @@ describe('for any zones, services, clients and questions', () => {
     )
   })
 
-  test('a prepared response is the same as one composed for the question', () => {
-    fc.assert(
+  test('a prepared response is the same as one composed for the question', async () => {
+    await fc.assert(
       fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
           const answer = answerByValue(fixture, composeQuery(question))
@@ -126,10 +126,10 @@ describe('for any zones, services, clients and questions', () => {
     )
   })
 
-  test('all clients inside a scope get the same answers', () => {
+  test('all clients inside a scope get the same answers', async () => {
     const anyNoise = fc.array(fc.nat(255), { minLength: 16, maxLength: 16 })
     const pairs = fc.array(fc.tuple(anyClient, anyNoise), { minLength: 5, maxLength: 20 })
-    fc.assert(
+    await fc.assert(
       fc.property(anyFixture, pairs, (fixture, pairs) => {
         const asked = pairs.map(([client]) => ({ client, ...answersOf(fixture, client) }))
         for (const [i, { client, bits, draws }] of asked.entries()) {

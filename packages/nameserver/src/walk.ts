@@ -288,7 +288,7 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
   const seen = new Set<string>()
   /** The DNAMEs used since the last CNAME, each with the length of the name that it was applied to. */
   const dnames = new Map<string, number>()
-  for (let owner = qname; ; ) {
+  for (let owner = qname; ;) {
     const here = answerOf(runtime, owner)
     // A record may be in an answer only once (RFC 2181 5), but a DNAME may apply to several names of the chain.
     const added = here.answers.filter((record) => !chain.some((known) => isSameDname(known, record)))

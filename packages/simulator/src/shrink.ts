@@ -16,9 +16,9 @@ export function withSteps(history: History, kept: readonly number[]): History {
 /** Removes every step that the failure does not need. `draw` returns a fresh copy of the whole history. */
 export async function shrink(draw: () => History, breach: Breach): Promise<Failure> {
   let failure: Failure = { kept: draw().steps.flatMap(({ atMs }, i) => (atMs <= breach.at ? i : [])), breach }
-  for (let size = Math.ceil(failure.kept.length / 2); size > 0; ) {
+  for (let size = Math.ceil(failure.kept.length / 2); size > 0;) {
     const before = failure.kept.length
-    for (let i = 0; i < failure.kept.length; ) {
+    for (let i = 0; i < failure.kept.length;) {
       const kept = failure.kept.toSpliced(i, size)
       const history = withSteps(draw(), kept)
       const found = (await play({ ...history, endMs: Math.min(history.endMs, failure.breach.at + LATER_MS) })).breach

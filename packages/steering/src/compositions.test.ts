@@ -17,8 +17,8 @@ function outcome({ trace: _, leftOut: __, buckets, ...rest }: Decision): object 
 }
 
 describe('a composition of services', () => {
-  test('shares are above 0 and sum to 1, the answers are bounded, buckets refer to existing ones, and clients get equal decisions if the decision does not depend on the client', () => {
-    fc.assert(
+  test('shares are above 0 and sum to 1, the answers are bounded, buckets refer to existing ones, and clients get equal decisions if the decision does not depend on the client', async () => {
+    await fc.assert(
       fc.property(anyQuestion, anyClient, ({ composition, family, client }, other) => {
         const { service, health, shares } = composition
         const decision = decide(service, family, client, health, shares)
@@ -40,8 +40,8 @@ describe('a composition of services', () => {
     )
   })
 
-  test('the decision is always the same, even if its parts are read in another order', () => {
-    fc.assert(
+  test('the decision is always the same, even if its parts are read in another order', async () => {
+    await fc.assert(
       fc.property(anyQuestion, ({ composition, family, client }) => {
         const { service, health, shares } = composition
         const turned = {

@@ -27,10 +27,10 @@ describe('a cell', () => {
     expect(cellStability(healthCell(Verdict.up, 0, given))).toBe(read)
   })
 
-  test('verdict, flags, ramp and stability of a cell do not affect each other', () => {
+  test('verdict, flags, ramp and stability of a cell do not affect each other', async () => {
     const anyFlags = fc.constantFrom(0, DRAINED, FORCED, DISPUTED, DRAINED | FORCED | DISPUTED)
     const anyVerdict = fc.constantFrom(...Object.values(Verdict))
-    fc.assert(
+    await fc.assert(
       fc.property(anyVerdict, anyFlags, fc.nat(3), fc.nat(STABILITY_MAX - 1), (verdict, flags, ramp, stability) => {
         const cell = Uint32Array.of(healthCell(verdict, flags | (ramp << RAMP_SHIFT), stability))[0]!
         const read = [cellVerdict(cell), cell & 0b101100, cellRamp(cell), cellStability(cell)]

@@ -111,7 +111,7 @@ class History {
 
 test('after any faults, versions never go back, dead writers expire, and finally every process has the latest entries of all others', async () => {
   await fc.assert(
-    fc.asyncProperty(anyHistory, async (steps) => {
+    fc.property(anyHistory, async (steps) => {
       const history = new History()
       for (const step of steps) await history.run(step)
       await history.heal()

@@ -18,9 +18,9 @@ test('a caller that takes all it can leaves half of the limit to the next one', 
   expect(takeAll(usage, 'c', 100)).toBe(75)
 })
 
-test('callers get all that fits into the limit together, and never twice the limit', () => {
+test('callers get all that fits into the limit together, and never twice the limit', async () => {
   const requests = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.integer({ min: 1, max: 60 })))
-  fc.assert(
+  await fc.assert(
     fc.property(requests, (all) => {
       const usage = new Usage()
       let total = 0
@@ -52,11 +52,11 @@ test('more members of a team get no more of a limit, and push out nobody else', 
   expect([...findOverflow([...members, 'c'], 2, (author) => author)]).toEqual([members[1]])
 })
 
-test('an author names its team and fits into 200 characters, whatever the member is called', () => {
+test('an author names its team and fits into 200 characters, whatever the member is called', async () => {
   const name = fc.oneof(fc.string({ maxLength: 200, size: 'max' }), fc.constant('a (team other)'))
   const property = fc.property(name, fc.stringMatching(/^[A-Za-z0-9][\w.-]{0,62}$/), (member, team) => {
     const author = authorInTeam(member, team)
     return teamOfAuthor(author) === team && author.length <= 200
   })
-  fc.assert(property)
+  await fc.assert(property)
 })

@@ -21,7 +21,6 @@ export { type Cancel, type Clock, realClock, stoppable, TimeSlice, within } from
 export { type Disk, type FileInfo, realDisk } from './host/disk.ts'
 export { guardDisk, isDiskHang } from './host/guard-disk.ts'
 export { type Chance, type Machine, realMachine } from './host/machine.ts'
-export { usableCores } from './host/usable-cores.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { LastResult } from './last-result.ts'
 export { type Libc, loadLibc } from './libc.ts'

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { readCells } from './read-cells.ts'
 
-test('any cells are read as they were written, with every separator', () => {
+test('any cells are read as they were written, with every separator', async () => {
   const anyCell = fc.string({ unit: fc.constantFrom(...'a1 ,;|\t"') }).map((cell) => cell.trim())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyCell, { minLength: 1 }), fc.constantFrom(...',;|\t'), (cells, separator) => {
       const write = (cell) =>
         cell.includes(separator) || cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell

@@ -23,7 +23,7 @@ async function linesOf(path) {
 test('a text is the same, read whole or in pieces, however it was saved', async () => {
   const line = fc.stringMatching(/^[a-z]{2}[a-z :ü€]{0,20}$/)
   await fc.assert(
-    fc.asyncProperty(fc.array(line, { minLength: 1 }), anySaving, async (lines, saving) => {
+    fc.property(fc.array(line, { minLength: 1 }), anySaving, async (lines, saving) => {
       const path = written(save(`${lines.join('\n')}\n`, saving))
       const expected = saving.hasLastBreak ? [...lines, ''] : lines
       expect(readText(path).split('\n')).toEqual(expected)

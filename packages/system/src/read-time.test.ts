@@ -99,8 +99,8 @@ test('a local day begins at local midnight, and times that a change of clocks sk
   ])
 })
 
-test('every time is read back from the forms in which JavaScript prints it', () => {
-  fc.assert(
+test('every time is read back from the forms in which JavaScript prints it', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1e9, max: 4e9 }), (seconds) => {
       const date = new Date(seconds * 1000)
       for (const text of [date.toISOString(), date.toUTCString(), date.toString()]) {
@@ -110,9 +110,9 @@ test('every time is read back from the forms in which JavaScript prints it', () 
   )
 })
 
-test('any text gives a time or a problem', () => {
+test('any text gives a time or a problem', async () => {
   const piece = fc.constantFrom(...'2027 03 4 31 22:30 - . / T Z +01 pm mar : ,'.split(' '), ' ')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
       const time = readTime(pieces.join(''), { zone: 'local', after: 0 })
       expect(Number.isFinite(time) || typeof time.problem === 'string').toBe(true)

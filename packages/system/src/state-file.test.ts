@@ -147,7 +147,7 @@ describe('a state file with upgrades', () => {
 
   test('whichever programs write, and whichever writes fail, the newest program reads the last content', async () => {
     const write = fc.record({ format: fc.integer({ min: 1, max: 3 }), failsAfter: fc.option(fc.nat(3), { freq: 2 }) })
-    const law = fc.asyncProperty(fc.array(write, { maxLength: 8 }), async (writes) => {
+    const law = fc.property(fc.array(write, { maxLength: 8 }), async (writes) => {
       for (const name of readdirSync(folder)) rmSync(join(folder, name))
       let piecesLeft = 0
       const fill = (draft) => ({

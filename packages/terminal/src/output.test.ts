@@ -39,11 +39,11 @@ test('on a terminal our own colours stay, and those in the text do not', () => {
   }
 })
 
-test('JSON has no raw control character, and a program reads the original text from it', () => {
+test('JSON has no raw control character, and a program reads the original text from it', async () => {
   const text = fc.string({
     unit: fc.oneof(fc.constantFrom(...ODD, '\\', '"'), fc.string({ unit: 'binary', maxLength: 1 })),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (one) => {
       const shown = captured(() => printJson(withForeignTexts([one])))
       expect(shown.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Bidi_Control}]/u)

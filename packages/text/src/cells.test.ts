@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { readCellNumber } from './cells.ts'
 
-test('a number of any locale is read right with its decimal mark, and never wrong without it', () => {
+test('a number of any locale is read right with its decimal mark, and never wrong without it', async () => {
   const anyLocale = fc.constantFrom(['en-US', '.'], ['de-CH', '.'], ['de-DE', ','], ['fr-FR', ','])
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(9_999_999), fc.constantFrom(1, 10, 1000), anyLocale, (digits, scale, [locale, mark]) => {
       const number = digits / scale
       const text = number.toLocaleString(locale)

@@ -23,8 +23,8 @@ describe('a duration', () => {
     },
   )
 
-  test('printing and reading a duration does not change it', () => {
-    fc.assert(
+  test('printing and reading a duration does not change it', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1e14 }), (durationMs) => {
         expect(readDuration(printDuration(durationMs))).toBe(durationMs)
       }),

@@ -8,8 +8,8 @@ import {
   readPercent,
 } from './shares.ts'
 
-test('reads the whole percentages from 1 to 100, and no other number', () => {
-  fc.assert(
+test('reads the whole percentages from 1 to 100, and no other number', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.integer({ min: -5, max: 120 }), fc.double()), (number) => {
       const isValid = Number.isInteger(number) && number >= 1 && number <= 100
       expect(readPercent(`${number}%`)).toBe(isValid ? number : undefined)

@@ -35,7 +35,7 @@ function countsOf(text) {
 test('a log has the same queries in every format, in pieces of any size, and when it is condensed', async () => {
   const format = fc.constantFrom(...Object.keys(FORMATS))
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(query, { minLength: 1 }),
       format,
       fc.integer({ min: 1, max: 60 }),

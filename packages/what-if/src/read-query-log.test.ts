@@ -77,8 +77,8 @@ test.each([
   expect(read(text)).toEqual([expect.stringContaining(reason)])
 })
 
-test('any name and type that a server logs is read', () => {
-  fc.assert(
+test('any name and type that a server logs is read', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(65_535), (label, qtype) => {
       const line = { name: printName(Uint8Array.of(label.length, ...label, 0)), type: printRtype(qtype) }
       expect(readQueryLog(JSON.stringify(line))).toMatchObject({ queries: [{ qtype }], bad: [] })
@@ -86,14 +86,14 @@ test('any name and type that a server logs is read', () => {
   )
 })
 
-test('any text is read without an error, and each line is a query, bad, or nothing', () => {
+test('any text is read without an error, and each line is a query, bad, or nothing', async () => {
   const anyLine = fc.oneof(
     fc.string(),
     fc.json(),
     fc.constantFrom('www.example.org A 192.0.2.1', '{"name":"a.example"}', '', '#'),
     fc.object().map((value) => JSON.stringify({ name: 'a.example', ...value })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyLine, { maxLength: 8 }), (lines) => {
       const { queries, bad } = readQueryLog(lines.join('\n'))
       // A JSON array may have several entries on a line, and may never end.

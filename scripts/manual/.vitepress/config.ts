@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { type DefaultTheme, defineConfig, type MarkdownRenderer } from 'vitepress'
-import { version } from '../../../package.json'
+import { version } from '../../../package.json' with { type: 'json' }
 import { slugOf } from '../markdown.mjs'
 import { searchWith } from './search.ts'
 

@@ -27,7 +27,7 @@ export interface Machine {
 
 const HOME = '/run/lab/home'
 const SERVER_LOG = '/run/lab/windrose.log'
-/** Not NODE_EXTRA_CA_CERTS: with it, Node.js 20 would parse all its authorities at the start of every command. */
+/** Not NODE_EXTRA_CA_CERTS: with it, Node.js would parse certificates at the start of every command. */
 const TRUST = { NODE_OPTIONS: '--use-openssl-ca', SSL_CERT_FILE: '/run/lab/shared/web.crt' }
 const SKIP_WARM_UP = ' --require /run/lab/checkout/test/support/skip-warm-up.cjs'
 const SHOW_STATE = 'ps -eo pid,ppid,pgid,stat,etime,time,wchan:20,args; tail -n 10 /run/lab/*.log'

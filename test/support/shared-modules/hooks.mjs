@@ -9,22 +9,24 @@ const SWC = {
   swcrc: false,
   sourceMaps: 'inline',
   inlineSourcesContent: false,
-  jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+  jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
 }
 
 export function resolve(specifier, context, next) {
-  if (specifier === 'fast-check') return next(`${ROOT}test/support/seeded-fast-check.cjs`)
+  // The hooks also see each `require` of a library, which must not be redirected.
+  if (context.parentURL?.includes('/node_modules/') && !specifier.startsWith('file:')) return next(specifier, context)
+  if (specifier === 'fast-check') return next(`${ROOT}test/support/seeded-fast-check.cjs`, context)
   const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? []
   const path = name === undefined ? specifier : `${ROOT}packages/${name}/src/${file}.ts`
-  if (!path.endsWith('.ts')) return next(specifier)
+  if (!path.endsWith('.ts')) return next(specifier, context)
   const url = new URL(path, context.parentURL)
   // The runner adds a query to each test file. With it, the file gets helpers of its own, which may count or call `afterEach`.
   if (HELPER.test(url.href.replace(ROOT, ''))) url.search = new URL(context.parentURL).search
   return { url: url.href, shortCircuit: true }
 }
 
-export function load(url, _context, next) {
-  if (!new URL(url).pathname.endsWith('.ts')) return next(url)
+export function load(url, context, next) {
+  if (!new URL(url).pathname.endsWith('.ts')) return next(url, context)
   const filename = fileURLToPath(url)
   const text = readFileSync(filename, 'utf8').replace(/\b__(dirname|filename)\b/g, 'import.meta.$1')
   // A spy that stayed would change the product for the next file.

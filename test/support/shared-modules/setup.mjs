@@ -1,11 +1,12 @@
 // Runs once in each worker of jest-light-runner, which knows neither TypeScript nor time limits.
-import { register } from 'node:module'
+import { registerHooks } from 'node:module'
 import { setImmediate } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { load, resolve } from './hooks.mjs'
 import { TIMEOUT_MS } from './settings.mjs'
 
 process.setSourceMapsEnabled(true)
-register('./hooks.mjs', import.meta.url)
+registerHooks({ resolve, load })
 // A socket that a failed test has left open must not keep the worker for ever.
 process.on('disconnect', () => process.exit())
 

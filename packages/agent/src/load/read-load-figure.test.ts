@@ -98,7 +98,7 @@ describe('a load in a metric', () => {
   })
 })
 
-test('any answer gives a load of 0 or more, or a problem, and parsing never throws', () => {
+test('any answer gives a load of 0 or more, or a problem, and parsing never throws', async () => {
   const anyField = fc.oneof(
     fc.record({ in: fc.constant('json' as const), pointer: fc.constantFrom('/a', '/a/0', '/') }),
     fc.record({ in: fc.constant('metric' as const), name: fc.constantFrom('a', 'b'), labels: fc.constant({ l: 'v' }) }),
@@ -109,7 +109,7 @@ test('any answer gives a load of 0 or more, or a problem, and parsing never thro
     fc.json(),
     fc.string().map((text) => `a{l="v"} ${text}\na{${text}\n`),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(anyField, anyBody, (field, body) => {
       const read = readLoadFigure(field, { header: () => body, body: Buffer.from(body), isCut: false })
       expect('problem' in read ? read.problem !== '' : read.figure >= 0 && Number.isFinite(read.figure)).toBe(true)

@@ -139,14 +139,14 @@ describe('a PostgreSQL answer', () => {
     expect(parsePostgresAnswer(Buffer.concat(Array(7000).fill(about)))).toEqual({ kind: 'foreign' })
   })
 
-  test('a PostgreSQL answer is incomplete until its last octet, and parsing never throws', () => {
+  test('a PostgreSQL answer is incomplete until its last octet, and parsing never throws', async () => {
     for (const answer of [SASL, errorOf('57P03', 'starting')]) {
       for (let length = 0; length < answer.length; length++)
         expect(parsePostgresAnswer(answer.subarray(0, length))).toEqual({ kind: 'incomplete' })
     }
-    fc.assert(fc.property(fc.uint8Array(), (octets) => void parsePostgresAnswer(Buffer.from(octets))))
+    await fc.assert(fc.property(fc.uint8Array(), (octets) => void parsePostgresAnswer(Buffer.from(octets))))
     const headed = fc.tuple(fc.constantFrom('R', 'E', 'v'), fc.nat(40), fc.uint8Array({ maxLength: 60 }))
-    fc.assert(
+    await fc.assert(
       fc.property(headed, ([type, length, rest]) => {
         parsePostgresAnswer(Buffer.concat([Buffer.from(type), Buffer.from([0, 0, 0, length]), rest]))
       }),
@@ -242,9 +242,9 @@ describe('a MySQL greeting', () => {
       expect(parseMysqlGreeting(GREETING.subarray(0, length))).toEqual({ kind: 'incomplete' })
   })
 
-  test('a MySQL greeting can be parsed from any octets without throwing', () => {
+  test('a MySQL greeting can be parsed from any octets without throwing', async () => {
     const payloads = fc.tuple(fc.constantFrom(0xff, 0x0a, 0x09), fc.uint8Array({ maxLength: 30 }))
-    fc.assert(
+    await fc.assert(
       fc.property(payloads, ([first, rest]) => {
         const { kind } = parseMysqlGreeting(mysqlPacket(Buffer.from([first, ...rest])))
         expect(['greeting', 'error', 'foreign']).toContain(kind)
@@ -252,6 +252,6 @@ describe('a MySQL greeting', () => {
         expect(['challenge', 'error', 'foreign']).toContain(reply.kind)
       }),
     )
-    fc.assert(fc.property(fc.uint8Array(), (octets) => void parseMysqlGreeting(Buffer.from(octets))))
+    await fc.assert(fc.property(fc.uint8Array(), (octets) => void parseMysqlGreeting(Buffer.from(octets))))
   })
 })

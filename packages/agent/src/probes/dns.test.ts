@@ -246,9 +246,9 @@ describe('DNS responses', () => {
     expect(checkResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response does not match the query' })
   })
 
-  test('a response of any octets is parsed without throwing', () => {
+  test('a response of any octets is parsed without throwing', async () => {
     const good = answer(composeQuestion(check, 5))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(good.length),
         fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 4 }),

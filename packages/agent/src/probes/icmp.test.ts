@@ -145,12 +145,12 @@ describe('an echo', () => {
     expect(composeEchoRequest(6, Buffer.from('ab')).toString('hex')).toBe('80000000000000016162')
   })
 
-  test('an echo reply is recognised by its type and payload', () => {
+  test('an echo reply is recognised by its type and payload', async () => {
     const reply = Buffer.from('00001234000700016162', 'hex')
     expect(isEchoReply(4, reply, Buffer.from('ab'))).toBe(true)
     expect(isEchoReply(6, reply, Buffer.from('ab'))).toBe(false)
     expect(isEchoReply(4, reply, Buffer.from('ac'))).toBe(false)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), (octets) => {
         expect(isEchoReply(4, Buffer.from(octets), Buffer.from('payload of a probe'))).toBe(false)
       }),

@@ -5,7 +5,7 @@ export interface ProbeSignal {
   removeEventListener(type: 'abort', listener: () => void): void
 }
 
-/** In Node 20 each AbortSignal has a hidden class of its own. Thousands of them overflow V8's caches, which slows the whole thread. */
+/** Lighter than an AbortController, which makes an event and an error with a stack for each abort. */
 export class ProbeAbort implements ProbeSignal {
   aborted = false
   /** A set would make a new table for each probe, which lives until the next one. */

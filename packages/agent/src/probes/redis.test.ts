@@ -173,14 +173,14 @@ describe('RESP', () => {
     expect(composeCommand('AUTH', 'wéll', '').toString()).toBe('*3\r\n$4\r\nAUTH\r\n$5\r\nwéll\r\n$0\r\n\r\n')
   })
 
-  test('replies are parsed as far as they have arrived, however they are split', () => {
+  test('replies are parsed as far as they have arrived, however they are split', async () => {
     const line = fc.string({ unit: fc.constantFrom('a', ' ', '-', '+', ':', '\r', 'é') })
     const reply = fc.oneof(
       fc.record({ kind: fc.constant('status' as const), text: line }),
       fc.record({ kind: fc.constant('error' as const), text: line }),
       fc.record({ kind: fc.constant('integer' as const), value: fc.maxSafeInteger() }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(reply, { maxLength: 5 }), fc.nat(), (replies, cut) => {
         const texts = replies.map((one) =>
           one.kind === 'integer' ? `:${one.value}\r\n` : `${one.kind === 'error' ? '-' : '+'}${one.text}\r\n`,
@@ -194,8 +194,8 @@ describe('RESP', () => {
     )
   })
 
-  test('any octets are parsed without throwing', () => {
-    fc.assert(fc.property(fc.uint8Array(), (octets) => void parseReplies(Buffer.from(octets))))
+  test('any octets are parsed without throwing', async () => {
+    await fc.assert(fc.property(fc.uint8Array(), (octets) => void parseReplies(Buffer.from(octets))))
   })
 
   test.each(['$4\r\nPONG\r\n', '*0\r\n', ':x\r\n', '\r\n', ':\r\n'])('%j is not a valid reply', (text) => {

@@ -339,7 +339,7 @@ describe('the doubts about one target', () => {
     const lateAfterMs = async () => {
       const from = Date.now()
       begin()
-      for (world.asked = 0; world.asked === 0 && Date.now() - from < 5000; ) await pass(100)
+      for (world.asked = 0; world.asked === 0 && Date.now() - from < 5000;) await pass(100)
       return Date.now() - from
     }
     return Object.assign(world, { begin, lateAfterMs, doubts, id: target.id })

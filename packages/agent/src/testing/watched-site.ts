@@ -115,7 +115,7 @@ export function millisecondClock() {
     return () => cancel()
   }
   const advance = async (ms) => {
-    for (const end = now + ms; now < end; ) {
+    for (const end = now + ms; now < end;) {
       for (const { run } of due.get(++now) ?? []) run()
       if (due.delete(now)) await new Promise(setImmediate)
     }

@@ -28,8 +28,8 @@ test('reads the header of a client over UDP and IPv4, octet for octet as in the 
   expect(read(header)).toEqual({ ...PROXY, size: 28, client: '203.0.113.9' })
 })
 
-test('finds the client and the end of any valid header, and takes each part of it for incomplete', () => {
-  fc.assert(
+test('finds the client and the end of any valid header, and takes each part of it for incomplete', async () => {
+  await fc.assert(
     fc.property(
       clients,
       transports,
@@ -52,9 +52,9 @@ test('finds the client and the end of any valid header, and takes each part of i
   )
 })
 
-test('never reads past the end of a damaged header, and changes nothing if it refuses one', () => {
+test('never reads past the end of a damaged header, and changes nothing if it refuses one', async () => {
   const damage = fc.array(fc.tuple(fc.integer({ min: 11, max: 16 }), fc.nat(0x33)), { maxLength: 3 })
-  fc.assert(
+  await fc.assert(
     fc.property(clients, transports, damage, fc.nat(80), (client, over, changes, end) => {
       const header = proxyHeader(client, over)
       for (const [at, octet] of changes) header[at] = octet

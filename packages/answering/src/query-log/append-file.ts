@@ -32,7 +32,7 @@ export class AppendFile {
   /** A pipe whose reader is slow takes parts. It has failed when it takes nothing for PIPE_MS. */
   #write(octets: Buffer): void {
     let end = performance.now() + PIPE_MS
-    for (let written = 0; written < octets.length; ) {
+    for (let written = 0; written < octets.length;) {
       try {
         written += writeSync(this.#fd, octets, written)
         end = performance.now() + PIPE_MS

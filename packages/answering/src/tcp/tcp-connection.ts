@@ -74,7 +74,7 @@ export class TcpConnection {
 
   /** Starts to read queries. */
   read(): void {
-    this.#socket.on('data', (octets) => this.#receive(octets))
+    this.#socket.on('data', (octets: Buffer) => this.#receive(octets))
   }
 
   /**

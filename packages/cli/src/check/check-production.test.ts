@@ -170,9 +170,9 @@ describe('accepted findings', () => {
     await expect(load({ accept: ['a=b'] })).rejects.toThrow('--accept needs --production')
   })
 
-  test('every finding can be accepted by its id, which is safe to paste into a shell', () => {
+  test('every finding can be accepted by its id, which is safe to paste into a shell', async () => {
     const text = fc.oneof(fc.string(), fc.string({ unit: 'binary' }))
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (subject, middle) => {
         const finding = error('kind', 'message', 'hint', subject)
         const reason = `a${middle}z`

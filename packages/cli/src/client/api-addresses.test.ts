@@ -1,20 +1,20 @@
 import fc from 'fast-check'
 import { readFallbacks } from './api-addresses.ts'
 
-test('fallbacks are read in their order, between commas or spaces', () => {
+test('fallbacks are read in their order, between commas or spaces', async () => {
   const lists = fc.array(
     fc.ipV4().map((address) => `https://${address}:8053`),
     { maxLength: 32, size: 'max' },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.constantFrom(',', ' ', ', ', '\n'), (urls, gap) => {
       expect(readFallbacks(urls.map((url) => `${url}/${gap}`).join(''))).toEqual(urls)
     }),
   )
 })
 
-test('any text gives HTTP URLs, or a usage error that names the variable', () => {
-  fc.assert(
+test('any text gives HTTP URLs, or a usage error that names the variable', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fc.string(), fc.webUrl(), fc.constantFrom(',', 'http://'))), (pieces) => {
       try {
         for (const url of readFallbacks(pieces.join(''))) expect(url).toMatch(/^https?:\/\/[^/]+$/)

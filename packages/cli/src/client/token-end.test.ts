@@ -10,8 +10,8 @@ import { readTokenEnd } from './token-end.ts'
 
 const jwtOf = (claims) => `e30.${Buffer.from(JSON.stringify(claims)).toString('base64url')}.c2ln`
 
-test('a JWT ends at its claim "exp", and any other text gives a time too', () => {
-  fc.assert(
+test('a JWT ends at its claim "exp", and any other text gives a time too', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.string(), (exp, sub) => assert.equal(readTokenEnd(jwtOf({ sub, exp })), exp * 1000)),
   )
   const odd = fc.oneof(
@@ -19,7 +19,7 @@ test('a JWT ends at its claim "exp", and any other text gives a time too', () =>
     fc.jsonValue().map(jwtOf),
     fc.jsonValue().map((exp) => jwtOf({ exp })),
   )
-  fc.assert(fc.property(odd, (token) => readTokenEnd(token) >= 0))
+  await fc.assert(fc.property(odd, (token) => readTokenEnd(token) >= 0))
 })
 
 test.each([

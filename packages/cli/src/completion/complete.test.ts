@@ -27,7 +27,9 @@ test.each([
   expect(complete(program, line.split(' ')).replace(/\t.*/g, '').replaceAll('\n', ' ')).toBe(expected)
 })
 
-test('any words get an answer that the scripts can read', () => {
+test('any words get an answer that the scripts can read', async () => {
   const word = fc.oneof(fc.string(), fc.constantFrom('keys', 'simulate', '--type', '--type=', '=', ':', '--', 'help'))
-  fc.assert(fc.property(fc.array(word), (words) => /^(files|words(\n[\w=-]+(\t.*)?)*)$/.test(complete(program, words))))
+  await fc.assert(
+    fc.property(fc.array(word), (words) => /^(files|words(\n[\w=-]+(\t.*)?)*)$/.test(complete(program, words))),
+  )
 })

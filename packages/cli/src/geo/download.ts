@@ -157,7 +157,7 @@ function readTar(octets: Buffer): ReadonlyMap<string, Buffer> | undefined {
   if (octets.toString('latin1', 257, 262) !== 'ustar') return undefined
   const files = new Map<string, Buffer>()
   const text = (at: number, length: number): string => octets.toString('latin1', at, at + length).replace(/\0.*$/s, '')
-  for (let at = 0; at + TAR_BLOCK <= octets.length; ) {
+  for (let at = 0; at + TAR_BLOCK <= octets.length;) {
     const size = Math.max(0, Number.parseInt(text(at + 124, 12), 8) || 0)
     const start = at + TAR_BLOCK
     files.set(text(at, 100), octets.subarray(start, start + size))

@@ -86,9 +86,9 @@ test('a line that cannot be read is refused with the part that is wrong', () => 
   ])
 })
 
-test('whatever a visitor sends, a report has at most five samples in range, all of the logged address', () => {
+test('whatever a visitor sends, a report has at most five samples in range, all of the logged address', async () => {
   const part = fc.oneof(fc.string(), fc.constantFrom('fra:1', ',', '%2C', ':', '9.9.9.9', ' ', 'windrose-rtt='))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part), fc.array(part), (user, report) => {
       const [name, sent] = [user, report].map((parts) => parts.join('').replaceAll('"', '\\x22'))
       const found = new SampleReader().read(

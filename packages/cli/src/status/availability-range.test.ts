@@ -39,9 +39,9 @@ test.each([
   expect(() => read(options)).toThrow(message)
 })
 
-test('any text is refused, or begins on the day that it names', () => {
+test('any text is refused, or begins on the day that it names', async () => {
   const text = fc.oneof(fc.string(), fc.stringMatching(/^(202[78]|\d{4})-[01]\d(-[0-3]\d)?$/))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('month', 'from'), text, (option, given) => {
       try {
         const { from, note } = read({ [option]: given })

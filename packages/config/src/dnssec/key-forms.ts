@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type JsonWebKey, type KeyObject } from 'node:crypto'
+import { generateKeyPairSync, type KeyObject, type webcrypto } from 'node:crypto'
 import { Algorithm } from '@windrose/dns'
 
 /** How the keys of one algorithm are made, used, and written in DNSKEY records and BIND's `.private` files. */
@@ -7,10 +7,10 @@ export interface KeyForm {
   readonly digest: string | null
   readonly generate: () => KeyObject
   /** The public key from the end of a DNSKEY record. */
-  readonly readPublic: (octets: Buffer) => JsonWebKey
-  readonly printPublic: (key: JsonWebKey) => Buffer
+  readonly readPublic: (octets: Buffer) => webcrypto.JsonWebKey
+  readonly printPublic: (key: webcrypto.JsonWebKey) => Buffer
   /** The lines of a `.private` file, each with its field in a JSON Web Key. */
-  readonly lines: Readonly<Record<string, string>>
+  readonly lines: Readonly<Record<string, keyof webcrypto.JsonWebKey>>
   /** The length of a secret that has a fixed one. BIND leaves out its leading zeros. */
   readonly secretOctets?: number
 }

@@ -42,7 +42,7 @@ test('every kind of file of a configuration means the same, however it was saved
   expect(clean).toMatchObject({ problems: [], networks: 2 })
   const savings = fc.record(Object.fromEntries(Object.keys(FILES).map((name) => [name, anySaving])))
   await fc.assert(
-    fc.asyncProperty(savings, async (saving) => {
+    fc.property(savings, async (saving) => {
       const files = Object.entries(FILES).map(([name, text]) => [name, save(text, saving[name])])
       expect(await meaningOf(Object.fromEntries(files))).toEqual(clean)
     }),

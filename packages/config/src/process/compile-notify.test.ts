@@ -120,10 +120,10 @@ test.each([
   ['mail server', readMailServer, 'smtps://mail.example.com:465'],
   ['routing key', readRoutingKey, '0123456789abcdef'.repeat(2)],
   ['certificate', readAuthorities, rootCertificates[0]],
-])('a %s is read despite white space, and a damaged one is never quoted', (_, read, valid) => {
+])('a %s is read despite white space, and a damaged one is never quoted', async (_, read, valid) => {
   const space = fc.string({ unit: fc.constantFrom(' ', '\t', '\r\n', '\n') })
   expect(read(valid)).toHaveProperty('value')
-  fc.assert(
+  await fc.assert(
     fc.property(space, fc.nat(valid.length), fc.string({ unit: 'binary' }), (around, at, noise) => {
       expect(read(`${around}${valid.replaceAll('\n', `\n${around}`)}${around}`)).toEqual(read(valid))
       const damaged = read(valid.slice(0, at) + noise + valid.slice(at + 1))

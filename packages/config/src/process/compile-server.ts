@@ -1,7 +1,7 @@
+import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { buildPrefixList, readPrefix } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
-import { usableCores } from '@windrose/system'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ServerConfiguration } from '../configuration.ts'
 import { readCompiledSecret } from '../files/own-file.ts'
@@ -30,7 +30,7 @@ export function compileServer(
   const { server } = compilation.settings
   const idleTimeoutMs = server.tcp.idle_timeout
   return {
-    udpThreads: server.udp_threads ?? Math.max(1, usableCores() - 1),
+    udpThreads: server.udp_threads ?? Math.max(1, availableParallelism() - 1),
     xdp: [...new Set(server.xdp)],
     stopDelayMs: server.stop_delay,
     resolvers: compileResolvers(compilation, server.resolvers),

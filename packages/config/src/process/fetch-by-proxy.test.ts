@@ -17,8 +17,8 @@ test.each([
   expect(goesDirectly(url, except)).toBe(expected)
 })
 
-test('an entry of NO_PROXY counts whatever stands before it', () => {
-  fc.assert(fc.property(fc.string(), (text) => goesDirectly('http://10.1.2.3', `${text},10.1.2.3`)))
+test('an entry of NO_PROXY counts whatever stands before it', async () => {
+  await fc.assert(fc.property(fc.string(), (text) => goesDirectly('http://10.1.2.3', `${text},10.1.2.3`)))
 })
 
 test('an invalid proxy is refused without its password', async () => {

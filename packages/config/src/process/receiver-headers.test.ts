@@ -46,18 +46,21 @@ test.each([
   ['header', readHeaderValue],
   ['token', readToken],
   ['password', readPassword],
-])('a %s is read without the white space around it, and a second line is refused but not quoted', (what, read) => {
-  fc.assert(
-    fc.property(fc.stringMatching(/^[!-~]+$/), fc.constantFrom('\n', '\r\n', '\r'), (value, end) => {
-      expect(read(`\uFEFF${value} ${end}${end}`)).toEqual({ value })
-      expect(read(`${value}${end}${value}`)).toEqual(read(''))
-    }),
-  )
-  expect(read('').problem).toContain(`invalid ${what}`)
-})
+])(
+  'a %s is read without the white space around it, and a second line is refused but not quoted',
+  async (what, read) => {
+    await fc.assert(
+      fc.property(fc.stringMatching(/^[!-~]+$/), fc.constantFrom('\n', '\r\n', '\r'), (value, end) => {
+        expect(read(`\uFEFF${value} ${end}${end}`)).toEqual({ value })
+        expect(read(`${value}${end}${value}`)).toEqual(read(''))
+      }),
+    )
+    expect(read('').problem).toContain(`invalid ${what}`)
+  },
+)
 
-test('fetch takes every header that is accepted, unchanged', () => {
-  fc.assert(
+test('fetch takes every header that is accepted, unchanged', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: 'binary-ascii' }), fc.string({ unit: 'binary' })), (text) => {
       const { value } = readHeaderValue(text)
       return value === undefined || new Headers({ a: value }).get('a') === value

@@ -33,11 +33,11 @@ test.each(['a', '1'])('the start of a token is a comment (hash of %s)', (digit) 
   expect(readTokens(text.replace('2027-01', '2027-13'))).toEqual([{ name: 'a', ...earlier }])
 })
 
-test('each token of a file keeps its own start, or its lack of one', () => {
+test('each token of a file keeps its own start, or its lack of one', async () => {
   const time = fc.nat().map((seconds) => new Date(seconds * 1000).toISOString().replace('.000', ''))
   const sha256 = fc.stringMatching(/^([0-9]{64}|[0-9a-f]{64})$/)
   const token = fc.record({ sha256, expires: time, issued: time }, { requiredKeys: ['sha256', 'expires'] })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(token, { selector: (one) => one.sha256 }), (drawn) => {
       const tokens = drawn.map((one, i) => ({ name: `t${i}`, role: 'read', ...one }))
       expect(readTokens(printTokens(tokens))).toEqual(tokens)

@@ -13,7 +13,7 @@ const anyForm = fc.constantFrom(
   (name, value, gap) => `<a><n:${name} type="text">${gap}${value}</n:${name}></a>`,
 )
 
-test('a secret is refused and not quoted in any form, and an empty value passes', () => {
+test('a secret is refused and not quoted in any form, and an empty value passes', async () => {
   const anySecret = fc.stringMatching(/^(true|null|0|no)?[a-z0-9]{4,12}Z$/)
   const property = fc.property(anyForm, anyName, anySecret, anyGap, (form, name, secret, gap) => {
     const problems = find(form(name, secret, gap))
@@ -21,11 +21,11 @@ test('a secret is refused and not quoted in any form, and an empty value passes'
     expect(JSON.stringify(problems)).not.toContain(secret)
     expect(find(form(name, '', gap)).filter(({ severity }) => severity === 'error')).toEqual([])
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
-test('any text makes one problem at most', () => {
-  fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (text) => find(text).length <= 1))
+test('any text makes one problem at most', async () => {
+  await fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (text) => find(text).length <= 1))
 })
 
 test.each([

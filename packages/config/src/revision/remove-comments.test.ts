@@ -17,10 +17,10 @@ function holds(anyText, read, remove) {
     assert.equal(remove(bare), bare)
     if (!JSON.stringify(found).includes('MARK')) assert.ok(!bare.includes('MARK'))
   })
-  fc.assert(property, { numRuns: 2000 })
+  return fc.assert(property, { numRuns: 2000 })
 }
 
-test('a zone file without its comments has the same records on the same lines', () => {
+test('a zone file without its comments has the same records on the same lines', async () => {
   const read = (text) => {
     const { records, problems } = readMasterFile({ file: 'z', text, origin: readName('example.') })
     if (problems.some(({ severity }) => severity === 'error')) return undefined
@@ -42,26 +42,30 @@ test('a zone file without its comments has the same records on the same lines', 
     '(\n)',
     '(;"\n)',
   )
-  holds(
+  await holds(
     anyData.map((data) => `a 1 TXT x${data}`),
     read,
     withoutMasterComments,
   )
 })
 
-test('a steer file without its comments has the same lines', () => {
+test('a steer file without its comments has the same lines', async () => {
   const read = (text) => {
     const lines = [...readSteerFile('steer', text)]
     return lines.some((line) => 'severity' in line) ? undefined : lines
   }
-  holds(textOf('\nwww web', '\na#MARK web', '\n', ' ', '\t', ' #MARK', '\n#', ' # a b'), read, withoutSteerComments)
+  await holds(
+    textOf('\nwww web', '\na#MARK web', '\n', ' ', '\t', ' #MARK', '\n#', ' # a b'),
+    read,
+    withoutSteerComments,
+  )
 })
 
 test.each([
   ['prefix,site,comment\n10.0.0.0/8,fra,', '\n10.1.0.0/16,fra,'],
   ['# MARK\n10.0.0.0/8\tfra\t', '\n10.1.0.0/16\tfra\t'],
   ['10.0.0.0/8,DE,,', '\n10.1.0.0/16,DE,,'],
-])('the table %j without its comments has the same rows on the same lines', (head, row) => {
+])('the table %j without its comments has the same rows on the same lines', async (head, row) => {
   const isSite = ([cell]) => cell === 'fra'
   const read = (text) => {
     const rows = readNetworkTable(Buffer.from(text), isSite)
@@ -77,7 +81,7 @@ test.each([
     '\n  # MARK',
     '\n',
   )
-  holds(
+  await holds(
     anyRows.map((rows) => head + rows),
     read,
     (text) => withoutTableComments(text, isSite),

@@ -85,7 +85,7 @@ zones: { example.org: { records: z, dnssec: { keys: missing } } }
   expect(parse(files['windrose.yaml']).health).toEqual({ ramp: '5m' })
 })
 
-test('blanking keeps any fleet value, in block and flow style', () => {
+test('blanking keeps any fleet value, in block and flow style', async () => {
   const property = fc.property(fc.string(), fc.boolean(), (title, isJson) => {
     const sites = { fra: { title } }
     const text = isJson
@@ -93,14 +93,14 @@ test('blanking keeps any fleet value, in block and flow style', () => {
       : `log:\n  level: ${JSON.stringify(title)}\nsites: ${JSON.stringify(sites)} # ${title}\n`
     expect(parse(blankMachineSettings(text))).toEqual({ sites })
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
-test('any octets survive as a text', () => {
+test('any octets survive as a text', async () => {
   const property = fc.property(fc.uint8Array(), (octets) => {
     expect([...octetsOfText(JSON.parse(JSON.stringify(textOfOctets(octets))))]).toEqual([...octets])
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 /** Compiles files as a server does when they come in a request. */

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { hexSchema } from './check.ts'
 
-test('reads octets as written, with any blanks and in any case', () => {
+test('reads octets as written, with any blanks and in any case', async () => {
   const blank = fc.constantFrom('', ' ', '  ', '\n')
   const pair = fc.tuple(fc.nat(255), blank, fc.boolean())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair, { minLength: 1 }), blank, (pairs, before) => {
       const digits = pairs.map(([octet, after, upper]) => {
         const text = octet.toString(16).padStart(2, '0')

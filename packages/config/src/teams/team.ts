@@ -33,7 +33,7 @@ export function teamOfName<Own extends TeamGrant>(teams: readonly Own[] | undefi
   const byName = indexOf(teams)
   // A wildcard answers for the names below its parent, so only their owner has it.
   let found = isWildcard(name) ? undefined : byName.get(printName(name).toLowerCase())
-  for (let above = name; found === undefined && above.length > 1; ) {
+  for (let above = name; found === undefined && above.length > 1;) {
     above = parentName(above)
     found = byName.get(`*.${printName(above).toLowerCase()}`)
   }

@@ -49,8 +49,8 @@ const written = fc
   )
   .map((lines) => lines.map(([indent, line, times]) => `${indent}${line}\n`.repeat(times)).join(''))
 
-test('a text has the same nodes and positions in slices as in one piece, or is invalid in both', () => {
-  fc.assert(
+test('a text has the same nodes and positions in slices as in one piece, or is invalid in both', async () => {
+  await fc.assert(
     fc.property(fc.oneof(printed, written), fc.integer({ min: 1, max: 40 }), (text, sliceLength) => {
       const expected = whole(text)
       const [sliced] = parseInSlices(text, { sliceLength })

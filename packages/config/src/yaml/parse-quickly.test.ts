@@ -58,9 +58,9 @@ const edited = fc
   )
 const joined = fc.array(piece, { maxLength: 10 }).map((pieces) => `a:${pieces.join('')}`)
 
-test('any text is read as the full parser reads it, or is left to that parser', () => {
+test('any text is read as the full parser reads it, or is left to that parser', async () => {
   let quick = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(printed, edited, edited, edited, joined), (text) => {
       quick += Number(compare(text))
     }),

@@ -265,13 +265,13 @@ describe('a document', () => {
     expect(problems).toHaveLength(1)
   })
 
-  test('any text gives a value or a problem, never an exception', () => {
+  test('any text gives a value or a problem, never an exception', async () => {
     const yamlish = fc.array(fc.constantFrom(...'ab1:-[]{},&*!|>\'"%@`#?~ \n\t\\.<='), { maxLength: 60 })
     const text = fc.oneof(
       yamlish.map((characters) => characters.join('')),
       fc.array(fc.nat(0x10ffff), { maxLength: 60 }).map((codes) => String.fromCodePoint(...codes)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(text, (any) => {
         const { document, problems } = readDocument('f', any)
         expect(document !== undefined || problems.length > 0).toBe(true)

@@ -55,9 +55,9 @@ test('refuses a steer_file with too many lines', () => {
   ])
 })
 
-test('every line of a steer_file is empty, a comment, an error, or two words at their columns', () => {
+test('every line of a steer_file is empty, a comment, an error, or two words at their columns', async () => {
   const anyLine = fc.string({ unit: fc.constantFrom('a', 'web', '/', '#', ' ', ' ', '\t', '\r', '*', 'é') })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyLine), (lines) => {
       const entries = [...readSteerFile('f', lines.join('\n'))]
       const filled = lines.flatMap((line, i) => (/^\s*(#|$)/.test(line) ? [] : [i + 1]))

@@ -68,12 +68,12 @@ test('an entry has its line numbers, without the comments before it', () => {
   expect(lines).toEqual(['a b\n', ' c (\n d )\n', 'e'])
 })
 
-test('reading any text ends, and every word is at its reported position', () => {
+test('reading any text ends, and every word is at its reported position', async () => {
   const text = fc.string({
     unit: fc.constantFrom('a', ' ', '\n', '(', ')', '"', ';', '\\', '=', '\t', '\r'),
     maxLength: 60,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (source) => {
       const lines = source.split('\n')
       const reader = new EntryReader(source)

@@ -43,8 +43,8 @@ const line = fc.oneof(
   of('', '; c', '$TTL 60', '$ORIGIN sub', '$ORIGIN org.', 'x TXT (', ' "a" )'),
 )
 
-test('the shortcut gives the same records, positions and problems as the reader without it', () => {
-  fc.assert(
+test('the shortcut gives the same records, positions and problems as the reader without it', async () => {
+  await fc.assert(
     fc.property(of('$TTL 5\n', '$TTL 5\n', ''), fc.array(line, { maxLength: 12 }), of('\n', ''), (head, lines, end) => {
       const text = head + lines.join('\n') + end
       const quick = scan(text)

@@ -365,8 +365,8 @@ describe('$GENERATE', () => {
 })
 
 describe('any file', () => {
-  test('printed records are read back unchanged, except for duplicates', () => {
-    fc.assert(
+  test('printed records are read back unchanged, except for duplicates', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRr(anyName), { maxLength: 8 }), (rrs) => {
         const seen = new Set<string>()
         const unique = rrs.filter((rr) => {
@@ -381,13 +381,13 @@ describe('any file', () => {
     )
   })
 
-  test('any words give records and problems with their positions, and never throw', () => {
+  test('any words give records and problems with their positions, and never throw', async () => {
     const word = fc.constantFrom(
       ...[' ', '\n', '\n', '\t', '\u00e9'],
       ...'( ) " ; \\ a www @ $ $TTL $ORIGIN $GENERATE 1-3 60 1h IN A 192.0.2.1 AAAA ::1 MX TXT'.split(' '),
       ...'SVCB alpn= mandatory=alpn LOC NSEC \\# 4 ff \\300'.split(' '),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(word, fc.constantFrom(' ', ' ', '')), { maxLength: 60 }), (words) => {
         const text = words.flat().join('')
         const { records, problems } = readMasterFile({ file: 'zone', text, origin })

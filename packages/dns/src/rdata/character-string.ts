@@ -4,7 +4,7 @@
  */
 export function readOctets(text: string): number[] | string {
   const octets: number[] = []
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const code = text.codePointAt(at)!
     const length = code > 0xffff ? 2 : 1
     if (code !== BACKSLASH) {

@@ -242,9 +242,9 @@ describe('parseRdata', () => {
     expect(printRdata(rtypeOf(type)!, Uint8Array.from(rdata))).toMatch(/^\\# /)
   })
 
-  test('any octets give rdata or a failed reader, and never throw', () => {
+  test('any octets give rdata or a failed reader, and never throw', async () => {
     const rtypes = Object.keys(anyRdata(anyName)).map(Number)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...rtypes, Rtype.LOC), fc.uint8Array({ maxLength: 60 }), (rtype, octets) => {
         const reader = new Reader(octets)
         const rdata = parseRdata(reader, rtype, octets.length, scratch)
@@ -254,15 +254,18 @@ describe('parseRdata', () => {
     )
   })
 
-  test.each(Object.entries(anyRdata(anyName)))('parses well-formed rdata of type %s unchanged', (rtype, rdata) => {
-    fc.assert(
-      fc.property(rdata, (octets) => {
-        expect(isRdata(Number(rtype), octets)).toBe(true)
-        expect(parseRdata(new Reader(octets), Number(rtype), octets.length, scratch)).toEqual(octets)
-      }),
-      { numRuns: 30 },
-    )
-  })
+  test.each(Object.entries(anyRdata(anyName)))(
+    'parses well-formed rdata of type %s unchanged',
+    async (rtype, rdata) => {
+      await fc.assert(
+        fc.property(rdata, (octets) => {
+          expect(isRdata(Number(rtype), octets)).toBe(true)
+          expect(parseRdata(new Reader(octets), Number(rtype), octets.length, scratch)).toEqual(octets)
+        }),
+        { numRuns: 30 },
+      )
+    },
+  )
 })
 
 test.each<[string, number[]]>([
@@ -285,8 +288,8 @@ test.each<[string, number[]]>([
   },
 )
 
-test('printing and reading any record does not change it', () => {
-  fc.assert(
+test('printing and reading any record does not change it', async () => {
+  await fc.assert(
     fc.property(anyRr(anyName), (rr) => {
       const { records, problems } = readMasterFile({ file: 'zone', text: printRr(rr), origin })
       expect(problems).toEqual([])

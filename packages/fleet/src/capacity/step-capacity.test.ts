@@ -146,9 +146,9 @@ test('when a site fails, its clients do not overload another one, and they fit w
   expect(fleet.uses.map((use, site) => Math.round(use * limits[site]!))).toEqual(demand)
 })
 
-test('random noise in a low query rate does not move clients back and forth', () => {
+test('random noise in a low query rate does not move clients back and forth', async () => {
   const fleet = new Fleet(EUROPE)
-  const draws = fc.sample(fc.double({ min: -1.7, max: 1.7, noNaN: true }), 2000)
+  const draws = await fc.sample(fc.double({ min: -1.7, max: 1.7, noNaN: true }), 2000)
   const wavers = (step: number) => draws[step % draws.length]!
   fleet.run(600, [60, 30], wavers)
   const seen = new Set<string>()
@@ -171,10 +171,10 @@ test('a site whose load is unknown keeps its share', () => {
   expect(state.sites['fra']).toMatchObject({ keeps: 1, takes: 1, most: undefined })
 })
 
-test('no share moves by more than a tenth in five seconds', () => {
+test('no share moves by more than a tenth in five seconds', async () => {
   const anyFlow = fc.record({ fixed: fc.nat(500), own: fc.nat(5000), taken: fc.nat(5000), gone: fc.nat(5000) })
   const anySite = fc.record({ flow: anyFlow, most: fc.constantFrom(100, 1000, 5000, Number.POSITIVE_INFINITY) })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.array(anySite, { minLength: 3, maxLength: 3 }), { minLength: 2, maxLength: 12 }),
       (steps) => {
@@ -207,14 +207,14 @@ const anyDay: fc.Arbitrary<Day> = fc
       .map((clients) => ({ limits, clients, capacity: [true, true] }))
   })
 
-test('two minutes after any change of demand or health no site is more than 5 % above its limit while others have room', () => {
+test('two minutes after any change of demand or health no site is more than 5 % above its limit while others have room', async () => {
   const anyPhase = fc.record({
     sizes: fc.array(fc.double({ min: 0, max: 2, noNaN: true }), { minLength: 8, maxLength: 8 }),
     part: fc.double({ min: 0.2, max: 0.8, noNaN: true }),
     lost: fc.nat(9),
   })
   const anyWavering = fc.array(fc.double({ min: -1.7, max: 1.7, noNaN: true }), { minLength: 97, maxLength: 97 })
-  fc.assert(
+  await fc.assert(
     fc.property(anyDay, fc.array(anyPhase, { minLength: 3, maxLength: 3 }), anyWavering, (day, phases, draws) => {
       const fleet = new Fleet(day)
       let lost = -1

@@ -12,9 +12,9 @@ function open() {
   return { levels, stored, writes }
 }
 
-test('the parts always have the newest value of each key, and never only an outdated one', () => {
+test('the parts always have the newest value of each key, and never only an outdated one', async () => {
   const step = fc.record({ key: fc.nat(30), size: fc.constantFrom(1, 100, 3000, 40_000), isForgotten: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const { levels, stored } = open()
       const newest = new Map()

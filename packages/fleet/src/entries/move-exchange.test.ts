@@ -39,9 +39,9 @@ test('a server sends nothing before its first move, and then at most 5,000 moves
   expect(busy.published[0].p5000.to).toBe(1)
 })
 
-test('a malformed move is dropped, and the others count', () => {
+test('a malformed move is dropped, and the others count', async () => {
   const field = fc.constantFrom('serial', 'from', 'to', 'at', 'backoffs')
-  fc.assert(
+  await fc.assert(
     fc.property(field, fc.jsonValue(), (name, value) => {
       const { heard, receive } = open()
       receive({ good: MOVE, other: { ...MOVE, [name]: value }, value })

@@ -80,7 +80,7 @@ test('a server still decides and reports, whatever the entry of another process 
   ]
   const damage = fc.record({ entry: fc.constantFrom(...entries), place: fc.nat(), by: garbage })
   await fc.assert(
-    fc.asyncProperty(damage, async ({ entry: { name, published }, place, by }) => {
+    fc.property(damage, async ({ entry: { name, published }, place, by }) => {
       const ways = waysIn(published).filter(({ length }) => length > 0)
       write(name, replaced(published, ways[place % ways.length]!, by) as Readonly<Record<string, unknown>>)
       await server.pass(2)

@@ -73,9 +73,9 @@ test('another server uses a push for the rest of its time, whatever its own cloc
   expect([stateAt(other, 500_000 + 19_999), stateAt(other, 500_000 + 20_000)]).toEqual([1, 2])
 })
 
-test('servers with the same pushes use the same last one, in whatever order they arrived', () => {
+test('servers with the same pushes use the same last one, in whatever order they arrived', async () => {
   const anyPush = fc.tuple(fc.constantFrom('ok', 'warning', 'critical'), fc.constant(''), fc.constant(0), fc.nat(3))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyPush, { maxLength: 6 }), (all) => {
       const [forwards, backwards] = [new Pushes(), new Pushes()]
       for (const push of all) forwards.merge({ [id]: push }, 0)
@@ -120,9 +120,9 @@ test('after a crash, new pushes overtake the lost ones that had their counts fro
   expect(other.of(id).reason).toBe('new')
 })
 
-test('each push replaces the one before it, however the clocks of two servers differ', () => {
+test('each push replaces the one before it, however the clocks of two servers differ', async () => {
   const anyLead = fc.integer({ min: -60_000, max: 60_000 })
-  fc.assert(
+  await fc.assert(
     fc.property(anyLead, fc.array(fc.integer({ min: 1000, max: 60_000 }), { maxLength: 6 }), (leadMs, pauses) => {
       const [taker, other] = [new Pushes(), new Pushes()]
       let now = 0

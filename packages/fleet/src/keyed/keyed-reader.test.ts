@@ -17,9 +17,9 @@ function openWriter(map = 'votes', start = 1) {
   return { writer, entry }
 }
 
-test('whichever levels arrive when, a key never goes back, and the reader ends with the map of the writer', () => {
+test('whichever levels arrive when, a key never goes back, and the reader ends with the map of the writer', async () => {
   const step = fc.record({ key: fc.nat(40), isDeleted: fc.boolean(), arriving: fc.subarray([...'abcdef']) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
       const { writer, entry } = openWriter()
       const [reader, parts, truth, newest] = [new KeyedReader('votes'), new Map(), new Map(), new Map()]
@@ -90,13 +90,13 @@ test('votes stop being current when beats come without them for long, and when t
   expect([isCurrent(entry, false, 20_000), isCurrent(vote(1), true, 20_001)]).toEqual([false, false])
 })
 
-test('no part of another process makes a reader throw', () => {
+test('no part of another process makes a reader throw', async () => {
   const value = fc.oneof(fc.jsonValue(), fc.array(fc.jsonValue()))
   const body = fc.oneof(
     fc.jsonValue(),
     fc.array(fc.oneof(value, fc.tuple(fc.nat(), fc.constantFrom('t', '#c'), value))),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(body, (body) => {
       const names = ['votesa', 'wantsa']
       const parts = new Map(names.map((name) => [name, { incarnation: 1, part: 1, body }]))

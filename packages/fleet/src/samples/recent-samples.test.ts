@@ -38,9 +38,9 @@ test('a target stops failing half a minute after its last failure, although its 
   expect([after(30_000), after(40_000)]).toEqual([true, false])
 })
 
-test('whatever a process sends as its counts, the share is between 0 and 1', () => {
+test('whatever a process sends as its counts, the share is between 0 and 1', async () => {
   const count = fc.oneof(fc.jsonValue(), fc.tuple(fc.nat(20), fc.nat(20)), fc.tuple(fc.double(), fc.double()))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(count), (all) => {
       const { share } = readAfter({}, ...all.map((one) => readServerBody({ sampled: { [id]: one } })))
       return share >= 0 && share <= 1 + 1e-9

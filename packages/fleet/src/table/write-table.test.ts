@@ -21,7 +21,7 @@ test.each([
   expect(writes.mock.calls.map(([{ index }]) => index)).toEqual([0])
 })
 
-test('after every step the table is the same as if all endpoints had been written', () => {
+test('after every step the table is the same as if all endpoints had been written', async () => {
   const checks = fc.constantFrom(TCP, { ...SLOW, fastIntervalMs: 1300, fall: 6 }, { ...SLOW, downAfterMs: 7300 })
   const state = fc.constantFrom('up', 'up', 'failing', 'down', 'none')
   const phase = fc.tuple(state, state, fc.integer({ min: 1, max: 1500 }))
@@ -38,5 +38,5 @@ test('after every step the table is the same as if all endpoints had been writte
       }
     }
   }
-  fc.assert(fc.property(checks, fc.array(phase, { minLength: 6 }), holds), { numRuns: 50 })
+  await fc.assert(fc.property(checks, fc.array(phase, { minLength: 6 }), holds), { numRuns: 50 })
 })

@@ -127,8 +127,8 @@ describe('for any databases, areas and rules', () => {
     return 0
   }
 
-  test('a class has the same areas, sites and rule that each of its clients would get alone', () => {
-    fc.assert(
+  test('a class has the same areas, sites and rule that each of its clients would get alone', async () => {
+    await fc.assert(
       fc.property(world, ({ places, asns, tables, rules, others, probes }) => {
         const known = places.map((networks) => [...always(EVERYTHING), ...networks])
         const numbered = asns.map((networks) => [...always(1), ...networks])

@@ -218,7 +218,7 @@ describe('maps', () => {
   })
 })
 
-test('for any database and rules, a class has the matching rule, or is special, or lists the sites nearest to the record', () => {
+test('for any database and rules, a class has the matching rule, or is special, or lists the sites nearest to the record', async () => {
   const country = fc.constantFrom('US', 'FR', 'JP', 'BR', 'ZZ')
   const databases = fc.array(fc.tuple(anyNetwork, country), { minLength: 1, maxLength: 12 })
   const rules = fc.uniqueArray(fc.tuple(anyPrefix, fc.subarray([0, 1, 2])), {
@@ -226,7 +226,7 @@ test('for any database and rules, a class has the matching rule, or is special, 
     selector: ([prefix]) => printPrefix(prefix),
   })
   const sites = [...SITES, { index: 2, latitude: 35.7, longitude: 139.7, bias: 0 }]
-  fc.assert(
+  await fc.assert(
     fc.property(databases, rules, fc.array(anyAddress, { minLength: 1, maxLength: 8 }), (networks, laid, probes) => {
       // One record is always present, because an empty database is refused.
       const entries = [

@@ -59,11 +59,11 @@ describe('with the included database', () => {
     expect(new Set(maps.map(({ world }) => world)).size).toBe(1)
   })
 
-  test.each([...specs.keys()])('service %i has the same key and classes as it would have alone', (i) => {
+  test.each([...specs.keys()])('service %i has the same key and classes as it would have alone', async (i) => {
     const alone = compileMap(databases, specs[i])
     expect([maps[i].key, maps[i].classes]).toEqual([alone.key, alone.classes])
     let lostBits = 0
-    const clients = fc.sample(anyClient, { numRuns: 2000, seed: 1 })
+    const clients = await fc.sample(anyClient, { numRuns: 2000, seed: 1 })
     for (const client of clients) {
       const [shared, own] = [findClass(maps[i], client), findClass(alone, client)]
       assert.equal(shared.number, own.number)
@@ -86,9 +86,9 @@ describe('with the included database', () => {
     }
   })
 
-  test('every address within a scope has the same class and the same scope, in both families', () => {
+  test('every address within a scope has the same class and the same scope, in both families', async () => {
     const anyRests = fc.array(octets(16), { minLength: 20, maxLength: 20 })
-    fc.assert(
+    await fc.assert(
       fc.property(anyClient, anyRests, (client, rests) => {
         for (const map of maps) {
           const found = findClass(map, client)

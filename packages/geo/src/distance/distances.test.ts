@@ -34,11 +34,11 @@ test('every cable joins two hubs', () => {
   expect(ends.filter((name) => !hubs.includes(name))).toEqual([])
 })
 
-test('there is a way between any two points, as long in both directions, and never shorter than the great circle', () => {
+test('there is a way between any two points, as long in both directions, and never shorter than the great circle', async () => {
   const anyPoint = fc
     .tuple(fc.integer({ min: -890, max: 890 }), fc.integer({ min: -1800, max: 1800 }))
     .map(([a, b]) => at(a / 10, b / 10))
-  fc.assert(
+  await fc.assert(
     fc.property(anyPoint, anyPoint, (a, b) => {
       const { km } = route(a, b)
       expect(km).toBeLessThan(60_000)

@@ -18,8 +18,8 @@ describe('the great-circle distance', () => {
     expect(Math.abs(distance - kilometres)).toBeLessThan(1)
   })
 
-  test('the great-circle distance is the same both ways, zero to itself and never over half the globe', () => {
-    fc.assert(
+  test('the great-circle distance is the same both ways, zero to itself and never over half the globe', async () => {
+    await fc.assert(
       fc.property(point, point, (a, b) => {
         expect(greatCircleKm(a, b)).toBe(greatCircleKm(b, a))
         expect(greatCircleKm(a, a)).toBe(0)

@@ -63,7 +63,7 @@ describe('the sites of a client', () => {
     expect(orderOf([{ ...IE, bias: -40 }, TR], 1).nearest(GENEVA)).toEqual([1])
   })
 
-  test('the order equals a full sort by biased distance, then by index', () => {
+  test('the order equals a full sort by biased distance, then by index', async () => {
     const sites = fc.array(
       fc.record({
         latitude: fc.integer({ min: -90, max: 90 }),
@@ -72,7 +72,7 @@ describe('the sites of a client', () => {
       }),
       { maxLength: 12 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(sites, fc.integer({ min: 1, max: 5 }), (drawn, preferred) => {
         const placed = drawn.map((one, index) => ({ ...one, index }))
         const far = (one: PlacedSite) => greatCircleKm(PERTH, one) * biasFactor(one.bias)
@@ -95,10 +95,10 @@ describe('of several groups', () => {
     expect(orderOf([US, IE], 3, []).nearest(GENEVA)).toEqual([])
   })
 
-  test('a class lists the same sites in the same order as it would for each group alone', () => {
+  test('a class lists the same sites in the same order as it would for each group alone', async () => {
     const all = [US, IE, SG, TR, BR]
     const group = fc.subarray(all.map(({ index }) => index))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(group, { maxLength: 3 }), fc.integer({ min: 1, max: 3 }), (groups, preferred) => {
         const listed = orderOf(all, preferred, groups).nearest(PERTH)
         const order = orderOf(all, 5).nearest(PERTH)

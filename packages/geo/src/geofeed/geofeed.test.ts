@@ -101,13 +101,13 @@ test('a web page and a YAML list are not tables', () => {
   ])
 })
 
-test('whatever follows an entry, the entry is placed or the table is refused', () => {
+test('whatever follows an entry, the entry is placed or the table is refused', async () => {
   const piece = fc.oneof(
     fc.constantFrom(...',,,\n\n"#;/'),
     fc.constantFrom('10.0.0.0/8', 'US', 'US-CA', '::'),
     fc.string(),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
       const rows = read(`192.0.2.0/24,DE\n${pieces.join('')}`)
       if (!Array.isArray(rows)) return expect(rows.problem).toMatch(/^invalid CSV/)

@@ -93,14 +93,14 @@ test('a client moves only if the other site wins by 5 ms and a tenth of the gues
   ).toEqual(['sin', 'fnc'])
 })
 
-test('the file of a map reads as it was written, and any other text gives a map or a line', () => {
+test('the file of a map reads as it was written, and any other text gives a map or a line', async () => {
   const anyRow = fc.record({
     group: fc.constantFrom('AS1/DE', '1.2.16.0/20', '2400:1:100::/40'),
     site: fc.constantFrom('fra', 'us-east.1'),
     ms: fc.integer({ min: -9999, max: 9999 }).map((tenths) => tenths / 10),
     votes: fc.integer({ min: 9, max: 1e6 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyRow), fc.nat(), fc.string(), (rows, at, noise) => {
       const text = printLearnt(rows, 1000)
       expect(readLearnt(text)).toEqual({ madeAt: 1000, rows })

@@ -40,8 +40,8 @@ function pathsInto(value: MmdbValue, before: FieldPath = []): FieldPath[] {
   return steps.flatMap((step) => pathsInto(fieldAt(value, [step]) as MmdbValue, [...before, step]))
 }
 
-test('reading a single field gives what the library decodes there, for any record and path', () => {
-  fc.assert(
+test('reading a single field gives what the library decodes there, for any record and path', async () => {
+  await fc.assert(
     fc.property(record, fc.array(path, { maxLength: 4 }), (drawn, others) => {
       const { fields, offset, decoded } = open(drawn)
       const paths = [...pathsInto(drawn), ...others]
@@ -62,9 +62,9 @@ function ownFieldAt(value: unknown, [step, ...rest]: FieldPath): unknown {
   return Object.hasOwn(value, step) ? ownFieldAt((value as Record<string | number, unknown>)[step], rest) : undefined
 }
 
-test('reading damaged data ends without a result', () => {
+test('reading damaged data ends without a result', async () => {
   const octets = fc.uint8Array({ minLength: 1, maxLength: 64 })
-  fc.assert(
+  await fc.assert(
     fc.property(octets, path, (data, one) => {
       const tree: SearchTree = { octets: data, nodeCount: 0, recordSize: 24, ipVersion: 4 }
       try {

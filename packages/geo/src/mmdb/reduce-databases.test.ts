@@ -70,8 +70,8 @@ test('an IPv6 /48 keeps its cell if that is in another country or far away, but 
   expect(find(reduced, '2a00:0:2001::1')?.place.coordinates?.longitude).toBe(-73.6)
 })
 
-test('every /24 and /48 keeps its state of the US by code and name, and no other subdivision', () => {
-  fc.assert(
+test('every /24 and /48 keeps its state of the US by code and name, and no other subdivision', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(PLACES.length - 1), { minLength: 1, maxLength: 64, size: 'max' }), (places) => {
       const networks = places.flatMap((place, i) => [
         [`5.0.${i}.0/24`, place],
@@ -96,8 +96,8 @@ test('a /48 with several states gets the one that has most of it, even if anothe
   expect(find(reduced, '2a00:0:0:ffff::1')).toMatchObject({ place: { subdivision: 'CA' } })
 })
 
-test('the walk of a reduced database gives each /24 its country and a point near its own', () => {
-  fc.assert(
+test('the walk of a reduced database gives each /24 its country and a point near its own', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(3), { minLength: 1, maxLength: 256, size: 'max' }), (places) => {
       const map = mapPlaces([reduce(places.map((place, i) => [`5.0.${i}.0/24`, place]))])
       for (const [i, place] of places.entries()) {

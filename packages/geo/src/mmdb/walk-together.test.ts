@@ -53,8 +53,8 @@ const anyLayers = fc.record({
 })
 const anyFamily = fc.constantFrom<4 | 6>(4, 6)
 
-test('every address is in exactly one part, in order, and each part has the numbers of all its addresses', () => {
-  fc.assert(
+test('every address is in exactly one part, in order, and each part has the numbers of all its addresses', async () => {
+  await fc.assert(
     fc.property(
       anyLayers,
       anyFamily,
@@ -91,8 +91,8 @@ test('every address is in exactly one part, in order, and each part has the numb
   )
 })
 
-test('passing the same map twice gives the same classes as passing two equal maps', () => {
-  fc.assert(
+test('passing the same map twice gives the same classes as passing two equal maps', async () => {
+  await fc.assert(
     fc.property(anyLaid, anyLaid, anyFamily, (places, map, family) => {
       const parts = (before: Uint32Array, after: Uint32Array): string[] => {
         const found: string[] = []

@@ -29,13 +29,13 @@ function countriesIn(path: string, ...addresses: string[]): (string | undefined)
 test.each([
   ['test', join(__dirname, '../../../../geo-data/test.mmdb')],
   ['included', defaultDatabase()],
-])('finds the country that the library finds in the %s database, for addresses of both families', (_, path) => {
+])('finds the country that the library finds in the %s database, for addresses of both families', async (_, path) => {
   const database = openDatabase(path) as Database
   const finder = new CountryFinder(path)
   const octets = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
   const allocated = fc.tuple(fc.nat(15), octets(14)).map(([second, rest]) => Uint8Array.of(0x2a, second, ...rest))
   let found = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(octets(4), octets(16), allocated), (address) => {
       const country = finder.find(address)
       if (country !== undefined) found++
@@ -87,10 +87,10 @@ test('refuses what is no database, and leaves no file open', () => {
   expect(readdirSync('/dev/fd').length).toBeLessThanOrEqual(before)
 })
 
-test('a damaged file gives a code, nothing or an error', () => {
+test('a damaged file gives a code, nothing or an error', async () => {
   const whole = makeMmdb({ '5.1.1.0/24': { country: { iso_code: 'DE' } } })
   const damage = fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { maxLength: 8 })
-  fc.assert(
+  await fc.assert(
     fc.property(damage, (changes) => {
       const octets = whole.slice()
       for (const [at, octet] of changes) octets[at] = octet

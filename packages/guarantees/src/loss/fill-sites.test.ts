@@ -31,8 +31,8 @@ test('load spills to the next site of its demand, and pushes other load on from 
   expect(fillSites([10, 10, 1, 1], demands).bottlenecks).toEqual([{ sites: [0, 1, 2], load: 25, limit: 21 }])
 })
 
-test('sites stay over their limits exactly if no distribution fits, and no load is lost', () => {
-  fc.assert(
+test('sites stay over their limits exactly if no distribution fits, and no load is lost', async () => {
+  await fc.assert(
     fc.property(anyLimits, anyDemands, (limits, demands) => {
       const { loads, bottlenecks } = fillSites(limits, demands)
       expect(sum(loads)).toBe(sum(demands.map(({ load }) => load)))
@@ -46,8 +46,8 @@ test('sites stay over their limits exactly if no distribution fits, and no load 
   )
 })
 
-test('the headroom is that of the tightest set of sites', () => {
-  fc.assert(
+test('the headroom is that of the tightest set of sites', async () => {
+  await fc.assert(
     fc.property(anyLimits, anyDemands, (limits, demands) => {
       expect(findHeadroom(limits, demands)).toBeCloseTo(headroomByBruteForce(limits, demands), 8)
     }),

@@ -82,9 +82,9 @@ function isUnserved({ service, health, loss }, { families, sameSite }, client) {
   })
 }
 
-test('clients are called unserved after a loss exactly if decide() gives one of them no healthy address', () => {
+test('clients are called unserved after a loss exactly if decide() gives one of them no healthy address', async () => {
   const seen = { supported: 0, unserved: 0, decided: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(anyCase, (one) => {
       const { service, health, clients, loss } = one
       for (const dependants of listDependants(service, clients)) {
@@ -100,9 +100,9 @@ test('clients are called unserved after a loss exactly if decide() gives one of 
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
 })
 
-test('the list has exactly the clients to which decide() gives no healthy address under the assumed cells', () => {
+test('the list has exactly the clients to which decide() gives no healthy address under the assumed cells', async () => {
   let listed = 0
-  fc.assert(
+  await fc.assert(
     fc.property(anyCase, ({ service, health, clients, loss }) => {
       const lost = lostRows(service, loss)
       const assume = (cell, row) => (lost.has(row) ? healthCell(Verdict.down, FORCED, 0) : cell)
@@ -123,8 +123,8 @@ test('the list has exactly the clients to which decide() gives no healthy addres
   expect(listed).toBeGreaterThan(100)
 })
 
-test('the failure of a site that clients do not rely on changes nothing for them', () => {
-  fc.assert(
+test('the failure of a site that clients do not rely on changes nothing for them', async () => {
+  await fc.assert(
     fc.property(anyCase, fc.nat(6), ({ service, health, clients, loss: { sites } }, site) => {
       const [loss, more] = [sites, [...sites, site]].map((lost) => ({ how: 'failure', sites: lost }))
       const state = { health, isChecked: () => true, isUnforced: !health.cells.some(isForcedUp) }
@@ -137,8 +137,8 @@ test('the failure of a site that clients do not rely on changes nothing for them
   )
 })
 
-test('no state gives a client an endpoint outside the pools that it depends on', () => {
-  fc.assert(
+test('no state gives a client an endpoint outside the pools that it depends on', async () => {
+  await fc.assert(
     fc.property(anyCase, ({ service, health, clients, loss }) => {
       const all = listDependants(service, clients)
       const table = after(health, lostRows(service, loss), loss.how)
@@ -152,8 +152,8 @@ test('no state gives a client an endpoint outside the pools that it depends on',
   )
 })
 
-test('a lost endpoint without a check is reported whenever a client that seems served would get it', () => {
-  fc.assert(
+test('a lost endpoint without a check is reported whenever a client that seems served would get it', async () => {
+  await fc.assert(
     fc.property(anyCase, fc.nat(2), ({ service, health, clients, loss: drawn }, unchecked) => {
       const loss = { ...drawn, how: 'failure' }
       const isChecked = (row) => row % 3 !== unchecked

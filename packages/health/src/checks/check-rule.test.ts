@@ -42,7 +42,7 @@ test.each<[string, CheckRule, string, Letter]>([
   expect(evaluate(rule, letters)).toBe(expected)
 })
 
-test('a check that improves never makes the endpoint worse', () => {
+test('a check that improves never makes the endpoint worse', async () => {
   const ranks: Letter[] = ['D', '?', 'F', 'U']
   const leaves = fc.constantFrom(a, b, c, leaf('a', { critical: true }), leaf('b', { observe: true }))
   const rules = fc
@@ -53,7 +53,7 @@ test('a check that improves never makes the endpoint worse', () => {
     )
     .map(([word, least, of]) => group(word as CheckGroup['word'], word === 'any' ? 1 : least, ...of))
   const letter = fc.constantFrom(...ranks)
-  fc.assert(
+  await fc.assert(
     fc.property(rules, fc.tuple(letter, letter, letter), fc.nat(2), (rule, letters, at) => {
       const better = letters.map((one, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(one) + 1)]! : one))
       const [before, after] = [evaluate(rule, letters.join('')), evaluate(rule, better.join(''))]

@@ -51,10 +51,10 @@ describe('a pattern', () => {
     ['192.0.2.*', '192x0x2x10', false],
   ])('%s against %s: %s', (pattern, text, fits) => expect(matchGlob(pattern, text)).toBe(fits))
 
-  test('a pattern matches the same texts as the equivalent regular expression', () => {
+  test('a pattern matches the same texts as the equivalent regular expression', async () => {
     const texts = fc.string({ unit: fc.constantFrom('a', 'b', '*'), maxLength: 8 })
     const plain = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 8 })
-    fc.assert(
+    await fc.assert(
       fc.property(texts, plain, (pattern, text) => {
         expect(matchGlob(pattern, text)).toBe(new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(text))
       }),
@@ -204,7 +204,7 @@ describe('the target of an override', () => {
   })
 })
 
-test('looking up the overrides of an endpoint finds the same ones as trying each', () => {
+test('looking up the overrides of an endpoint finds the same ones as trying each', async () => {
   const [service, site] = [fc.constantFrom('web', 'api', 'w*'), fc.constantFrom('fra', 'web', '*')]
   const endpoint = fc.constantFrom('192.0.2.1', 'cdn.', 'cdn./192.0.2.1', '*1')
   const target = fc.oneof(
@@ -214,7 +214,7 @@ test('looking up the overrides of an endpoint finds the same ones as trying each
     fc.record({ kind: fc.constant('pool'), service, site }),
     fc.record({ kind: fc.constant('endpoint'), service, site, endpoint }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(target), fc.tuple(service, site, endpoint), (targets, parts) => {
       const [overrides, id] = [targets.map((one) => override('fra', { target: one })), parts.join('/')]
       expect(matchOverrides(overrides, known.teamOf)(id)).toEqual(
@@ -234,7 +234,7 @@ test.each(['web/fra', 'web/fra/192.0.2.10'])(
   },
 )
 
-test("no overrides of a team give an endpoint more traffic than the platform's allow", () => {
+test("no overrides of a team give an endpoint more traffic than the platform's allow", async () => {
   const targets = fc.constantFrom('fra', 'team:shop/fra', 'web', 'web/fra', 'web/fra/192.0.2.10')
   const kinds = fc.constantFrom(
     { action: 'up' },
@@ -251,7 +251,7 @@ test("no overrides of a team give an endpoint more traffic than the platform's a
     const { action = 'up', percent = 100 } = rankOverrides(overrides, 0, known.teamOf)('web/fra/192.0.2.10') ?? {}
     return { up: 0, drain: percent, down: 101 }[action]
   }
-  fc.assert(
+  await fc.assert(
     fc.property(by('sre'), by('ci (team shop)'), (platform, team) => {
       expect(keptOut([...platform, ...team])).toBeGreaterThanOrEqual(keptOut(platform))
     }),

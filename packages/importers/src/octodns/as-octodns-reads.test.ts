@@ -98,8 +98,8 @@ test.each([
   expect(findings.flatMap((one) => /was proxied|imported without/.exec(one) ?? []).sort()).toEqual(causes)
 })
 
-test('a number is read in each notation of YAML 1.1, and no text makes the reader fail', () => {
-  fc.assert(
+test('a number is read in each notation of YAML 1.1, and no text makes the reader fail', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 60, max: 3599 }),
       fc.string({ unit: fc.constantFrom(...'0189_.:xbe-') }),
@@ -117,9 +117,9 @@ test('a number is read in each notation of YAML 1.1, and no text makes the reade
   )
 })
 
-test('numbering the merge keys changes nothing else in any text', () => {
+test('numbering the merge keys changes nothing else in any text', async () => {
   const unit = fc.constantFrom('<<', ': ', '!include ', ...'a \n"\'#[]{},|-&*')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
       expect(numberMergeKeys(text).replace(/<<\d+/g, '<<')).toBe(text)
     }),

@@ -59,7 +59,7 @@ test("earlier machine settings leave a stored copy, and stay in the operator's f
   expect([read(upgradeStoredText(text)), upgradeConfigurationText(text)]).toEqual([{ health: { ramp: '1m' } }, text])
 })
 
-test('upgrading never throws, leaves valid YAML and other sections, and a second upgrade changes nothing', () => {
+test('upgrading never throws, leaves valid YAML and other sections, and a second upgrade changes nothing', async () => {
   const keys = fc.constantFrom(
     ...'store url tls prefix ramp step overrides low password_file auth ca_file capacity target'.split(' '),
     ...'policy failover hold_down'.split(' '),
@@ -68,7 +68,7 @@ test('upgrading never throws, leaves valid YAML and other sections, and a second
   const section = fc.object({ key: keys, values, maxDepth: 2 })
   const named = fc.record({ a: section })
   const roots = fc.record({ health: section, geo: section, checks: named, sites: named, services: named, zones: named })
-  fc.assert(
+  await fc.assert(
     fc.property(roots, fc.constantFrom('block', 'flow'), (root, collectionStyle) => {
       const text = stringify(root, { collectionStyle })
       const once = upgradeStoredText(text)

@@ -19,8 +19,8 @@ test('a state that is cut off never has the opposite verdict', () => {
     expect(readPackedVerdict(DOWN.subarray(0, length))).not.toBe(TargetState.up)
 })
 
-test('any octets give a verdict or none', () => {
-  fc.assert(
+test('any octets give a verdict or none', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (octets) => {
       expect([TargetState.none, TargetState.up, TargetState.down]).toContain(
         readPackedVerdict(Uint8Array.of(1, ...octets)),

@@ -57,7 +57,7 @@ export class KnownDenials {
     const start = this.#slot * SLOT_OCTETS
     const end = start + this.#words[this.#slot * SLOT_WORDS + Slot.length]!
     const to = copyOctets(octets, start, end - start, out, at)
-    for (let record = start; record < end; ) {
+    for (let record = start; record < end;) {
       let apex = record
       while (octets.getUint8(apex) < 0xc0) apex += 1 + octets.getUint8(apex)
       out.setUint16(at + apex - start, pointer)

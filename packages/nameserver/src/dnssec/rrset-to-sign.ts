@@ -80,7 +80,7 @@ export class RrsetToSign {
       this.rtype,
       this.originalTtl,
     )
-    for (let at = start; at < start + length; ) {
+    for (let at = start; at < start + length;) {
       const size = octets.getUint16(at + RECORD_FIXED - 2)
       this.hash.add(octets, at + RECORD_FIXED, size)
       at += RECORD_FIXED + size

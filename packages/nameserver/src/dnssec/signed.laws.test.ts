@@ -22,8 +22,8 @@ import { anyQuestion, signedFixtures } from '../testing/worlds.ts'
 
 const key = makeKey()
 
-test('every record is signed, and no proof denies records that the same client gets', () => {
-  fc.assert(
+test('every record is signed, and no proof denies records that the same client gets', async () => {
+  await fc.assert(
     fc.property(signedFixtures(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (fixture, questions) => {
       const responses = questions.map((question) => fixture.ask(question, { dnssecOk: true, tcp: true }))
       for (const response of responses) {
@@ -83,8 +83,8 @@ function plainOf({ rcode, aa, tc, answers, authorities, additionals }: Message):
   return { rcode, aa, tc, sections: sections.map((records) => records.map(printRr)) }
 }
 
-test('a response with DO equals the one without, but for the records of DNSSEC', () => {
-  fc.assert(
+test('a response with DO equals the one without, but for the records of DNSSEC', async () => {
+  await fc.assert(
     fc.property(signedFixtures(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (fixture, questions) => {
       for (const question of questions) {
         const [plain, signed] = [false, true].map((dnssecOk) => fixture.ask(question, { dnssecOk, tcp: true }))

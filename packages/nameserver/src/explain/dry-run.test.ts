@@ -91,8 +91,8 @@ describe('the steering service', () => {
 
 const SAMPLES = 64
 
-test('for any configuration and question, likely answers occur as often as their shares say', () => {
-  fc.assert(
+test('for any configuration and question, likely answers occur as often as their shares say', async () => {
+  await fc.assert(
     fc.property(
       anyFixture,
       fc.array(fc.tuple(anyQuestion, anyClient), { minLength: 2, maxLength: 4 }),
@@ -126,8 +126,8 @@ test('for any configuration and question, likely answers occur as often as their
   )
 })
 
-test('for any configuration, questions for one name with equal keys have equal likely answers', () => {
-  fc.assert(
+test('for any configuration, questions for one name with equal keys have equal likely answers', async () => {
+  await fc.assert(
     fc.property(anyFixture, anyQuestion, fc.array(anyClient, { minLength: 8, maxLength: 20 }), (any, text, clients) => {
       const dryRun = new DryRun(any.snapshot)
       const byKey = new Map<string, string>()

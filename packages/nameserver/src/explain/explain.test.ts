@@ -137,8 +137,8 @@ describe('explain', () => {
   })
 })
 
-test('the addresses of a steered name are one of the variants of its decision, with its TTL and its scope', () => {
-  fc.assert(
+test('the addresses of a steered name are one of the variants of its decision, with its TTL and its scope', async () => {
+  await fc.assert(
     fc.property(
       anyFixture,
       fc.array(fc.tuple(anyQuestion, anyClient, fc.nat(2 ** 32 - 1)), { minLength: 10, maxLength: 20 }),

@@ -129,11 +129,11 @@ test.each<[string, Partial<RateLimit>, QueryParts]>([
   expect(fixture.count('limited') > 900).toBe(limit.mode === 'report')
 })
 
-test('above the limit, no response is longer than twice its query', () => {
+test('above the limit, no response is longer than twice its query', async () => {
   const settings = { rateLimit: { mode: 'on', octets: 1, exempt: undefined }, nsid: new Uint8Array(128) } as const
   const withNsid = { code: EdnsOption.NSID, data: new Uint8Array(0) }
   const options = fc.subarray([withNsid, { code: EdnsOption.COOKIE, data: new Uint8Array(8) }])
-  fc.assert(
+  await fc.assert(
     fc.property(
       anyFixture,
       fc.array(fc.tuple(anyQuestion, anyQueryParts, options), { minLength: 30 }),

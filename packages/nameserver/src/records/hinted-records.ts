@@ -78,7 +78,7 @@ export function addressRecords({ cache }: Runtime, variant: number, owner: Name)
 function withParams(rdata: Uint8Array, targetLength: number, added: ReadonlyMap<number, Uint8Array>): Uint8Array {
   const start = 2 + targetLength
   const params = new Map(added)
-  for (let at = start; at < rdata.length; ) {
+  for (let at = start; at < rdata.length;) {
     const key = (rdata[at]! << 8) | rdata[at + 1]!
     const length = (rdata[at + 2]! << 8) | rdata[at + 3]!
     if (!added.has(key)) params.set(key, rdata.slice(at + 4, at + 4 + length))

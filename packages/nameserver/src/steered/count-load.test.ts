@@ -121,8 +121,8 @@ describe('counting answers', () => {
   })
 })
 
-test('the sum of all cells is the number of steered answers with records, for any queries', () => {
-  fc.assert(
+test('the sum of all cells is the number of steered answers with records, for any queries', async () => {
+  await fc.assert(
     fc.property(anyFixture, fc.array(anyPacket, { maxLength: 40 }), (server, packets) => {
       let answers = 0
       for (const packet of packets) {

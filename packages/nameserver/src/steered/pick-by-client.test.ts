@@ -222,11 +222,11 @@ describe('the scope of answers picked by client', () => {
     expect(scope(fixture().ask('same.example.org. A', { from: '80.1.2.3', payload: 1232 }))).toBeUndefined()
   })
 
-  test('all clients inside the scope of an answer picked by client get the same answer', () => {
+  test('all clients inside the scope of an answer picked by client get the same answer', async () => {
     const server = fixture()
     const anyNoise = fc.array(fc.nat(255), { minLength: 16, maxLength: 16 })
     const anyName = fc.constantFrom('same', 'near', 'cdn', 'inner', 'chain', 'alias')
-    fc.assert(
+    await fc.assert(
       fc.property(anyName, anyClient, anyNoise, (name, client, noise) => {
         const question = `${name}.example.org. A`
         const response = server.ask(question, { ecs: client })
@@ -272,10 +272,10 @@ describe('names picked by client', () => {
   })
 })
 
-test('an explanation has the same variant as the response, for any client and resolver', () => {
+test('an explanation has the same variant as the response, for any client and resolver', async () => {
   const server = fixture()
   const anyName = fc.constantFrom('same', 'near', 'cdn', 'inner', 'chain')
-  fc.assert(
+  await fc.assert(
     fc.property(anyName, anyClient, anyClient, (name, client, resolver) => {
       const { response, names } = explained(server, `${name}.example.org. A`, client, resolver.replace(/\/.*/, ''))
       expect(scope(response)).toBe(Math.max(...names.map((explained) => explained.scope ?? 0)))

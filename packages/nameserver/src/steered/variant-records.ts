@@ -12,7 +12,7 @@ export function variantRecords(cache: AnswerCache, variant: number, owner: Name)
 /** Like variantRecords, for the records in this range of octets. */
 export function recordsBetween(octets: DataView, start: number, end: number, owner: Name): Rr[] {
   const records: Rr[] = []
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const rtype = octets.getUint16(at + 2)
     const ttl = octets.getUint32(at + 6)
     const rdata = octets.byteOffset + at + RECORD_FIXED

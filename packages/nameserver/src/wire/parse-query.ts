@@ -93,7 +93,7 @@ function parseOpt({ packetView: packet, query }: Exchange, fixed: number, accept
   let subnet = 0
   let cookie = 0
   let nsid = false
-  for (let option = fixed + 10; option < end; ) {
+  for (let option = fixed + 10; option < end;) {
     const next = option + 4 > end ? end + 1 : option + 4 + packet.getUint16(option + 2)
     if (next > end) return Rcode.FORMERR
     const code = packet.getUint16(option)

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
 import { CommandFailure, withSurroundings } from '@windrose/terminal'
 import fc from 'fast-check'
 import { parse } from 'yaml'
@@ -192,7 +193,7 @@ test("a controller's token gets the networks in its values, and sync asks for th
   edit('fra/values.yaml', 'privateCA: true', 'privateCA: true\n  networks: [192.0.2.0/24]')
   const stderr = new PassThrough()
   await withSurroundings({ stdout: new PassThrough().resume(), stderr }, () => sync({ dir }))
-  expect(String(stderr.read()).match(/controller\.networks in \w+/g)).toEqual(['controller.networks in iad'])
+  expect((await text(stderr.end())).match(/controller\.networks in \w+/g)).toEqual(['controller.networks in iad'])
   const tokens = parse(secretOf('iad')['tokens.yaml'])
   expect([tokens['controller-fra'].networks, tokens['controller-iad'].networks]).toEqual([['192.0.2.0/24'], undefined])
 })
@@ -293,13 +294,13 @@ test.each([
   expect(parse(read('new/gslb/gslb.yaml')).checks).toEqual(checks)
 })
 
-test('a damaged Secret, file of values or list of clusters is read or refused, and never crashes the command', () => {
+test('a damaged Secret, file of values or list of clusters is read or refused, and never crashes the command', async () => {
   const readers = [
     [read('fra/secret.yaml'), parseSecret],
     [read('fra/values.yaml'), (text) => readValues('file', text)],
     ['fra=192.0.2.53,dc1@50.1,8.6=2001:db8::53', (text) => readClusters([text])],
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...readers),
       fc.nat(),

@@ -9,8 +9,8 @@ const option = fc.record({
   gap: fc.constantFrom(' ', '\t', ' \\\n  ', ' \\\r\n'),
 })
 
-test('the options in force are found, however the file is written', () => {
-  fc.assert(
+test('the options in force are found, however the file is written', async () => {
+  await fc.assert(
     fc.property(fc.array(option), fc.constantFrom('"', "'", ''), (given, quote) => {
       const written = given.map(({ name, joint, value, gap }) => `--${name}${joint}${value}${gap}`).join('')
       const text = `OPTIONS="--store a"\nTZ=UTC\nOPTIONS=${quote}${written}${quote}\n#OPTIONS="--store b"\n`

@@ -22,12 +22,12 @@ const members = fc.record({
   agents: fc.uniqueArray(label),
 })
 
-test('the record of a fleet is read as it was written', () => {
-  fc.assert(fc.property(members, (one) => void expect(readMembers('file', printMembers(one))).toEqual(one)))
+test('the record of a fleet is read as it was written', async () => {
+  await fc.assert(fc.property(members, (one) => void expect(readMembers('file', printMembers(one))).toEqual(one)))
 })
 
-test('a damaged record is read or refused, and never crashes the command', () => {
-  fc.assert(
+test('a damaged record is read or refused, and never crashes the command', async () => {
+  await fc.assert(
     fc.property(members, fc.nat(), fc.nat(20), fc.string(), (one, place, length, inserted) => {
       const text = printMembers(one)
       const at = place % text.length

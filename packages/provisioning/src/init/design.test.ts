@@ -109,13 +109,13 @@ test.each([
   expect(() => design({ ...BASE, ...answers })).toThrow(message)
 })
 
-test('any text is refused with a message, or gives names that are safe in paths and files', () => {
+test('any text is refused with a message, or gives names that are safe in paths and files', async () => {
   const piece = fc.oneof(
     fc.constantFrom(...'fra json= email= smtp:// = @ , . / : 192.0.2.1 ::1 tcp:1 http://a " \n'.split(' ')),
     fc.string(),
   )
   const text = fc.array(piece, { maxLength: 6 }).map((pieces) => pieces.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('zone', 'site', 'check', 'servers', 'agent', 'notify', 'smtp'), text, (key, value) => {
       try {
         const answer = ['zone', 'check', 'notify', 'smtp'].includes(key) ? value : [value]

@@ -61,13 +61,13 @@ test('a zone file of more than 4 MiB is refused', () => {
   rmSync(dir, { recursive: true })
 })
 
-test('any text is refused with a message, or gives records that are read again as they are', () => {
+test('any text is refused with a message, or gives records that are read again as they are', async () => {
   const line = fc.oneof(
     fc.constantFrom(...REPLACED, ...KEPT),
     fc.string().map((text) => `x TXT ${text}`),
     fc.string(),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 4 }), (lines) => {
       let kept: readonly string[]
       try {

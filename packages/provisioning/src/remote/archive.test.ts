@@ -25,8 +25,8 @@ test.each([
   expect(asArchive(gzipSync(name)) !== undefined).toBe(isArchive)
 })
 
-test('any other octets are no archive', () => {
-  fc.assert(
+test('any other octets are no archive', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (octets) => [octets, gzipSync(octets)].every((one) => asArchive(one) === undefined)),
   )
 })

@@ -88,7 +88,7 @@ export class SshSession {
 
   async #readUntil(mark: Mark): Promise<Reply> {
     const read: Buffer[] = []
-    for (let [size, tail] = [0, '']; ; ) {
+    for (let [size, tail] = [0, '']; ;) {
       const chunk = this.#chunks.shift()
       if (chunk !== undefined) {
         read.push(chunk)

@@ -8,9 +8,9 @@ import { unpackFiles } from './transfer.ts'
 
 const entry = (name, more = {}) => ({ header: { name, size: 0, ...more }, body: '' })
 
-test('a quoted name reaches a program as it is, also through two shells', () => {
+test('a quoted name reaches a program as it is, also through two shells', async () => {
   const unit = fc.constantFrom(...'a \'"\\$`(){};*\n#-é')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit }), { minLength: 20 }), (names) => {
       const script = `sh -c ${quote(`printf '%s\\0' ${names.map(quote).join(' ')}`)}`
       expect(String(execFileSync('sh', ['-c', script])).split('\0')).toEqual([...names, ''])

@@ -16,7 +16,7 @@ test.each([
   expect(acceptsCoding('gzip', header)).toBe(accepts)
 })
 
-test('a client that names neither gzip nor * never gets gzip', () => {
+test('a client that names neither gzip nor * never gets gzip', async () => {
   const headers = fc.string().filter((header) => !/gzip|\*/i.test(header))
-  fc.assert(fc.property(headers, (header) => !acceptsCoding('gzip', header)))
+  await fc.assert(fc.property(headers, (header) => !acceptsCoding('gzip', header)))
 })

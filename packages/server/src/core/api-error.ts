@@ -1,6 +1,6 @@
 import type { ErrorBody, ProblemBody } from '@windrose/api'
 
-// An `import` reads every export of the module, and with Node.js 24 its `WebSocket` loads a whole HTTP client.
+// An `import` reads every export of the module, and its `WebSocket` loads a whole HTTP client.
 const { STATUS_CODES } = process.getBuiltinModule('node:http')
 
 /** An error that is sent as the response to a request. */

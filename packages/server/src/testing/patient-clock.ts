@@ -1,3 +1,4 @@
+import { createHook } from 'node:async_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import type { Host } from '../core/host.ts'
@@ -6,6 +7,16 @@ import { realCompression } from '../host/real-host.ts'
 const STEP_MS = 100
 /** What Node calls a file operation that is under way. */
 const FILE_REQUEST = /^(FSReq|CloseReq|FileHandleCloseReq)/
+
+/** `readFile` and `writeFile` do all their steps in one job, which Node leaves out of its active resources. */
+const fileJobs = new Set<number>()
+const hook = createHook({
+  trackPromises: false,
+  init: (id, type) => void (type === 'FSREQCALLBACK' && fileJobs.add(id)),
+  before: (id) => void fileJobs.delete(id),
+  destroy: (id) => void fileJobs.delete(id),
+}).enable()
+afterAll(() => void hook.disable())
 
 let endedTests = 0
 afterEach(() => {
@@ -44,7 +55,9 @@ export class PatientClock extends TestClock {
   }
 
   get #isBusy(): boolean {
-    return this.#compressing > 0 || process.getActiveResourcesInfo().some((kind) => FILE_REQUEST.test(kind))
+    return (
+      this.#compressing + fileJobs.size > 0 || process.getActiveResourcesInfo().some((kind) => FILE_REQUEST.test(kind))
+    )
   }
 
   #waitFor<T>(work: Promise<T>): Promise<T> {

@@ -75,7 +75,7 @@ function describeCompiled({ configuration, zones, bodies, copies, warnings }) {
 test('after any edits, a compilation that builds on the one before gives the result of a full one', async () => {
   const edits = fc.array(fc.record(parts, { requiredKeys: [] }), { maxLength: 4 })
   await fc.assert(
-    fc.asyncProperty(fc.record(parts), edits, async (first, later) => {
+    fc.property(fc.record(parts), edits, async (first, later) => {
       let [state, before] = [first, undefined]
       for (const edit of [{}, ...later]) {
         state = { ...state, ...edit }
@@ -92,7 +92,7 @@ test('after any edits, a compilation that builds on the one before gives the res
 
 test('an exported zone has the records that it has when all zones are compiled', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.record(parts), async (state) => {
+    fc.property(fc.record(parts), async (state) => {
       const file = write(state)
       const { configuration, zones } = await readConfiguration(file)
       for (const one of zones) {

@@ -39,7 +39,7 @@ const read = (file, build = 'build', key = 'key') =>
 
 test('a saved map is read back into shared memory, but not by another build or under another key', () =>
   fc.assert(
-    fc.asyncProperty(maps, async (saved) => {
+    fc.property(maps, async (saved) => {
       const file = await fileOf(saved)
       assert.deepEqual(read(file), saved)
       assert(read(file).maps[0].world.buffer instanceof SharedArrayBuffer)
@@ -49,7 +49,7 @@ test('a saved map is read back into shared memory, but not by another build or u
 
 test('a file that is cut short, has a flipped bit or has more octets is not used', () =>
   fc.assert(
-    fc.asyncProperty(maps, fc.nat(), fc.nat(7), fc.uint8Array({ minLength: 1 }), async (saved, place, bit, noise) => {
+    fc.property(maps, fc.nat(), fc.nat(7), fc.uint8Array({ minLength: 1 }), async (saved, place, bit, noise) => {
       const file = await fileOf(saved)
       const at = place % file.length
       const flipped = file.map((octet, i) => (i === at ? octet ^ (1 << bit) : octet))

@@ -24,8 +24,8 @@ const anyAnswers = fc.constantFrom(1, 2, 3, 8, Number.POSITIVE_INFINITY)
 const RUNS = { numRuns: 12 }
 
 describe('the buckets', () => {
-  test('buckets refer to answers by number, and a variant’s share is its share of the buckets', () => {
-    fc.assert(
+  test('buckets refer to answers by number, and a variant’s share is its share of the buckets', async () => {
+    await fc.assert(
       fc.property(anyWeights(2, 100), anyAnswers, (weights, answers) => {
         const list = endpoints(weights)
         const { variants, buckets } = fillBuckets('web', orderByTieBreak('web', list), answers, list)
@@ -44,8 +44,8 @@ describe('the buckets', () => {
     )
   })
 
-  test('buckets do not depend on the order of the endpoints', () => {
-    fc.assert(
+  test('buckets do not depend on the order of the endpoints', async () => {
+    await fc.assert(
       fc.property(anyWeights(2, 70), anyAnswers, fc.nat(), (weights, answers, turn) => {
         const list = endpoints(weights)
         const at = turn % list.length
@@ -56,8 +56,8 @@ describe('the buckets', () => {
     )
   })
 
-  test('buckets are shared by weight: no endpoint comes first in more or fewer than chance allows', () => {
-    fc.assert(
+  test('buckets are shared by weight: no endpoint comes first in more or fewer than chance allows', async () => {
+    await fc.assert(
       fc.property(anyWeights(2, 64), anyAnswers, (weights, answers) => {
         const list = endpoints(weights)
         const { variants } = fillBuckets('web', orderByTieBreak('web', list), answers, list)
@@ -116,8 +116,8 @@ describe('the buckets', () => {
     expect(after.map((has, bucket) => has.slice(0, kept[bucket]!.length))).toEqual(kept)
   })
 
-  test('buckets only move to an endpoint whose weight grows, or from one whose weight shrinks', () => {
-    fc.assert(
+  test('buckets only move to an endpoint whose weight grows, or from one whose weight shrinks', async () => {
+    await fc.assert(
       fc.property(anyWeights(2, 64), fc.nat(), fc.integer({ min: 1, max: 30 }), (weights, who, weight) => {
         const at = who % weights.length
         const before = answersOf(endpoints(weights), 1)

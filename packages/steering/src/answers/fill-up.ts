@@ -42,7 +42,7 @@ export function fillUp(
     !targets.has(targetKey(endpoint)) && (endpoint.group === undefined || !groups.has(endpoint.group))
   const followers: Spread[] = []
   let lastTier = choice.tier
-  for (let left = missing; left > 0 && lastTier < tiers.length - 1; ) {
+  for (let left = missing; left > 0 && lastTier < tiers.length - 1;) {
     const tier = tiers[++lastTier]!
     const more = spreadFollowers(rule, serveUp(tier)?.endpoints.filter(isNew) ?? [], tier, left)
     const { length } = more.variants[0]!.endpoints

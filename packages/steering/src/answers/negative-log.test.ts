@@ -8,8 +8,8 @@ const anyHash = fc.oneof(
   fc.nat(31).map((bit) => 2 ** bit),
 )
 
-test('the negative logarithm is computed for the middle of a hash’s interval between 0 and 1', () => {
-  fc.assert(
+test('the negative logarithm is computed for the middle of a hash’s interval between 0 and 1', async () => {
+  await fc.assert(
     fc.property(anyHash, (hash) => {
       // Near 1 the quotient loses digits that log1p keeps.
       const u = (hash + 0.5) / 2 ** 32
@@ -29,8 +29,8 @@ test('the negative logarithm has the same bits on every machine', () => {
   expect(bits).toEqual(BITS)
 })
 
-test('the lower bound is never above the negative logarithm', () => {
-  fc.assert(
+test('the lower bound is never above the negative logarithm', async () => {
+  await fc.assert(
     fc.property(anyHash, (hash) => {
       expect(leastNegativeLog(hash)).toBeGreaterThan(0)
       expect(leastNegativeLog(hash)).toBeLessThan(negativeLog(hash))

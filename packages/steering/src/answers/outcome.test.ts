@@ -150,8 +150,8 @@ describe('moves', () => {
     expect(print(movesBetween(one, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
   })
 
-  test('for any two decisions the moves add up to the shares, and as many clients as possible stay', () => {
-    fc.assert(
+  test('for any two decisions the moves add up to the shares, and as many clients as possible stay', async () => {
+    await fc.assert(
       fc.property(
         fc.tuple(
           anyFixture(['nearest', 'weighted']),

@@ -4,10 +4,10 @@ import { fixture, makeEndpoint, placedAt } from '../testing/fixtures.ts'
 import { fillBuckets, type Spread } from './fill-buckets.ts'
 import { rememberedBuckets, rememberedSpread } from './remembered-spreads.ts'
 
-test('decisions for the same service equal those of a service that was never asked, whatever changes in between', () => {
+test('decisions for the same service equal those of a service that was never asked, whatever changes in between', async () => {
   const anyVerdicts = fc.array(fc.constantFrom('U', 'D', 'F', 'U r1', '~U'), { minLength: 5, maxLength: 5 })
   const changes = { answers: 2 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyVerdicts, { minLength: 2, maxLength: 10 }), (steps) => {
       const { service } = fixture({ fra: Array(5).fill('U'), iad: ['U'] }, changes)
       for (const fra of steps) {
@@ -48,8 +48,8 @@ const CANDIDATES = LABELS.map((label, index) =>
 /** The weight of each endpoint; 0 for one that does not serve. */
 const anyWeights = fc.array(fc.integer({ min: 0, max: 2 }), { minLength: LABELS.length, maxLength: LABELS.length })
 
-test('cached buckets equal newly filled ones, whatever was requested before', () => {
-  fc.assert(
+test('cached buckets equal newly filled ones, whatever was requested before', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(anyWeights, fc.constantFrom(1, 2)), { minLength: 2, maxLength: 20 }), (questions) => {
       const { service } = fixture({ fra: ['U'] })
       for (const [weights, answers] of questions) {

@@ -13,8 +13,8 @@ const anyWeights = fc.array(fc.integer({ min: 1, max: 1000 }), { minLength: 1, m
 const anyRow = fc.nat(0xffffffff)
 
 describe('a row', () => {
-  test('the ranking does not depend on the number of positions asked for', () => {
-    fc.assert(
+  test('the ranking does not depend on the number of positions asked for', async () => {
+    await fc.assert(
       fc.property(anyWeights, anyRow, (weights, row) => {
         const { contenders } = openContest('web', endpoints(weights))
         const all = rankRow(contenders, row, weights.length)
@@ -27,8 +27,8 @@ describe('a row', () => {
     )
   })
 
-  test('the remaining endpoints keep their ranking when one leaves', () => {
-    fc.assert(
+  test('the remaining endpoints keep their ranking when one leaves', async () => {
+    await fc.assert(
       fc.property(anyWeights, anyRow, fc.nat(11), (weights, row, who) => {
         const { contenders } = openContest('web', endpoints(weights))
         const rest = contenders.filter((_, i) => i !== who)
@@ -44,8 +44,8 @@ describe('a row', () => {
     expect(order('web')).not.toEqual(order('api'))
   })
 
-  test('an address that is listed twice is ranked once, at its better position', () => {
-    fc.assert(
+  test('an address that is listed twice is ranked once, at its better position', async () => {
+    await fc.assert(
       fc.property(anyWeights, anyRow, (weights, row) => {
         const single = endpoints([...weights, 50, 60])
         const twice = single.map((e, i) => (i === weights.length + 1 ? { ...e, target: single[i - 1]!.target } : e))

@@ -66,8 +66,8 @@ describe('sampleSets', () => {
     })
   })
 
-  test('every inclusion probability is exact, and no more sets than positions are needed', () => {
-    fc.assert(
+  test('every inclusion probability is exact, and no more sets than positions are needed', async () => {
+    await fc.assert(
       fc.property(sampleOf(300), ({ weights, size }) => {
         const sample = sampleSets(weights, size)
         const expected = expectedInclusion(weights, size)
@@ -81,8 +81,8 @@ describe('sampleSets', () => {
     )
   })
 
-  test('returns the inclusion probabilities that it aims at', () => {
-    fc.assert(
+  test('returns the inclusion probabilities that it aims at', async () => {
+    await fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
         const expected = expectedInclusion(weights, size)
         sampleSets(weights, size).inclusion.forEach((chance, i) => {
@@ -92,8 +92,8 @@ describe('sampleSets', () => {
     )
   })
 
-  test('every set has the requested size and ascending members, and occurs once; the shares sum to 1', () => {
-    fc.assert(
+  test('every set has the requested size and ascending members, and occurs once; the shares sum to 1', async () => {
+    await fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
         const { sets } = sampleSets(weights, size)
         for (const { members, share } of sets) {

@@ -67,8 +67,8 @@ describe('buildVariants', () => {
     fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength, size: 'max' })
   const anyAnswers = fc.oneof(fc.integer({ min: 1, max: 20 }), fc.constant(Number.POSITIVE_INFINITY))
 
-  test('buildVariants is bounded, sums to 1, and has no endpoint twice in an answer, whatever the weights', () => {
-    fc.assert(
+  test('buildVariants is bounded, sums to 1, and has no endpoint twice in an answer, whatever the weights', async () => {
+    await fc.assert(
       fc.property(anyWeights(150), anyAnswers, (weights, answers) => {
         const variants = buildVariants(endpoints(weights), answers)
         expect(variants.length).toBeLessThanOrEqual(Math.max(64, 3 * weights.length))
@@ -84,8 +84,8 @@ describe('buildVariants', () => {
     )
   })
 
-  test('every endpoint is in some answer', () => {
-    fc.assert(
+  test('every endpoint is in some answer', async () => {
+    await fc.assert(
       fc.property(anyWeights(150), anyAnswers, (weights, answers) => {
         const seen = probabilities({ variants: buildVariants(endpoints(weights), answers) }, 'anywhere')
         expect(Object.keys(seen).length).toBe(weights.length)
@@ -99,10 +99,10 @@ describe('buildVariants', () => {
     for (const { label, weight } of list) assert.ok(Math.abs((firsts[label]! * sum) / weight - 1) < 1e-5, label)
   }
 
-  test('endpoints come first exactly in proportion to their weights, with and without groups', () => {
+  test('endpoints come first exactly in proportion to their weights, with and without groups', async () => {
     const anyWeight = fc.oneof(fc.integer({ min: 1, max: 10 }), fc.integer({ min: 1, max: 65_535 }))
     const anyPool = fc.array(anyWeight, { minLength: 1, maxLength: 150, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(anyPool, anyAnswers, fc.nat(30), (weights, answers, groups) => {
         expectFirstByWeight(endpoints(weights), answers)
         expectFirstByWeight(

@@ -23,8 +23,8 @@ function endpointsOf(service: Service, family: Family): Set<Endpoint> {
   )
 }
 
-test('every endpoint of the family is either in an answer or left out, exactly once, and the reason is true', () => {
-  fc.assert(
+test('every endpoint of the family is either in an answer or left out, exactly once, and the reason is true', async () => {
+  await fc.assert(
     fc.property(anyQuestion, ({ fixture: { service, health, shares }, family, client }) => {
       const { variants, leftOut } = decide(service, family, client, health, shares)
       const answered = new Set(variants.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))

@@ -20,11 +20,11 @@ describe('tieBreakHash', () => {
 })
 
 describe('orderByTieBreak', () => {
-  test('the order does not depend on the order of the file, and no endpoint is lost', () => {
+  test('the order does not depend on the order of the file, and no endpoint is lost', async () => {
     const endpoints = Array.from({ length: 20 }, (_, i) => endpoint(i))
     const order = orderByTieBreak('web', endpoints)
     expect(new Set(order)).toEqual(new Set(endpoints))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(endpoints, { minLength: 20 }), (shuffled) => {
         expect(orderByTieBreak('web', shuffled)).toEqual(order)
       }),

@@ -55,9 +55,9 @@ describe('splitTiers', () => {
     expect(tiers.flat().map((state) => state.pool.siteName)).toEqual(['c', 'a', 'b', 'd'])
   })
 
-  test('puts every pool into exactly one tier, and leaves no tier empty', () => {
+  test('puts every pool into exactly one tier, and leaves no tier empty', async () => {
     const anySteps = fc.array(fc.constantFrom<Step['kind']>('failover', 'nearest', 'weighted'), { maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(
         anySteps.chain((kinds) => anyFixture(kinds)),
         anyClient,

@@ -112,11 +112,11 @@ test('the explanation shows that IPv6 follows, and why a site was passed over', 
   expect(ipv4!.leftOut.map(({ reason }) => reason)).toEqual(['the IPv6 of a fails, and another site has both families'])
 })
 
-test('A and AAAA lead to different sites only if no site has both families up', () => {
+test('A and AAAA lead to different sites only if no site has both families up', async () => {
   const fixtures = fc
     .constantFrom<Step['kind'][]>(['nearest'], ['failover'], ['nearest', 'consistent'])
     .chain(anyFixture)
-  fc.assert(
+  await fc.assert(
     fc.property(fixtures, anyClient, ({ service: any, health: table }, client) => {
       // Without ramps, because clients that wait for a site are answered as if it were down.
       const health = { ...table, cells: table.cells.map((cell) => cell & ~(0b11 << RAMP_SHIFT)) }

@@ -69,7 +69,7 @@ test('the trace of each cohort names the share', () => {
 })
 
 // So the laws of every policy, fences among them, hold for each client.
-test('in every composition of policies, a cohort gets the decision of full drains, and the others that of no drain', () => {
+test('in every composition of policies, a cohort gets the decision of full drains, and the others that of no drain', async () => {
   const anyPercents = fc.array(fc.constantFrom(0, 10, 25, 99), { minLength: 90, maxLength: 90 })
   let split = 0
   const property = fc.property(
@@ -100,6 +100,6 @@ test('in every composition of policies, a cohort gets the decision of full drain
         assert.ok(Math.abs(whole.variants.reduce((sum, { share }) => sum + share, 0) - 1) < 1e-9)
     },
   )
-  fc.assert(property, { numRuns: 200 })
+  await fc.assert(property, { numRuns: 200 })
   expect(split).toBeGreaterThan(20)
 })

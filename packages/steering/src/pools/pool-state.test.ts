@@ -86,8 +86,8 @@ describe('readPools', () => {
     expect(readPools(ask(service, health, 'ipv6'), noNested).map((state) => state.position)).toEqual([1, 2])
   })
 
-  test('puts every candidate in exactly one place', () => {
-    fc.assert(
+  test('puts every candidate in exactly one place', async () => {
+    await fc.assert(
       fc.property(anyFixture([]), ({ service, health }) => {
         const pools = readPools(ask(service, health), noNested)
         for (const { candidates, considered, inService, standby, drained, forcedDown } of pools) {

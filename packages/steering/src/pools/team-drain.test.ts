@@ -51,9 +51,9 @@ test('the explanation says why an earlier tier is passed over', () => {
   expect(trace.map(({ text }) => text).join('\n')).toMatch(/tier 2 .*only a team has drained\na team's drain gives way/)
 })
 
-test('under no policy does a team send clients to what the platform has drained, by draining all the rest', () => {
+test('under no policy does a team send clients to what the platform has drained, by draining all the rest', async () => {
   const kinds = fc.subarray(['geo', 'failover', 'nearest', 'latency', 'weighted'])
-  fc.assert(
+  await fc.assert(
     fc.property(kinds.chain(anyFixture), anyClient, fc.nat(), ({ service, health }, client, bits) => {
       const isPlatforms = (row) => ((bits >> (row % health.endpoints)) & 1) === 1
       const under = (flags) => {

@@ -46,8 +46,8 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     client: anyClient,
     shares: anyShares,
     other: anyClient,
-    verdicts: fc.infiniteStream(fc.constantFrom(0, 1, 2, 3)),
-    words: fc.infiniteStream(fc.nat(0xffffffff)),
+    verdicts: fc.iterator(fc.constantFrom(0, 1, 2, 3)),
+    words: fc.iterator(fc.nat(0xffffffff)),
   })
 
   // Decisions take most of the time, so they are made once for all laws. If a law is broken, it is run again alone to find a
@@ -55,12 +55,12 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
   const seed = fc.readConfigureGlobal().seed! + ++policies
   let sampled: readonly Facts[] | undefined
   const holds = (law: string, check: (facts: Facts) => void): void =>
-    test(law, () => {
-      sampled ??= fc.sample(anyQuestion, { seed, numRuns: RUNS }).map(readFacts)
+    test(law, async () => {
+      sampled ??= (await fc.sample(anyQuestion, { seed, numRuns: RUNS })).map(readFacts)
       try {
         for (const facts of sampled) check(facts)
       } catch (error) {
-        fc.assert(
+        await fc.assert(
           fc.property(anyQuestion, (question) => check(readFacts(question))),
           { seed, numRuns: RUNS },
         )
@@ -182,9 +182,9 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
       expect(wrong).toEqual([])
     })
 
-    test('gives every endpoint its share by weight, however large its pool', () => {
+    test('gives every endpoint its share by weight, however large its pool', async () => {
       const anyLarge = fc.record({ fixture: kinds.chain(anyLargeFixture), client: anyClient, shares: anyShares })
-      for (const { fixture, client, shares } of fc.sample(anyLarge, { seed, numRuns: LARGE_RUNS })) {
+      for (const { fixture, client, shares } of await fc.sample(anyLarge, { seed, numRuns: LARGE_RUNS })) {
         for (const family of ['ipv4', 'ipv6'] as const) {
           checkShares(fixture, { family, client, shares })
         }
@@ -269,8 +269,8 @@ interface Question {
   /** Another client. */
   readonly other: ClientClass
   /** Random verdicts and health cells. */
-  readonly verdicts: fc.Stream<number>
-  readonly words: fc.Stream<number>
+  readonly verdicts: IteratorObject<number>
+  readonly words: IteratorObject<number>
 }
 
 interface Facts extends Omit<Question, 'fixture'>, Fixture {

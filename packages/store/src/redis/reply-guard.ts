@@ -19,7 +19,7 @@ export class ReplyGuard {
    */
   problemOf(octets: Uint8Array, commands: number, isSubscribed: boolean): string | undefined {
     let replies = this.#open.length > 0 || this.#awaited > 0 ? 1 : 0
-    for (let at = 0; at < octets.length; ) {
+    for (let at = 0; at < octets.length;) {
       if (this.#awaited > 0) {
         const present = Math.min(this.#awaited, octets.length - at)
         at += present

@@ -31,9 +31,9 @@ describe('the URL of a store', () => {
     expect(readRedisUrl(text)).toEqual({ problem })
   })
 
-  test('the URL of a store is never shown with its password, whatever is wrong with it', () => {
+  test('the URL of a store is never shown with its password, whatever is wrong with it', async () => {
     const anyPassword = fc.string({ minLength: 8, unit: fc.constantFrom(...'SECRETxyz:/@%#? ') })
-    fc.assert(
+    await fc.assert(
       fc.property(anyPassword, fc.constantFrom('h', 'h:0', 'a,b', '', '[::1', 'h/x/y'), (password, place) => {
         const url = `redis://user:${password}@${place}`
         const read = readRedisUrl(url)

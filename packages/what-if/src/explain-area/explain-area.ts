@@ -31,7 +31,7 @@ export function explainArea(
   let groups: readonly ClientGroup[] = []
   let explanations: readonly (ExplanationBody | undefined)[] = []
   // An answer may lead to further services with other classes, so repeat this until no new service appears.
-  for (let known = -1; known < maps.length; ) {
+  for (let known = -1; known < maps.length;) {
     known = maps.length
     groups = groupClients(clients, maps)
     explanations = groups.map(({ example }) => explainQuestion({ ...question, client: example }, state, readers))

@@ -25,9 +25,9 @@ function mapOf({ trie, ...roots }: { trie: BinaryTrie; ipv4: number; ipv6: numbe
   return { key: '', world: buildPrefixTrie(trie, roots), classOf: Uint32Array.of(0, 1, 2, 3), classes }
 }
 
-test('the clients of an area are counted by their classes in all maps, each once', () => {
+test('the clients of an area are counted by their classes in all maps, each once', async () => {
   const anyMaps = fc.tuple(anySpace, fc.array(fc.uint32Array({ minLength: 4, maxLength: 4, max: 3 }), { maxLength: 3 }))
-  fc.assert(
+  await fc.assert(
     fc.property(anySpace, anyMaps, fc.subarray([0, 1, 2, 3]), (space, [districts, tables], numbers) => {
       const members = new Set(numbers)
       const places = mapOf(space)

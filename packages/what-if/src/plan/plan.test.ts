@@ -468,9 +468,9 @@ test('the moves of a plan are those that 10,000 random clients then get from the
   const country = fc.oneof(
     ...COUNTRIES.map((code, i) => ({ arbitrary: fc.constant(80 + i), weight: Math.round(POPULATIONS[code]! / 1000) })),
   )
-  const clients = fc.sample(fc.noBias(fc.tuple(country, fc.nat(255), fc.nat(255))), { numRuns: 10_000, seed: 1 })
+  const clients = await fc.sample(fc.noBias(fc.tuple(country, fc.nat(255), fc.nat(255))), { numRuns: 10_000, seed: 1 })
   const questions = clients.map((octets) => questionFrom(`${octets.join('.')}.0/24`))
-  const property = fc.asyncProperty(anyShape, anyShape, async (from, to) => {
+  const property = fc.property(anyShape, anyShape, async (from, to) => {
     const present = await presentOf(textOf(from))
     const file = write('new.yaml', textOf(to))
     const states = (await compareStates(present, { file }, undefined, new Geographies(realMachine))) as ComparedStates

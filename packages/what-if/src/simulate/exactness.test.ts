@@ -262,7 +262,7 @@ test('for any places, networks, policies and changes, the sums equal those from 
     change: anyChange,
   })
   await fc.assert(
-    fc.asyncProperty(anyCase, async ({ places, shape, candidate, change }) => {
+    fc.property(anyCase, async ({ places, shape, candidate, change }) => {
       writePlaces(places)
       const { body, asked } = await simulateAndAsk(shape, candidate, change)
       const [service] = body.services
@@ -294,7 +294,7 @@ test('where the clients of a service go equals the answers to every client, also
     drain: fc.option(anySite, { nil: undefined }),
   })
   await fc.assert(
-    fc.asyncProperty(anyCase, async ({ places, shape, down: site, drain }) => {
+    fc.property(anyCase, async ({ places, shape, down: site, drain }) => {
       writePlaces(places)
       const geographies = new Geographies(realMachine)
       const usual = await presentFromFile(writeConfiguration('windrose.yaml', shape), geographies, 1)

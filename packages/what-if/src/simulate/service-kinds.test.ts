@@ -25,7 +25,7 @@ function copyOf(service, name, weight) {
   return { ...service, name, pools }
 }
 
-test('services of one shape send the same shares of every class to the same sites', () => {
+test('services of one shape send the same shares of every class to the same sites', async () => {
   const anyFixture = anySteps
     .chain(anyService)
     .map((service) => ({ ...service, minAnswers: 1 }))
@@ -53,7 +53,7 @@ test('services of one shape send the same shares of every class to the same site
       }
     },
   )
-  fc.assert(property, { numRuns: 1500 })
+  await fc.assert(property, { numRuns: 1500 })
   expect(alike).toBeGreaterThan(10)
 })
 

@@ -28,7 +28,7 @@ function targetOf(owner: Name, rdata: Uint8Array): Name {
 function withoutHints(rdata: Uint8Array): Uint8Array {
   const start = 2 + nameLength(rdata, 2)
   const left = [...rdata.subarray(0, start)]
-  for (let at = start; at < rdata.length; ) {
+  for (let at = start; at < rdata.length;) {
     const key = (rdata[at]! << 8) | rdata[at + 1]!
     const end = at + 4 + ((rdata[at + 2]! << 8) | rdata[at + 3]!)
     let value = [...rdata.subarray(at + 4, end)]

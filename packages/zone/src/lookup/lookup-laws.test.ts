@@ -14,9 +14,9 @@ import {
 import { nameOf } from '../testing/zones.ts'
 import { Found, type Lookup, lookupName } from './lookup.ts'
 
-test('for any zones and names, the result is that of RFC 1034, 4592, 6672 and 4035', () => {
+test('for any zones and names, the result is that of RFC 1034, 4592, 6672 and 4035', async () => {
   const kinds = new Map<string, number>()
-  fc.assert(
+  await fc.assert(
     fc.property(plainZones, fc.array(question, { minLength: 8, maxLength: 8 }), (zones, questions) => {
       const image = linkPlain(zones)
       for (const { qname, qtype } of questions) {
@@ -32,8 +32,8 @@ test('for any zones and names, the result is that of RFC 1034, 4592, 6672 and 40
   expect([...kinds.keys()].sort()).toEqual(Object.keys(Found).sort())
 })
 
-test('the order of zones and records does not change any answer', () => {
-  fc.assert(
+test('the order of zones and records does not change any answer', async () => {
+  await fc.assert(
     fc.property(plainZones, question, (zones, { qname, qtype }) => {
       const turned = zones.map((zone) => ({ ...zone, rrs: zone.rrs.toReversed() })).reverse()
       const name = nameOf(printLabels(qname))

@@ -71,8 +71,8 @@ describe('any octets', () => {
   // Octets that are often valid label lengths, so that scans get far.
   const octets = fc.uint8Array({ minLength: 0, maxLength: 300, max: 0x44 })
 
-  test('never reads octets at or after the end', () => {
-    fc.assert(
+  test('never reads octets at or after the end', async () => {
+    await fc.assert(
       fc.property(octets, fc.nat(300), fc.nat(300), fc.nat(255), (packet, start, wanted, filler) => {
         const end = Math.min(wanted, packet.length)
         const changed = packet.slice().fill(filler, end)
@@ -90,8 +90,8 @@ describe('any octets', () => {
     .array(label, { maxLength: 10 })
     .map((labels) => Uint8Array.from([...labels.flatMap((octets) => [octets.length, ...octets]), 0]))
 
-  test('the hash of a suffix equals the hash of the same name alone, in any case', () => {
-    fc.assert(
+  test('the hash of a suffix equals the hash of the same name alone, in any case', async () => {
+    await fc.assert(
       fc.property(name, (octets) => {
         const scan = scanOf(octets)!
         for (let i = 0; i <= scan.labels; i++) {

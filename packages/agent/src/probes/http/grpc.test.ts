@@ -184,8 +184,8 @@ describe('a health message', () => {
     expect(long.subarray(0, 8).toString('hex')).toBe('000000012f0aac02')
   })
 
-  test('a health message of any service is one frame of its length, with the name at its end', () => {
-    fc.assert(
+  test('a health message of any service is one frame of its length, with the name at its end', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', minLength: 1, maxLength: 400 }), (service) => {
         const request = composeHealthRequest(service)
         expect(request.readUInt32BE(1)).toBe(request.length - 5)
@@ -209,8 +209,8 @@ describe('a health message', () => {
     expect(parseHealthResponse(frame([...Buffer.from(hex, 'hex')]))).toBe(status)
   })
 
-  test('a health message is parsed from any octets without throwing', () => {
-    fc.assert(
+  test('a health message is parsed from any octets without throwing', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (octets) => {
         const status = parseHealthResponse(frame([...octets]))
         expect(status === undefined || Number.isSafeInteger(status)).toBe(true)

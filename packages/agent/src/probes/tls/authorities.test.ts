@@ -3,12 +3,12 @@ import fc from 'fast-check'
 import { createHierarchy } from '../../testing/hierarchy.ts'
 import { readAuthorities, withoutCircles } from './authorities.ts'
 
-test('a file of authorities gives its whole certificates, whatever text and broken blocks stand between them', () => {
+test('a file of authorities gives its whole certificates, whatever text and broken blocks stand between them', async () => {
   const whole = fc.constantFrom(...rootCertificates.slice(0, 5))
   const cut = fc.tuple(whole, fc.nat(400)).map(([pem, length]) => pem.slice(0, length))
   const hollow = fc.base64String().map((text) => `-----BEGIN CERTIFICATE-----\n${text}\n-----END CERTIFICATE-----`)
   const parts = fc.array(fc.oneof(whole, cut, hollow, fc.string({ unit: 'binary' })))
-  fc.assert(
+  await fc.assert(
     fc.property(parts, fc.constantFrom('\n', '\r\n'), (texts, lineEnd) => {
       const read = readAuthorities(texts.join('\n').replaceAll('\n', lineEnd))
       expect(read.map(({ pem }) => pem.replaceAll('\r', ''))).toEqual(

@@ -63,5 +63,5 @@ function seededDraw(): Draw {
 }
 
 const DISTINCT_BATCHES = 4
-/** After about 40,000 answers, Node.js 20 and 24 have both compiled all that a query passes through. */
+/** After about 40,000 answers, V8 has compiled all that a query passes through. */
 const BATCHES = 800

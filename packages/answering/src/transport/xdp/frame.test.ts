@@ -48,9 +48,9 @@ function receive(frame: Uint8Array, mtu = 9000) {
   return { batch, reply }
 }
 
-test('any query is read with its source, and any response goes back its way with right lengths and checksums', () => {
+test('any query is read with its source, and any response goes back its way with right lengths and checksums', async () => {
   const anyResponse = fc.oneof(octets(12, RESPONSE_MAX), fc.constant(new Uint8Array(RESPONSE_MAX).fill(0xff)))
-  fc.assert(
+  await fc.assert(
     fc.property(anyDatagram, anyResponse, fc.nat(0xffff), (query, response, id) => {
       const { batch, reply } = receive(composeFrame(query))
       const { packet, length, source, family } = batch.open(0)
@@ -72,7 +72,7 @@ test('any query is read with its source, and any response goes back its way with
   )
 })
 
-test('a damaged frame is read only within its bounds, and is either refused or gets a well-formed reply', () => {
+test('a damaged frame is read only within its bounds, and is either refused or gets a well-formed reply', async () => {
   const anyChange = fc.tuple(
     fc.nat(72),
     fc.oneof(fc.nat(255), fc.constantFrom(0, 0x08, 0x11, 0x45, 0x60, 0x81, 0x86, 0xdd)),
@@ -84,7 +84,7 @@ test('a damaged frame is read only within its bounds, and is either refused or g
       for (const [at, octet] of changes) frame[at] = octet
       return Uint8Array.from(length === null ? frame : Buffer.concat([frame], length))
     })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(damaged, damaged, octets(0, 100)), (frame) => {
       // A view throws for every access beyond its end.
       const ip = findIpHeader(new DataView(frame.buffer, frame.byteOffset, frame.length), 0, frame.length)

@@ -53,8 +53,8 @@ const anySteps = fc.array(fc.record({ count: fc.nat(600), isCutOff: fc.boolean()
 const allFrames = (first: number, count: number) => Array.from({ length: count }, (_, i) => (first + i) * FRAME_OCTETS)
 const sorted = (frames: number[]) => frames.sort((a, b) => a - b)
 
-test('no frame for queries is lost or doubled, though threads are cut off in the middle of a batch', () => {
-  fc.assert(
+test('no frame for queries is lost or doubled, though threads are cut off in the middle of a batch', async () => {
+  await fc.assert(
     fc.property(anySteps, (steps) => {
       const { receive, fill, open } = usedSocket()
       for (const { count, isCutOff } of steps) {
@@ -70,8 +70,8 @@ test('no frame for queries is lost or doubled, though threads are cut off in the
   )
 })
 
-test('a frame for responses is used again only after it has come back, in whatever order', () => {
-  fc.assert(
+test('a frame for responses is used again only after it has come back, in whatever order', async () => {
+  await fc.assert(
     fc.property(anySteps, (steps) => {
       const { send, completion, open } = usedSocket()
       const inFlight: number[] = []

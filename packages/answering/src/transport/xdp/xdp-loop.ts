@@ -176,7 +176,7 @@ export class XdpLoop {
     const { libc, fd, cells } = this.#parts
     this.#sent.submit(count)
     this.#hasUnsent = false
-    for (let tries = 0; libc.sendto(fd, 0n, 0, linux.MSG_DONTWAIT, 0n, 0) < 0; ) {
+    for (let tries = 0; libc.sendto(fd, 0n, 0, linux.MSG_DONTWAIT, 0n, 0) < 0;) {
       const errno = libc.errno()
       if (errno === constants.errno.EBUSY) cells[WorkerCell.sendFailures]!++
       else if (errno !== linux.EAGAIN || ++tries === SEND_TRIES) {

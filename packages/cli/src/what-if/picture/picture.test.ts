@@ -172,8 +172,8 @@ test('28 sites have 28 different fills', () => {
   expect(new Set(styles.map((style) => patterns.get(/#([^)]+)\)/.exec(style)?.[1] ?? '') ?? style)).size).toBe(28)
 })
 
-test('any names make a well-formed document', () => {
-  fc.assert(
+test('any names make a well-formed document', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 1 }), fc.string(), (site, change) => {
       const body = bodyOf({ DE: population(2, [[site, 1]]) }, [change])
       const named = { ...body, sites: [{ name: site, country: null, latitude: 1, longitude: 1 }] }

@@ -36,7 +36,7 @@ function everything(site) {
 }
 
 function save(records, now = 0) {
-  for (const steps = saveRecords(records, now); ; ) {
+  for (const steps = saveRecords(records, now); ;) {
     const { done, value } = steps.next()
     if (done) return value
   }

@@ -124,7 +124,7 @@ test.each([
   expect((await imported('powerdns', { 'geo.yaml': text })).findings).toContain(`geo.yaml:1 left out: ${message}`)
 })
 
-test('the client is found again in the name that a format gives for it', () => {
+test('the client is found again in the name that a format gives for it', async () => {
   const word = (pattern: RegExp) => fc.stringMatching(pattern)
   const client = fc.record({
     cn: word(/^[a-z]{2}$/),
@@ -133,7 +133,7 @@ test('the client is found again in the name that a format gives for it', () => {
     as: word(/^[0-9]{1,9}$/),
   })
   const keys = fc.shuffledSubarray(['cn', 'cc', 're', 'as'] as const, { minLength: 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(client, keys, fc.constantFrom('.', '-', '.x+'), (values, used, separator) => {
       const format = `${used.map((key) => `%${key}`).join(separator)}.example.com`
       const name = fill(format, values, { formats: [], values: new Map() })

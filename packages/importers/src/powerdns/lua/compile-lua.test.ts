@@ -48,10 +48,10 @@ test.each([
   expect(() => run(code)).toThrow(message)
 })
 
-test('any sequence of tokens ends, with a value or with a LuaFault', () => {
+test('any sequence of tokens ends, with a value or with a LuaFault', async () => {
   const words =
     "; local x y = 1 'a' { } ( ) [ ] , . : .. # - == and not if then else end for in ipairs do while break return function"
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fc.constantFrom(...words.split(' ')), fc.string({ maxLength: 2 }))), (tokens) => {
       try {
         run(`;${tokens.join(' ')}`)

@@ -70,7 +70,7 @@ export class ExpressionReader {
   /** Fields, indexes, calls and methods behind an expression. */
   #suffixes(first: LuaExpression): LuaExpression {
     const tokens = this.#tokens
-    for (let last = first; ; ) {
+    for (let last = first; ;) {
       const own = last
       if (tokens.take('.')) {
         const name = tokens.name()
@@ -102,7 +102,7 @@ export class ExpressionReader {
   #table(): LuaExpression {
     const tokens = this.#tokens
     const entries: [key: LuaExpression, value: LuaExpression][] = []
-    for (let length = 0; !tokens.take('}'); ) {
+    for (let length = 0; !tokens.take('}');) {
       let key: LuaExpression
       if (tokens.take('[')) {
         key = this.read()

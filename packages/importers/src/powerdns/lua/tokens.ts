@@ -20,7 +20,7 @@ export class LuaTokens {
   #next = 0
 
   constructor(code: string) {
-    for (let at = 0; this.#tokens.at(-1)?.kind !== 'end'; ) {
+    for (let at = 0; this.#tokens.at(-1)?.kind !== 'end';) {
       const match = (pattern: RegExp): string | undefined => {
         pattern.lastIndex = at
         return pattern.exec(code)?.[0]

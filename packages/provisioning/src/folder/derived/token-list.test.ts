@@ -6,12 +6,12 @@ const hash = fc.constantFrom(...'abcd').map((digit) => digit.repeat(64))
 const token = fc.record({ name: fc.constantFrom('a', 'b', '# revoked', 'no'), role: fc.constant('read'), sha256: hash })
 const list = fc.record({ tokens: fc.array(token), revoked: fc.array(hash.map(idOf)) }).map((one) => mergeTokens([one]))
 
-test('a list of tokens is read as it was printed', () => {
-  fc.assert(fc.property(list, (one) => void expect(parseTokenList('f', printTokenList(one))).toEqual(one)))
+test('a list of tokens is read as it was printed', async () => {
+  await fc.assert(fc.property(list, (one) => void expect(parseTokenList('f', printTokenList(one))).toEqual(one)))
 })
 
-test('a merge has no revoked token, and loses a name only with a revocation or to a token with the same hash', () => {
-  fc.assert(
+test('a merge has no revoked token, and loses a name only with a revocation or to a token with the same hash', async () => {
+  await fc.assert(
     fc.property(list, list, (a, b) => {
       const { tokens } = mergeTokens([a, b])
       const isRevoked = ({ sha256 }) => [...a.revoked, ...b.revoked].includes(idOf(sha256))
@@ -22,12 +22,12 @@ test('a merge has no revoked token, and loses a name only with a revocation or t
   )
 })
 
-test('any text is a list of tokens, or is refused with a message', () => {
+test('any text is a list of tokens, or is refused with a message', async () => {
   const piece = fc.oneof(
     fc.constantFrom('# revoked ', 'a'.repeat(16), '\n', 'a: ', '{ role: read, sha256: ', '}'),
     fc.string(),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       try {
         return parseTokenList('f', pieces.join('')).revoked.every((id) => /^[\da-f]{16}$/.test(id))

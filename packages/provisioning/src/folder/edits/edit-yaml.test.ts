@@ -22,7 +22,7 @@ test('a path or an index that leads to nothing changes nothing', () => {
   expect(edited).toEqual([TEXT, TEXT, TEXT])
 })
 
-test('an edited text has the edited value, in every style of YAML', () => {
+test('an edited text has the edited value, in every style of YAML', async () => {
   const word = fc.constantFrom('a', 'b-c', '- x', '#', 'two\nlines', '::1')
   const item = fc.oneof(
     word,
@@ -34,7 +34,7 @@ test('an edited text has the edited value, in every style of YAML', () => {
     indentSeq: fc.boolean(),
     indent: fc.constantFrom(2, 4),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(item, { minLength: 1, maxLength: 4 }),
       fc.nat(),

@@ -112,10 +112,10 @@ test('a body with more than 100,000 values is refused before it is parsed', asyn
   expect((await call('POST', '/api/v1/simulate', 'a', body)).statusCode).toBe(413)
 })
 
-test('the count of values in a JSON text is never too low, and ignores what is in strings', () => {
+test('the count of values in a JSON text is never too low, and ignores what is in strings', async () => {
   const count = (value) =>
     typeof value === 'object' && value !== null ? Object.values(value).reduce((sum, one) => sum + count(one), 1) : 1
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const found = countValues(Buffer.from(JSON.stringify(value)))
       expect([found >= count(value), found <= 2 * count(value)]).toEqual([true, true])

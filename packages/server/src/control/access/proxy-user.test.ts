@@ -78,7 +78,7 @@ test('the session has the highest role and all teams of a user', async () => {
   })
 })
 
-test('any list of groups gives the grants of exactly those groups, or else the usual role', () => {
+test('any list of groups gives the grants of exactly those groups, or else the usual role', async () => {
   const group = fc.oneof(
     fc.constantFrom(...PROXY.groups.map(({ name }) => name)),
     fc.stringMatching(/^(sre|shop)?[\w:;"*-]{0,3}$/),
@@ -89,7 +89,7 @@ test('any list of groups gives the grants of exactly those groups, or else the u
     const { grants } = readProxyUser(sent, { ...PROXY, role: 'read' })!
     assert.deepEqual(grants, expected.length > 0 ? expected : [{ name: 'bob', role: 'read' }])
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 test('a user of two teams must say whose pools at a site are to be drained', async () => {

@@ -42,8 +42,8 @@ test('nothing is saved again while nothing changes, and a removed service is for
   expect(JSON.stringify(clients.takeUnsaved())).not.toContain('web')
 })
 
-test('a damaged state file counts as an empty one', () => {
-  fc.assert(
+test('a damaged state file counts as an empty one', async () => {
+  await fc.assert(
     fc.property(fc.record({ served: fc.jsonValue(), timers: fc.jsonValue() }), (saved) => {
       expect(step(new FailingClients(saved), 'failing')).toMatchObject({ wasServed: false, timer: { failedMs: 0 } })
     }),

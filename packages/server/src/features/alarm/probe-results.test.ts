@@ -81,7 +81,7 @@ test.each([
   expect([results.of(0, 0), results.isSound(0)]).toMatchObject([result, isSound])
 })
 
-test('an endpoint that is sound passes in every view, with any details and any states of other targets', () => {
+test('an endpoint that is sound passes in every view, with any details and any states of other targets', async () => {
   const words = Object.keys(REPORTED)
   const report = fc.record({
     vantage: fc.constantFrom(...'abcd'),
@@ -99,7 +99,7 @@ test('an endpoint that is sound passes in every view, with any details and any s
     const alike = words.filter((word) => REPORTED[word][0] === REPORTED[own][0])
     return `${vantage}:${alike[pick % alike.length]},${words[pick % 5]}`
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(report, { minLength: 1, maxLength: 8 }), options, (reports, settings) => {
       const first = reports.map(({ vantage, own, other }) => `${vantage}:${own},${other}`)
       fc.pre(resultsOf(first.join(' '), settings).isSound(0))

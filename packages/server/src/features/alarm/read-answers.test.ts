@@ -47,10 +47,10 @@ test('the clients of a dead site are found if only some of them go on to a faili
   expect(read(nearest, [0, 2], { classes: [classes[0]] })).toMatchObject({ failing: [], isStable: true })
 })
 
-test('the share of failing answers is the same as with a decision for every class', () => {
+test('the share of failing answers is the same as with a decision for every class', async () => {
   const fixtures = anyFixture(['nearest', 'geo', 'failover', 'latency'])
   const orders = fc.array(fc.uniqueArray(fc.nat(6), { maxLength: 4 }), { minLength: 8, maxLength: 20 })
-  fc.assert(
+  await fc.assert(
     fc.property(fixtures, anyClient, orders, fc.array(fc.nat(12)), anyShares, (one, client, all, failing, shares) => {
       const classes = all.map((sites) => ({ ...client, sites }))
       const shareOf = ({ variants, basis }) =>

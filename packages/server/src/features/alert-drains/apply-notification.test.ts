@@ -131,9 +131,9 @@ test('an undrain on one side of a split ends the drain that the other side has r
   expect(reasons(fire(healed, 3 * HOUR), 3 * HOUR)).toEqual([])
 })
 
-test('servers that exchange their drains now and then end with one drain, of exactly the alerts that fire', () => {
+test('servers that exchange their drains now and then end with one drain, of exactly the alerts that fire', async () => {
   const step = fc.record({ server: fc.nat(1), name: fc.constantFrom('A', 'B', 'C', 'D'), hears: fc.boolean() })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(step, { maxLength: 3 }), { maxLength: 20 }), (rounds) => {
       const sets = [EMPTY_SET, EMPTY_SET]
       const firing = new Map()

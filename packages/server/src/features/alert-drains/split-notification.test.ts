@@ -22,12 +22,12 @@ function outcomeOf(parse) {
   }
 }
 
-test('the pieces of a notification have what JSON.parse reads from the whole, also if it is damaged', () => {
+test('the pieces of a notification have what JSON.parse reads from the whole, also if it is damaged', async () => {
   const tricky = fc.string({ unit: fc.constantFrom(...'{}[]"\\,: a') })
   const alert = fc.dictionary(tricky, fc.oneof(tricky, fc.jsonValue({ maxDepth: 2 })))
   const body = fc.record({ before: fc.jsonValue(), alerts: fc.array(fc.oneof(alert, fc.jsonValue())), after: tricky })
   const damage = fc.option(fc.tuple(fc.nat(), fc.nat(3), tricky))
-  fc.assert(
+  await fc.assert(
     fc.property(body, damage, fc.integer({ min: 1, max: 50 }), (value, damaged, size) => {
       const whole = JSON.stringify(value)
       const [place, length, inserted] = damaged ?? [0, 0, '']

@@ -9,8 +9,8 @@ const sites = fc.uniqueArray(fc.tuple(name, ms, ms), { selector: ([site]) => sit
 const losses = listOf(fc.option(name), fc.option(name), fc.nat(86_400), fc.nat(86_400), ms)
 const anyLine = fc.tuple(name, fc.option(name), fc.tuple(ms, ms, ms, ms), sites, losses).map(JSON.stringify)
 
-test('reading and printing a line does not change it', () => {
-  fc.assert(
+test('reading and printing a line does not change it', async () => {
+  await fc.assert(
     fc.property(anyLine, (line) => {
       const row = readBlockRow(line, DAY)
       assert.deepEqual([printRow(row, DAY), serviceOfLine(line)], [line, row.service])
@@ -35,8 +35,8 @@ const anyBlocks = fc
   )
 const lineWith = (blocks) => JSON.stringify(['web', null, [0, 0, 0, 0], [], [], blocks])
 
-test('a printed line keeps its blocks, and begins with their sums', () => {
-  fc.assert(
+test('a printed line keeps its blocks, and begins with their sums', async () => {
+  await fc.assert(
     fc.property(anyBlocks, (blocks) => {
       const line = printRow(readBlockRow(lineWith(blocks), DAY), DAY)
       const [, , totals, , , printed] = JSON.parse(line)
@@ -46,8 +46,8 @@ test('a printed line keeps its blocks, and begins with their sums', () => {
   )
 })
 
-test('blocks with any value replaced are refused, or lie in order within their day', () => {
-  fc.assert(
+test('blocks with any value replaced are refused, or lie in order within their day', async () => {
+  await fc.assert(
     fc.property(anyBlocks, fc.nat(40), fc.oneof(fc.json(), fc.nat(90_000)), (blocks, position, other) => {
       let i = 0
       const changed = lineWith(blocks).replace(/[^,[\]]+/g, (value) => (i++ === position ? other : value))
@@ -75,8 +75,8 @@ test.each([
   expect(readBlockRow(lineWith(times.map((one) => [...one, [1, 0, 0, 0], [], []])), DAY)).toBeUndefined()
 })
 
-test('a line with any value replaced is refused, or has only numbers that a report can print', () => {
-  fc.assert(
+test('a line with any value replaced is refused, or has only numbers that a report can print', async () => {
+  await fc.assert(
     fc.property(anyLine, fc.nat(30), fc.oneof(fc.json(), fc.string()), (line, position, other) => {
       let i = 0
       const changed = line.replace(/[^,[\]]+/g, (value) => (i++ === position ? other : value))

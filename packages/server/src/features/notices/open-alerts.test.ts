@@ -249,8 +249,8 @@ test('a webhook gets no message when one of two harms ends', async () => {
   expect(world.notices[1]).not.toHaveProperty('alerts')
 })
 
-test('however many updates come, ten alerts at most are open, and each harm is in one of its own severity', () => {
-  fc.assert(
+test('however many updates come, ten alerts at most are open, and each harm is in one of its own severity', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 40, size: 'max' }), (areTickets) => {
       const tickets = areTickets.flatMap((isTicket, update) => (isTicket ? update : []))
       const open = areTickets.reduce(
@@ -264,13 +264,13 @@ test('however many updates come, ten alerts at most are open, and each harm is i
   )
 })
 
-test('a server with too many harms lists only its topics, and no list of another server does damage', () => {
+test('a server with too many harms lists only its topics, and no list of another server does damage', async () => {
   let body: unknown
   const share = (_, { read }) => ({ publish: (one) => (body = one), of: () => read(body) })
   const firing = new Firing({ parts: { share }, peers: [{ kind: 'server', isAlive: true, ageMs: 0 }] })
   firing.publish(['a'], { a: '12345678 '.repeat(200_001) })
   expect([firing.isElsewhere('a'), firing.harmsElsewhere('a', ['a'])]).toEqual([true, undefined])
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.tuple(fc.record({ a: fc.jsonValue() }))), (one) => {
       body = one
       return (firing.harmsElsewhere('a', ['a']) ?? []).every((key) => typeof key === 'string')

@@ -57,7 +57,7 @@ test.each([
   expect(ask(SINCE, { ...facts, needsRepetition: true })).toEqual(repeats ? { isNews: false } : undefined)
 })
 
-test('a connected server sends a page by its deadline, whatever keeps happening', () => {
+test('a connected server sends a page by its deadline, whatever keeps happening', async () => {
   const time = fc.nat(2 * DEADLINE_MS)
   const anything = fc.record({
     kind: fc.constantFrom('agreed', 'disputed', 'outdated', 'problem'),
@@ -69,7 +69,9 @@ test('a connected server sends a page by its deadline, whatever keeps happening'
     joinedAt: time,
     rank: fc.nat(3),
   })
-  fc.assert(fc.property(anything, (facts) => assert(ask(SINCE + DEADLINE_MS + facts.rank * 30_000, facts).isNews)))
+  await fc.assert(
+    fc.property(anything, (facts) => assert(ask(SINCE + DEADLINE_MS + facts.rank * 30_000, facts).isNews)),
+  )
 })
 
 test('a server that has just started sends an end only when the others have had time to report theirs', () => {

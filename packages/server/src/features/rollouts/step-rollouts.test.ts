@@ -91,11 +91,11 @@ test('a ledger is bounded, and keeps the head and a new rollout of a server with
   expect([ledger.length, headOf(ledger).id, runningOf(ledger).id]).toEqual([LEDGER_LIMITS.newest + 1, 'good', 'slow'])
 })
 
-test('readers drop what is malformed, and never throw', () => {
+test('readers drop what is malformed, and never throw', async () => {
   const [good] = begin([], 'x', 'a')
   expect(readLedger([{ ...good, id: 'y', content: '../token' }, null, good])).toEqual([good])
   const damaged = fc.tuple(fc.constantFrom(...Object.keys(good)), fc.jsonValue())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), damaged, (any, [key, value]) => {
       readRolloutsPart(any)
       const { ledger } = readRolloutsPart({ ledger: [{ ...good, [key]: value }, any] })
@@ -104,7 +104,7 @@ test('readers drop what is malformed, and never throw', () => {
   )
 })
 
-test('after any crashes, partitions, refusals and concurrent applies, all end on one revision that nobody aborted', () => {
+test('after any crashes, partitions, refusals and concurrent applies, all end on one revision that nobody aborted', async () => {
   const server = fc.constantFrom(...SERVERS)
   const event = fc.record({
     kind: fc.constantFrom(
@@ -163,7 +163,7 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
     expect(aborted).not.toContain(headOf(ledgers.a)?.id)
     for (const phase of Object.values(phases(ledgers.a))) seen.add(phase)
   }
-  fc.assert(fc.property(fc.array(event, { minLength: 30, maxLength: 120, size: 'max' }), play), { numRuns: 200 })
+  await fc.assert(fc.property(fc.array(event, { minLength: 30, maxLength: 120, size: 'max' }), play), { numRuns: 200 })
   expect([...seen].sort()).toEqual(['aborted', 'done', 'lost'])
 })
 

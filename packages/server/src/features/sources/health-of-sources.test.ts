@@ -263,7 +263,7 @@ test('servers differ if they keep other endpoints for long, but not because a li
   expect([differ(), problems().length]).toEqual([false, 0])
 })
 
-test('after any changes, a server watches and serves the same as one that starts with the last lists', () => {
+test('after any changes, a server watches and serves the same as one that starts with the last lists', async () => {
   const pools = [
     ['web', 'fra'],
     ['web', 'iad'],
@@ -284,7 +284,7 @@ test('after any changes, a server watches and serves the same as one that starts
       ),
     }
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.shuffledSubarray(all), { minLength: 1, maxLength: 6 }), (lists) => {
       const one = openServer('one')
       for (const list of lists) one.list(list)

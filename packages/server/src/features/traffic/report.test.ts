@@ -19,8 +19,8 @@ const classes = listOf(
   fc.record({ service: fc.string(), map: fc.constant('none'), classes: listOf(fc.tuple(amount, amount)) }),
 )
 
-test('whatever another server reports, the sums are valid', () => {
-  fc.assert(
+test('whatever another server reports, the sums are valid', async () => {
+  await fc.assert(
     fc.property(fc.record({ at: time, firstAt: time, spans: orJunk(fc.record({ hour })), classes }), (body) => {
       const report = readReport(body)
       fc.pre(report !== undefined)

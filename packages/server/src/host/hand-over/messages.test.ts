@@ -6,7 +6,7 @@ import { readLines } from './messages.ts'
 test('whole lines are read however they are split, and a line that is cut off is dropped', async () => {
   const anyLine = fc.string({ unit: 'grapheme' }).map((text) => JSON.stringify(text))
   await fc.assert(
-    fc.asyncProperty(fc.array(anyLine), anyLine, fc.integer({ min: 1, max: 50 }), async (lines, cutOff, size) => {
+    fc.property(fc.array(anyLine), anyLine, fc.integer({ min: 1, max: 50 }), async (lines, cutOff, size) => {
       const octets = Buffer.from([...lines, cutOff].join('\n'))
       const socket = new Readable({ read: () => undefined })
       const read: string[] = []

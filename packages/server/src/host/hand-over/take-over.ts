@@ -38,7 +38,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   if (over === undefined) return undefined
   sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, ...WANTED, ...BUILD }), [])
   const fds: number[] = []
-  for (let isMore = true; isMore; ) {
+  for (let isMore = true; isMore;) {
     const received = receiveWithSockets(libc, over, 1)
     if (received === undefined) throw new StartRefused('the running server does not hand over its sockets; see its log')
     for (const fd of received.fds) fds.push(fd)

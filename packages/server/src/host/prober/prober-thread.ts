@@ -213,7 +213,7 @@ class ProberThread implements Prober {
     })
     let reason = 'it exited or hung without an error'
     worker.on('message', (report: ProberMessage) => this.#take(report))
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       reason = error.stack ?? error.message
     })
     worker.once('exit', () => {

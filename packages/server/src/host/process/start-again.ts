@@ -6,7 +6,7 @@ import { inheritedSockets } from './supervisor.ts'
 
 /** For the heaps of all threads. V8 takes the first only from the command line, and the others then need not change while it runs. */
 const HEAP_FLAGS: readonly string[] = [
-  // In MB. V8 would allow 16, and with Node.js 24 up to 64. An outage fills all of that, just when the probes need most memory.
+  // In MB. V8 would allow many times as much. An outage fills all of that, just when the probes need most memory.
   '--max-semi-space-size=4',
   // V8 would choose up to 300, and that garbage would be most of the peak memory. With 50, a start collects so often that it costs a tenth more.
   '--heap-growing-percent=100',
@@ -14,7 +14,7 @@ const HEAP_FLAGS: readonly string[] = [
   '--no-allocation-site-pretenuring',
 ]
 /** The last major version of Node.js that is known to have these flags. */
-const KNOWN_NODE = 24
+const KNOWN_NODE = 26
 
 /**
  * Starts this program again with flags for its heaps, unless it has its own values for them. Call it before anything is opened. No

@@ -35,7 +35,7 @@ export function wobbleHistory(
   const { services, sites, ...keys } = ORIGINS[origin]!
   const addresses = Array.from({ length: services }, () => addInitService(history, keys).pools.slice(0, sites)).flat(2)
   const condition = draw.pick(['erring', 'restarting', 'overloaded'] as const)
-  for (let atMs = FAILS_AT; atMs < FAILS_AT + WOBBLE_MS; ) {
+  for (let atMs = FAILS_AT; atMs < FAILS_AT + WOBBLE_MS;) {
     const forMs = Math.min(draw.between(failsMs / 3, failsMs), FAILS_AT + WOBBLE_MS - atMs)
     history.steps.push(spellStep({ addresses, condition, atMs, forMs }))
     atMs += forMs + draw.between(worksMs / 3, worksMs)

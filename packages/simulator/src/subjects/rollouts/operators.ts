@@ -113,7 +113,7 @@ export class Operators {
     const response = await call<RolloutBody>(world, server, { ...request, body })
     if (response === undefined) return
     attempt.response = response
-    for (let pollsLeft = SETTLING_POLLS; response.status < 300; ) {
+    for (let pollsLeft = SETTLING_POLLS; response.status < 300;) {
       await new Promise<void>((resolve) => timeline.after(POLL_MS, resolve))
       const fleet = await list()
       const rollout = fleet?.rollouts?.find(({ id }) => id === response.body.id)

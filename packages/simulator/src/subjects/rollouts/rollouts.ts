@@ -47,7 +47,7 @@ export const ROLLOUTS: Subject = {
     if (draw.fork('has orphans').chance(0.4)) addOrphans(history, draw.fork('orphans'))
     if (draw.fork('has renames').chance(0.5)) addRenames(history, draw.fork('renames'))
     if (draw.chance(0.3)) addChurn(history, draw.pick(history.layout.servers).name)
-    for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000; ) {
+    for (let atMs = WARM_MS + draw.between(5000, 12_000); atMs < WARM_MS + history.busyMs - 5000;) {
       atMs += draw.pick(SCENES)(history, operators, draw, atMs) + draw.between(0, 12_000)
     }
     if (hasSecondary && draw.chance(0.3)) addLastTrial(history, operators, draw)

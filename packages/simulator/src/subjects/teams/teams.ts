@@ -15,7 +15,7 @@ export const TEAM_FILES: Subject = {
   fears: [...ROLLOUTS.fears, 'isolated', 'hung'],
   add: (history, draw) => {
     const owners = addTeams(history)
-    for (let atMs = WARM_MS + draw.between(0, 5000); atMs < WARM_MS + history.busyMs - 5000; ) {
+    for (let atMs = WARM_MS + draw.between(0, 5000); atMs < WARM_MS + history.busyMs - 5000;) {
       const at = (): string => draw.pick(history.layout.servers).name
       atMs += draw.pick(SCENES)({ history, owners, draw, at }, atMs) + draw.between(0, 6000)
     }

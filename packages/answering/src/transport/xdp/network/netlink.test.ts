@@ -17,8 +17,8 @@ const end = (type: number, code: number): Buffer =>
 const nested = (...entries: [number, Buffer][]): Buffer =>
   composeMessage(0, 0, { header: Buffer.alloc(0), attributes: new Map(entries) }).subarray(16)
 
-test('messages are read as they were composed, up to the end of the reply or its error', () => {
-  fc.assert(
+test('messages are read as they were composed, up to the end of the reply or its error', async () => {
+  await fc.assert(
     fc.property(fc.array(anyObject), fc.nat(200), (objects, errno) => {
       const messages = objects.map((object) => composeMessage(16, 0, object))
       const read = (...last: Buffer[]) => readReply(Buffer.concat([...messages, ...last]), 16)
@@ -30,9 +30,9 @@ test('messages are read as they were composed, up to the end of the reply or its
   )
 })
 
-test('a damaged datagram is read without an exception, as links and as routes', () => {
+test('a damaged datagram is read without an exception, as links and as routes', async () => {
   const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyObject, { minLength: 1 }), damage, (objects, changes) => {
       for (const { header } of objects) header[7] = 1
       const datagram = Buffer.concat(objects.map((object) => composeMessage(16, 0, object)))
@@ -46,10 +46,10 @@ test('a damaged datagram is read without an exception, as links and as routes', 
   )
 })
 
-test('a damaged datagram is read without an exception, as neighbours and as prefixes', () => {
+test('a damaged datagram is read without an exception, as neighbours and as prefixes', async () => {
   const entry = fc.tuple(fc.constantFrom(2, 10), octets(12, 12), octets(0, 17), octets(5, 7))
   const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { minLength: 1 }), damage, (entries, changes) => {
       const messages = entries.map(([family, header, first, second]) =>
         composeMessage(16, 0, {

@@ -130,7 +130,7 @@ export function readAttributes(octets: Buffer = Buffer.alloc(0)): Attributes {
 /** Messages, attributes and next hops all begin with their length, of `lengthOctets`. Stops at one that does not fit. */
 export function splitParts(octets: Buffer, headOctets: number, lengthOctets: 2 | 4): Buffer[] {
   const parts: Buffer[] = []
-  for (let at = 0; at + headOctets <= octets.length; ) {
+  for (let at = 0; at + headOctets <= octets.length;) {
     const length = octets.readUIntLE(at, lengthOctets)
     if (length < headOctets || at + length > octets.length) break
     parts.push(octets.subarray(at, at + length))

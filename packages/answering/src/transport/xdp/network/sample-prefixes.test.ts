@@ -3,9 +3,9 @@ import { containsAddress, maskAddress, printPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { samplePrefixes } from './sample-prefixes.ts'
 
-test('each prefix that is the longest match of any address gets the lowest such address, and no other prefix gets one', () => {
+test('each prefix that is the longest match of any address gets the lowest such address, and no other prefix gets one', async () => {
   const anyPrefixes = fc.array(fc.tuple(fc.nat(31), fc.nat(5)), { maxLength: 20 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(4, 16), fc.constantFrom(0, 255), anyPrefixes, (octets, high, drawn) => {
       const addressOf = (last: number) => Uint8Array.of(...Array(octets - 1).fill(high), (high & 0xe0) | last)
       const prefixes = drawn.map(([last, free]) => {

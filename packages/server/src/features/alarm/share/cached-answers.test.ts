@@ -3,8 +3,8 @@ import { CachedAnswers } from './cached-answers.ts'
 
 const only = (id, ttlMs = 30_000) => ({ parts: new Map([[id, 1]]), ttlMs })
 
-test('with one TTL, an address weighs its part in the answers of the last TTL', () => {
-  fc.assert(
+test('with one TTL, an address weighs its part in the answers of the last TTL', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 100, size: 'max' }), (eachSecond) => {
       const caches = new CachedAnswers(only('a'))
       for (const [i, id] of eachSecond.entries()) caches.replace(only(id), i * 1000)

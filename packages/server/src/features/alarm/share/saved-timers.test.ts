@@ -19,8 +19,8 @@ test('short failures are not saved, and old timers are not recalled', () => {
   expect([saveAfter(20).timers, recallTimers(saveAfter(200), 3_600_000).size]).toEqual([[], 0])
 })
 
-test('a damaged file recalls nothing', () => {
-  fc.assert(
+test('a damaged file recalls nothing', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (junk) => {
       for (const saved of [junk, { at: 0, timers: [['web', [['all', junk]]]] }])
         expect(recallTimers(saved, 0).size).toBe(0)

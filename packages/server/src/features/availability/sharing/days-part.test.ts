@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { FILE_LENGTH_MAX, readDaysPart } from './days-part.ts'
 
-test('any body reads as a part with numbers and strings in their places', () => {
+test('any body reads as a part with numbers and strings in their places', async () => {
   const any = fc.jsonValue({ maxDepth: 2 })
   const listOf = (one) => fc.oneof(any, fc.array(fc.oneof(any, one)))
   const text = fc.oneof(any, fc.string())
@@ -11,7 +11,7 @@ test('any body reads as a part with numbers and strings in their places', () => 
     request: fc.oneof(any, fc.record({ id: text, to: text, days: listOf(fc.integer()) })),
     responses: listOf(fc.record({ id: text, files: listOf(fc.string()) })),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(any, body), (given) => {
       const { has, request = { id: '', to: '', days: [] }, responses } = readDaysPart(given)
       const numbers = [...has.keys(), ...[...has.values()].flatMap(Object.values), ...request.days]

@@ -21,8 +21,8 @@ const outside = (gaps) => (slot) => !gaps.some(([from, length]) => slot >= from 
 const totalOf = (rows) => sumBlocks(rows.flatMap(({ blocks }) => blocks))
 const gapsOf = (maxLength) => fc.array(fc.tuple(fc.nat(255), fc.nat(100)), { maxLength })
 
-test('two servers with different gaps end up with each slot that one of them has measured, once', () => {
-  fc.assert(
+test('two servers with different gaps end up with each slot that one of them has measured, once', async () => {
+  await fc.assert(
     fc.property(fc.nat(256), gapsOf(2), gapsOf(2), (slots, ownGaps, otherGaps) => {
       const [isOwn, isOther] = [outside(ownGaps), outside(otherGaps)]
       const own = measure(slots, isOwn)

@@ -92,9 +92,9 @@ test('an action that several servers have seen is listed once', () => {
   expect(report.actions.map((action) => seconds(action.at))).toEqual([10, 20, 90])
 })
 
-test('a record with any one value replaced is refused, or makes a report', () => {
+test('a record with any one value replaced is refused, or makes a report', async () => {
   const value = fc.oneof(fc.jsonValue({ maxDepth: 1 }), fc.constantFrom(undefined, -1, 8.64e15))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(50), value, (position, other) => {
       let left = position
       const record = readRecord(JSON.stringify(WITNESS, (_, own) => (left-- === 0 ? other : own)))

@@ -258,12 +258,12 @@ describe('problems', () => {
     expect(problems()).toEqual([])
   })
 
-  test('whatever another server publishes becomes a limited number of single lines', () => {
+  test('whatever another server publishes becomes a limited number of single lines', async () => {
     const faults = fc.dictionary(
       fc.stringMatching(/^[0-9a-f]{8}$/),
       fc.oneof(fc.jsonValue(), fc.string({ unit: 'binary-ascii' })),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.jsonValue(), faults), (body) =>
         [...readFaults(body).values()].every((text) => /^\P{Cc}{0,1000}$/u.test(text)),
       ),

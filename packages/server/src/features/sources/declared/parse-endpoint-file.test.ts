@@ -9,14 +9,14 @@ const anyAddress = fc.oneof(
 const withPort = (address) => (address.includes(':') ? `[${address}]:443` : `${address}:443`)
 const groupsOf = (addresses) => JSON.stringify([{ targets: addresses.map(withPort) }], undefined, 2)
 
-test('lines give their addresses and weights, whatever spaces, ports and comments they have', () => {
+test('lines give their addresses and weights, whatever spaces, ports and comments they have', async () => {
   const anyLine = fc.tuple(
     anyAddress,
     fc.option(fc.nat(65_535)),
     fc.boolean(),
     fc.constantFrom('', ' ', '\t# a 1', '\n'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyLine), (lines) => {
       const text = lines.map(([one, weight, hasPort, end]) => `${hasPort ? withPort(one) : one} ${weight ?? ''}${end}`)
       const expected = lines.map(([address, weight]) => ({ address, weight: weight ?? 1 }))
@@ -25,8 +25,8 @@ test('lines give their addresses and weights, whatever spaces, ports and comment
   )
 })
 
-test('JSON gives each address once, and is refused if its end is missing', () => {
-  fc.assert(
+test('JSON gives each address once, and is refused if its end is missing', async () => {
+  await fc.assert(
     fc.property(fc.array(anyAddress), fc.nat(), (addresses, cut) => {
       const text = groupsOf(addresses)
       expect(parseEndpointFile(text, {})).toEqual([...new Set(addresses)].map((address) => ({ address })))
@@ -35,12 +35,12 @@ test('JSON gives each address once, and is refused if its end is missing', () =>
   )
 })
 
-test('any text gives endpoints or a short problem', () => {
+test('any text gives endpoints or a short problem', async () => {
   const anyGroups = fc.array(fc.record({ targets: fc.jsonValue(), labels: fc.jsonValue() })).map(JSON.stringify)
   const unit = fc.constantFrom('- ', 'targets: ', 'labels: ', 'job: ', '<<: ', '192.0.2.1', ...' \n[]{}&*!"a')
   const anyYaml = fc.oneof(fc.string({ unit }), anyGroups).map((text) => `---\n${text}`)
   const anyText = fc.oneof(fc.string(), fc.json(), anyGroups, anyYaml)
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, fc.constantFrom({}, { job: 'web' }), (text, labels) => {
       const read = parseEndpointFile(text, labels)
       expect(Array.isArray(read) || read.problem.length < 500).toBe(true)
@@ -83,13 +83,13 @@ test.each([
   expect(parseEndpointFile(text, {})).toEqual({ line, problem: expect.stringContaining(problem) })
 })
 
-test('YAML in any style gives what JSON gives', () => {
+test('YAML in any style gives what JSON gives', async () => {
   const anyGroup = fc.record({
     targets: fc.array(anyAddress.map(withPort)),
     labels: fc.record({ job: fc.constantFrom('web', 'db') }),
   })
   const anyHead = fc.constantFrom('', '---\n', '# generated\n\n', '%YAML 1.1\n---\n')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyGroup), anyHead, fc.constantFrom('any', 'flow'), (groups, head, collectionStyle) => {
       const read = (text) => parseEndpointFile(text, { job: 'web' })
       expect(read(head + stringify(groups, { collectionStyle }))).toEqual(read(JSON.stringify(groups)))

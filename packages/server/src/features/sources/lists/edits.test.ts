@@ -15,7 +15,7 @@ function edit(known, at, { add = [], remove = [], cleared = [] }, server = 'a/a'
 }
 const addressesOf = ({ endpoints }) => endpoints.map(({ address }) => address).sort()
 
-test('servers that took messages apart end with the list of one server that took them all, in any order of joining', () => {
+test('servers that took messages apart end with the list of one server that took them all, in any order of joining', async () => {
   const some = fc.uniqueArray(fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3', '2001:db8::1'), { maxLength: 2 })
   const message = fc.record({
     add: some,
@@ -24,7 +24,7 @@ test('servers that took messages apart end with the list of one server that took
     server: fc.nat(2),
     hears: fc.nat(5),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const lists = []
       let alone: SourceList | undefined

@@ -59,10 +59,10 @@ test('held endpoints are read and written in a form that does not change', () =>
   expect(JSON.parse(printState(registry.stateOf(KEY), 0))).toEqual(line)
 })
 
-test('a line with any wrong field is skipped or well-formed, and the others count', () => {
+test('a line with any wrong field is skipped or well-formed, and the others count', async () => {
   const own = fc.dictionary(fc.constantFrom('seenAt', 'endsAt', 'listed', 'held'), fc.oneof(fc.jsonValue(), fc.nat()))
   const more = fc.dictionary(fc.constantFrom('own', 'horizon', 'savedAt'), fc.oneof(fc.jsonValue(), own))
-  fc.assert(
+  await fc.assert(
     fc.property(more, fc.string(), (fields, garbage) => {
       const lines = [JSON.stringify({ ...LIST, source: 'other', ...fields }), garbage, journalAt(EPOCH)]
       expect(leftAfter(lines.join('\n'), EPOCH)).toBe(10)

@@ -33,10 +33,10 @@ function passTo(ms: number, registry: SourceRegistry) {
 }
 const shown = ({ current }: SourceRegistry) => current.map(({ source, address }) => `${source} ${address}`).sort()
 
-test('registries that get the same lists in any order are equal', () => {
+test('registries that get the same lists in any order are equal', async () => {
   const version = fc.record({ source: fc.constantFrom('a', 'b'), at: fc.nat(3), server: fc.constantFrom('x/1', 'y/1') })
   const versions = fc.uniqueArray(version, { selector: (one) => JSON.stringify(one) })
-  fc.assert(
+  await fc.assert(
     fc.property(versions, (made) => {
       const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
       const [one, other] = [open(), open()]
@@ -49,7 +49,7 @@ test('registries that get the same lists in any order are equal', () => {
   )
 })
 
-test('a list with any wrong field is skipped or well-formed, and the others count', () => {
+test('a list with any wrong field is skipped or well-formed, and the others count', async () => {
   const field = fc.constantFrom(
     ...Object.keys(listOf('a', 0, [])),
     'expiresAt',
@@ -61,7 +61,7 @@ test('a list with any wrong field is skipped or well-formed, and the others coun
     'edits',
   )
   const value = fc.oneof(fc.jsonValue(), fc.array(fc.record({ address: fc.jsonValue(), weight: fc.jsonValue() })))
-  fc.assert(
+  await fc.assert(
     fc.property(field, value, (key, wrong) => {
       const registry = open()
       registry.merge(

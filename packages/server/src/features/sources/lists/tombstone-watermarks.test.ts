@@ -68,8 +68,8 @@ test('leases are forgotten after two days, and that covers no other list', () =>
   expect(fleet.nextAt('web/fra/new')).toBe(3)
 })
 
-test('marks of any form are read as numbers', () => {
-  fc.assert(fc.property(fc.jsonValue(), (body) => Object.values(readMarks(body)).every(Number.isSafeInteger)))
+test('marks of any form are read as numbers', async () => {
+  await fc.assert(fc.property(fc.jsonValue(), (body) => Object.values(readMarks(body)).every(Number.isSafeInteger)))
 })
 
 test('a backup that has marks of its own brings nothing back either, and equal marks repair a damaged disk', () => {
