@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { type DefaultTheme, defineConfig, type MarkdownRenderer } from 'vitepress'
-import { version } from '../../../package.json' with { type: 'json' }
+import manifest from '../../../package.json' with { type: 'json' }
 import { slugOf } from '../markdown.mjs'
 import { searchWith } from './search.ts'
 
@@ -31,7 +31,7 @@ export default defineConfig({
     nav: [
       { text: 'Contents', link: '/docs/' },
       { text: 'Troubleshooting', link: '/docs/how-to/troubleshooting' },
-      { text: version, link: '/CHANGELOG' },
+      { text: manifest.version, link: '/CHANGELOG' },
     ],
     sidebar: readSidebar(),
     outline: [2, 3],

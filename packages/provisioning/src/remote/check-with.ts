@@ -3,7 +3,7 @@ import { OWN_FILE } from '../folder/layout.ts'
 import type { Shell } from './shell.ts'
 
 /**
- * Lets the program in a package check a server's configuration, and installs nothing. `unpack` is a command that unpacks the file
+ * Lets the program in a package check a server's configuration, and does not install that program. `unpack` is a command that unpacks the file
  * `package`, so that the program is in `files/usr`. Rejects with a CommandFailure that has the problems.
  */
 export async function checkWith(shell: Shell, content: Uint8Array, unpack: string): Promise<void> {

@@ -10,7 +10,7 @@ export function asDebianPackage(content: Buffer): Package | undefined {
   if (!String(content.subarray(0, 32)).startsWith('!<arch>\ndebian-binary')) return undefined
   return {
     offerTo: (shell) => offerPackage(shell, content),
-    checkOn: (shell) => checkWith(shell, content, 'dpkg-deb --extract package files'),
+    checkOn: (shell) => checkWith(shell, content, `${PROVIDE_LIBATOMIC}\ndpkg-deb --extract package files`),
     installOn: (shell, offer) => installPackage(shell, content, offer),
   }
 }
@@ -40,6 +40,10 @@ if dpkg --compare-versions "$3" lt "$6"; then echo downgrade "$@"; else echo upg
   if (state === 'installed' && version === installed) return { version, installed, effect: 'none', problem }
   return { version, installed, effect: direction === 'downgrade' ? direction : 'upgrade', problem }
 }
+
+/** The package's Node.js needs this library for the check, which comes before apt would install it. */
+const PROVIDE_LIBATOMIC = `provide() { DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install --yes --no-remove ${WAIT_FOR_APT} libatomic1; }
+PATH=$PATH:/sbin ldconfig --print-cache | grep --quiet libatomic.so.1 || provide || { apt-get update; provide; }`
 
 /** The package's scripts replace the running processes. */
 function installPackage(shell: Shell, content: Uint8Array, { effect }: Offer): Promise<string> {
