@@ -26,7 +26,9 @@ export function loadKubeconfig(file: string | undefined, context: string | undef
   }
   const config = new KubeConfig()
   config.loadFromCluster()
-  return new ClusterApi(config.getCurrentCluster()!.server, (options) => config.applyToHTTPSOptions(options))
+  return new ClusterApi(config.getCurrentCluster()!.server, (options) =>
+    withoutAgents(config).applyToHTTPSOptions(options),
+  )
 }
 
 /** The client library does TLS, proxies and credential plugins. This adds what kubectl does and the library does not. */
@@ -51,6 +53,7 @@ function connect(cluster: KubeCluster, given: KubeUser): ClusterApi {
   )
   const authorize = limitPlugin(config)
   return new ClusterApi(server, async (options, signal) => {
+    withoutAgents(config)
     await authorize(options, signal)
     const token = tokenOf()
     options.headers = {
@@ -60,6 +63,13 @@ function connect(cluster: KubeCluster, given: KubeUser): ClusterApi {
       ...(user['as-groups'] && { 'Impersonate-Group': user['as-groups'] }),
     }
   })
+}
+
+/** The library would keep its first agent, and with it certificates that are rotated later. It has no option for this. */
+function withoutAgents(config: KubeConfig): KubeConfig {
+  const { agentCache } = config as unknown as { readonly agentCache: Map<string, unknown> }
+  agentCache.clear()
+  return config
 }
 
 /** Reads `tokenFile` at each call. While a rotation leaves it missing or empty, the last token counts. */
