@@ -24,18 +24,20 @@ export function proxiesOf(env: NodeJS.ProcessEnv = process.env): Proxies {
 export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies, ca?: string): Promise<Response> {
   allowDistantHosts()
   const proxy = proxyFor(url, proxies)
-  if (proxy === undefined && ca === undefined) return fetch(url, init)
+  if (proxy === undefined && url.protocol === 'http:') return fetch(url, init)
   const through = proxy === undefined ? undefined : readProxy(proxy)
-  // Most machines have no proxy, and the library is large. It is CommonJS, so a bundle has only its default export.
+  // The library is large, and many servers never need it. It is CommonJS, so a bundle has only its default export.
   const { default: undici } = await import('undici')
   const key = JSON.stringify([proxy, ca])
   const tls = ca === undefined ? {} : { ca }
+  // With HTTP/2, the retry of a request that has timed out would use the same dead connection.
+  const allowH2 = false
   // Many proxies allow tunnels only to port 443.
   const dispatcher =
     agents.get(key) ??
     (through === undefined
-      ? new undici.Agent({ connect: tls })
-      : new undici.ProxyAgent({ ...through, proxyTunnel: false, requestTls: tls }))
+      ? new undici.Agent({ allowH2, connect: tls })
+      : new undici.ProxyAgent({ ...through, allowH2, proxyTunnel: false, requestTls: { ...tls, allowH2 } }))
   agents.set(key, dispatcher)
   return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
 }
