@@ -39,7 +39,15 @@ test.each(ORDINARY)('an ordinary text is parsed quickly, and as the full parser 
   expect(compare(text)).toBe(true)
 })
 
+test.each(['a:\n- "q"b: 1', 'a:\n- [a]b: 1', 'a: {b: x\n# c\n }'])(
+  'a text that the full parser refuses is left to it: %j',
+  (text) => {
+    expect(parseQuickly(text)).toBeUndefined()
+  },
+)
+
 const PIECES = [
+  ...['"q"', '[a]', 'b: ', '\n# c\n', '\n- '],
   ...['\n', '\n', '\n ', '\n  ', '\n    ', ' ', '  ', ': ', ':', '- ', '-', ', ', ',', ' #', '#', '\r\n', '\t', '? '],
   ...['[', ']', '{', '}', '"', "'", '\\', '&a ', '&', '*a', '*', '!', '|', '>', '%', '@', '`', '---', '...', '\n---\n'],
   ...['a', '1', '.', '_', 'x', 'u', 'U', '0', '~', 'é', '\u00a0', '\u0085', '\u2028', '\ufeff', '😀', '\ud800', ''],

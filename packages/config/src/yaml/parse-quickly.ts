@@ -51,6 +51,8 @@ class NodeMaker {
   #next = 1
   /** The end of the last scalar or alias. */
   #end = 0
+  /** The brackets that are open at `#end`. */
+  #open = 0
 
   constructor(text: string, events: readonly Event[]) {
     this.#text = text
@@ -93,6 +95,7 @@ class NodeMaker {
         const pair: Pair = Object.create(PAIR)
         pair.key = this.#node(true)
         demand(this.#text[this.#end] === ':')
+        demand(isFlow || items.length === 0 || beginsLine(this.#text, (pair.key as Node).range![0]))
         pair.value = this.#isEmpty(isFlow) ? this.#emptyValue() : this.#node()
         items.push(pair)
       } else items.push(this.#node())
@@ -136,13 +139,25 @@ class NodeMaker {
 
   /** Only punctuation, anchors and comments may lie before a scalar or alias. */
   #pass(start: number, end: number): void {
-    let at = skip(this.#text, PUNCTUATION, this.#end)
+    let at = this.#passPunctuation(this.#end)
     while (at < start) {
+      // Only one of the libraries allows a comment at the start of a line inside brackets.
+      demand(this.#open === 0 || this.#text[at - 1] === ' ')
       const comment = { start: at, end: skip(this.#text, COMMENT, at) }
       this.#comments.push(comment)
-      at = skip(this.#text, PUNCTUATION, comment.end)
+      at = this.#passPunctuation(comment.end)
     }
     this.#end = end
+  }
+
+  #passPunctuation(from: number): number {
+    const end = skip(this.#text, PUNCTUATION, from)
+    for (let at = from; at < end; at++) {
+      const character = this.#text[at]
+      if (character === '[' || character === '{') this.#open++
+      else if (character === ']' || character === '}') this.#open--
+    }
+    return end
   }
 }
 
@@ -151,6 +166,12 @@ const COMMENT = /(?<![^ \n])#[^\r\n]*/y
 const UNUSUAL_PLAIN = /^(?:[?:,[\]{}#&*!|>'"%@`]|[-.]+(?: |$))/
 /** YAML allows 1,024 characters up to the colon. */
 const KEY_MAX = 500
+
+function beginsLine(text: string, at: number): boolean {
+  let start = at
+  while (text[start - 1] === ' ') start--
+  return text[start - 1] === '\n'
+}
 
 function skip(text: string, pattern: RegExp, from: number): number {
   pattern.lastIndex = from
