@@ -1,4 +1,3 @@
-import { groupBy } from '@windrose/system'
 import { printDuration } from '@windrose/text'
 import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
@@ -173,7 +172,7 @@ function mostCommon(lists: readonly (readonly YamlValue[])[]): readonly YamlValu
 function needsPanic({ panic, endpoints }: Draw): boolean {
   if (panic === 0.5) return false
   const active = endpoints.filter(({ standby }) => standby !== true)
-  return [...groupBy(active, rivalKey(active)).values()].some((family) => {
+  return [...Map.groupBy(active, rivalKey(active)).values()].some((family) => {
     const isEven = family.every(({ weight }) => weight === undefined)
     return family.some((_, up) => up > 0 && (!isEven || up / family.length < panic !== up / family.length < 0.5))
   })
@@ -183,7 +182,7 @@ function needsPanic({ panic, endpoints }: Draw): boolean {
 function mayPanic(plan: Plan): boolean {
   if (!('draw' in plan)) return [...plan.sites.values()].some((part) => mayPanic(part.plan))
   const active = plan.endpoints.filter(({ standby }) => standby !== true)
-  return [...groupBy(active, rivalKey(active)).values()].some((family) => {
+  return [...Map.groupBy(active, rivalKey(active)).values()].some((family) => {
     const weights = family.map(({ weight = 1 }) => weight).filter((weight) => weight > 0)
     return Math.min(...weights) < plan.panic * weights.reduce((sum, weight) => sum + weight, 0)
   })
@@ -192,7 +191,7 @@ function mayPanic(plan: Plan): boolean {
 /** Converts weights to what windrose accepts: whole numbers up to 65,535, and none if all are equal. */
 function fitWeights(endpoints: readonly PlannedEndpoint[]): PlannedEndpoint[] {
   const keyOf = rivalKey(endpoints)
-  const groups = groupBy(endpoints, keyOf)
+  const groups = Map.groupBy(endpoints, keyOf)
   return endpoints.map((endpoint) => {
     const weights = groups.get(keyOf(endpoint))!.map(({ weight = 1 }) => weight)
     const most = Math.max(...weights)

@@ -1,5 +1,4 @@
 import type { Position } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 
 /**
  * A part of the source that the result does not contain, or not exactly:
@@ -29,7 +28,7 @@ export function isLoss({ kind }: Finding): boolean {
 export function groupFindings(findings: readonly Finding[]): Finding[][] {
   const keyOf = ({ kind, message, hint = '' }: Finding): string =>
     `${kind}\n${message.split(': ').at(-1)}\n${hint}`.replace(PARTICULARS, '_').replace(/_(, _)+/g, '_')
-  return [...groupBy(findings, keyOf).values()]
+  return [...Map.groupBy(findings, keyOf).values()]
 }
 
 const PARTICULARS = /"[^"\n]*"|(?<![^\s])(?:[^\s,]*[\d/][^\s,]*|[^\s,]+\.(?=[\s,]|$)|[a-z]+:[A-Z]{2}\b)/g

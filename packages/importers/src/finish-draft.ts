@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { factsOf, readConfiguration } from '@windrose/config'
 import { nameKey, type Problem, printName } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
@@ -68,7 +67,7 @@ function reportFixedOrder(draft: Draft, { pieces }: ZoneFile): void {
   const addresses = pieces.flatMap(({ record, position }) =>
     record?.type === 'A' || record?.type === 'AAAA' ? { owner: record.owner, type: record.type, position } : [],
   )
-  const sets = groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`)
+  const sets = Map.groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`)
   const firsts = [...sets.values()].flatMap((set) => (set.length > 1 ? set[0]! : []))
   if (firsts.length === 0) return
   const names = firsts.map(({ owner, type }) => `${printName(owner).slice(0, -1)} ${type}`)

@@ -1,6 +1,5 @@
 import { Rtype } from '@windrose/dns'
 import { type Snapshot, type UpdatedRrset, updatedRrsetKey } from '@windrose/nameserver'
-import { groupBy } from '@windrose/system'
 
 /** An address that a source adds to a pool. */
 export interface AddedEndpoint {
@@ -33,7 +32,7 @@ export interface AddedEndpoint {
 
 /** The records that keys read back. TTLs that servers took apart may differ: the lowest counts (RFC 2181 5.2). */
 export function updatedRrsets(added: readonly AddedEndpoint[]): NonNullable<Snapshot['updated']> {
-  const rrsets = groupBy(
+  const rrsets = Map.groupBy(
     added.filter(({ ttl }) => ttl !== undefined),
     (one) => updatedRrsetKey(one, one.address.includes(':') ? Rtype.AAAA : Rtype.A),
   )
@@ -47,7 +46,7 @@ function rrsetOf(endpoints: readonly AddedEndpoint[]): UpdatedRrset {
   const records = endpoints.flatMap(({ service, address, names = [service] }) =>
     names.map((name) => ({ name, address })),
   )
-  const byName = groupBy(records, ({ name }) => name)
+  const byName = Map.groupBy(records, ({ name }) => name)
   return { ttl, addresses, byName: [...byName].map(([name, written]) => [name, joinAddresses(written)]) }
 }
 

@@ -1,6 +1,5 @@
 import { type Configuration, isInNetworks, maySendSecret, teamOfService, templateOf } from '@windrose/config'
 import { type CheckRule, leavesOf } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import type { AddedEndpoint } from './added-endpoint.ts'
 import { indexServices } from './open-pool.ts'
 
@@ -40,7 +39,7 @@ function secretsOf(configuration: Configuration): Secrets {
   if (known !== undefined) return known
   const secret = new Set(checks.filter(maySendSecret).map(({ name }) => name))
   const links = secret.size === 0 ? [] : endpoints.filter(({ endpoint }) => steeredTargets.has(endpoint.label))
-  const linksOf = groupBy(
+  const linksOf = Map.groupBy(
     links.flatMap(({ endpoint, servedBy }) => servedBy.map((one) => ({ name: services[one]!.name, endpoint }))),
     ({ name }) => name,
   )

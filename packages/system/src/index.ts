@@ -16,7 +16,6 @@ export { type EntryWriter, isName, nameProblem, readWriterKey, writerKey } from 
 export { decodeKeepingOctets, decodeText, escapeOctets, hasMoreLines, isUtf16 } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { FileWatcher, followFile, watchFiles } from './file-watcher.ts'
-export { groupBy } from './group-by.ts'
 export { type Cancel, type Clock, realClock, stoppable, TimeSlice, within } from './host/clock.ts'
 export { type Disk, type FileInfo, realDisk } from './host/disk.ts'
 export { guardDisk, isDiskHang } from './host/guard-disk.ts'

@@ -60,7 +60,7 @@ export function restoreThread(thread: number): boolean {
  * starts others.
  */
 export async function yieldHelpers(): Promise<void> {
-  // The threads of the pool have no names. They start together with its first call, and so are the youngest.
+  // The threads of the pool start together with its first call, and so are the youngest.
   await access('/').catch(() => undefined)
   const poolSize = Number.parseInt(process.env['UV_THREADPOOL_SIZE'] ?? '4', 10) || 1
   const nice = helpingNice()

@@ -1,11 +1,10 @@
 import { type Override, printOverrideTarget } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 
 /** A line for each override that has a target after a change of the configuration which it did not have before. */
 export function noteMovedOverrides(before: readonly Override[], after: readonly Override[]): readonly string[] {
-  const were = groupBy(before, ({ id }) => id)
-  const notes = [...groupBy(after, ({ id }) => id)].flatMap(([id, shown]) => {
+  const were = Map.groupBy(before, ({ id }) => id)
+  const notes = [...Map.groupBy(after, ({ id }) => id)].flatMap(([id, shown]) => {
     const [from, to] = [targetsOf(were.get(id) ?? shown), targetsOf(shown)]
     const had = new Set(from)
     if (to.every((target) => had.has(target))) return []

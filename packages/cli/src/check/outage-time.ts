@@ -11,7 +11,7 @@ import {
   upForMs,
   whileAwaited,
 } from '@windrose/health'
-import { groupBy, maxOf, minOf } from '@windrose/system'
+import { maxOf, minOf } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
 import { findRenewalTime, printRenewalTime, type RenewalTime } from './renewal-time.ts'
@@ -67,7 +67,7 @@ function findFailoverRounds(
   all: readonly Pick<Configuration['joinRules'][number], 'service' | 'rule' | 'manualFailback'>[],
   checks: ReadonlyMap<string, Check>,
 ): ReadonlyMap<number, number> {
-  const manual = groupBy(
+  const manual = Map.groupBy(
     all.filter(({ manualFailback }) => manualFailback),
     ({ service }) => service,
   )

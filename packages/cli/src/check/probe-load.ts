@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import { printNumber } from '@windrose/text'
 
 /** Why a dead site may stay for longer than its checks say, at the size of this configuration. `npm run bench -- --only large` measures the costs. */
@@ -22,7 +22,7 @@ export function findSizeDoubt({
   cores += (Math.min(renewals, Math.max(expiries, RENEWALS_PER_SECOND)) * HANDSHAKE_MS) / 1000
   if (cores > CORES_MAX)
     return `the checks need about ${Math.round(cores * 10) * 10} % of one core; add keep_connection to checks with TLS, or lengthen their intervals`
-  const sites = [...groupBy(endpoints, ({ site }) => `${site}`).values()]
+  const sites = [...Map.groupBy(endpoints, ({ site }) => `${site}`).values()]
   const largest = maxOf(sites.map((own) => new Set(own.flatMap(({ targets }) => targets)).size))
   if (largest > SITE_MAX)
     return `a site has ${printNumber(largest)} targets, and each thousand takes a few seconds more`

@@ -1,7 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { createTable, indexEndpoints, targetsToProbe } from '@windrose/fleet'
 import { checkTimeMs, type ProbeTarget, RENEWALS_PER_SECOND, renewalWaitMs } from '@windrose/health'
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 
 /** How long kept connections can hide that an endpoint takes no new ones, with the time of its check. */
 export interface RenewalTime {
@@ -18,9 +18,9 @@ export function findRenewalTime(configuration: Configuration): RenewalTime | und
     .reduce((sum, { check }) => sum + 1000 / check.intervalMs, 0)
   if (Math.round(probesPerSecond) <= RENEWALS_PER_SECOND) return undefined
   const targets = targetsToProbe(indexEndpoints(configuration, createTable(configuration))).filter(isKept)
-  const sites = [...groupBy(targets, ({ site = '' }) => site).values()]
+  const sites = [...Map.groupBy(targets, ({ site = '' }) => site).values()]
   const times = sites.flatMap((ofSite) => {
-    const pools = [...groupBy(ofSite, ({ pool = '' }) => pool).values()]
+    const pools = [...Map.groupBy(ofSite, ({ pool = '' }) => pool).values()]
     return pools.flatMap((ofPool) => {
       const waitMs = renewalWaitMs({
         sites: sites.length,

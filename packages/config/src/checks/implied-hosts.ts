@@ -1,6 +1,5 @@
 import { type Name, printName } from '@windrose/dns'
 import { type Check, type HttpCheck, type HttpsCheck, leavesOf, OWN_HOST } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { isChallenge } from '@windrose/zone'
 import type { Configuration, JoinRule } from '../configuration.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
@@ -29,7 +28,7 @@ export function implyHosts(
 ): Probed {
   const hostless = new Set(checks.filter(lacksHost).map(({ name }) => name))
   if (hostless.size === 0) return { probeTargets, joinRules }
-  const steered = groupBy(
+  const steered = Map.groupBy(
     zones.flatMap((zone) => zone.steered.filter((name) => !isChallenge(name))),
     ({ service }) => service,
   )
@@ -42,7 +41,7 @@ export function implyHosts(
     )
   }
 
-  const users = groupBy(
+  const users = Map.groupBy(
     endpoints.flatMap(({ targets, service }) => targets.map((id) => ({ id, service }))),
     ({ id }) => id,
   )
@@ -55,7 +54,7 @@ export function implyHosts(
   // The addresses of sources are not known yet, so services with a common check may come to share a target.
   const checksOf = ({ rule }: JoinRule): readonly string[] =>
     [...new Set(leavesOf(rule).map(({ check }) => check))].filter((name) => hostless.has(name))
-  const uses = groupBy(joinRules.flatMap(checksOf), (name) => name)
+  const uses = Map.groupBy(joinRules.flatMap(checksOf), (name) => name)
   return {
     probeTargets: probeTargets.map((target) => {
       if (target.check.type !== 'https' || !lacksHost(target.check)) return target

@@ -1,6 +1,6 @@
 import { isHealthy } from '@windrose/guarantees'
 import { isUpState, positionsIn } from '@windrose/health'
-import { groupBy, LastResult } from '@windrose/system'
+import { LastResult } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
@@ -31,7 +31,7 @@ export function findUnreachedAddresses(fleet: Fleet): UnreachedAddresses {
     const healthy = [...found.keys()]
       .filter(({ index }) => isHealthy(table.health.cells[index]!))
       .sort((a, b) => a.index - b.index)
-    const byService = groupBy(
+    const byService = Map.groupBy(
       healthy,
       ({ index }) => configuration.services[configuration.endpoints[index]!.service]!.name,
     )

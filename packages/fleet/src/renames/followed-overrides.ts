@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isOfPlatform, movedTo, type Override, type OverrideTarget, ownerOf, splitEndpointId } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { isAlertDrain } from '../instructions/alert-versions.ts'
 import type { SetView } from '../instructions/fleet-set.ts'
 import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'
@@ -148,7 +147,7 @@ function priorityOf(made: Override): number {
 export function followOverrides(shown: readonly Override[], from: LaidOut, to: LaidOut): readonly Override[] {
   if (from === to) return shown
   const [before, after] = [new Layout(from), new Layout(to)]
-  return [...groupBy(shown, ({ id }) => id).values()].flatMap((some) => {
+  return [...Map.groupBy(shown, ({ id }) => id).values()].flatMap((some) => {
     const made = some[0]!.made ?? some[0]!
     if (!followsRenames(made)) return some
     const footprints = some.map(({ target }) => takeFootprint(target, before))

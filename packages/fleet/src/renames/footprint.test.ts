@@ -1,5 +1,4 @@
 import { type Override, ownerOf, printOverrideTarget, readOverrideTarget } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
 import type { LaidOut } from './layout.ts'
 
@@ -14,7 +13,7 @@ function configure(pools: Pools): LaidOut {
     const [, name, steered, team, site] = /^([^=@/]+)(?:=([^@/]+))?(?:@([^/]+))?\/(.+)$/.exec(key)!
     return { name, steered, team, site, addresses }
   })
-  const groups = [...groupBy(all, ({ name }) => name).values()]
+  const groups = [...Map.groupBy(all, ({ name }) => name).values()]
   return {
     sites: [...new Set(all.map(({ site }) => site))].map((name) => ({ name })),
     services: groups.map((some, index) => ({

@@ -1,5 +1,5 @@
 import { type Override, type OverrideTarget, ownerOf, printOverrideTarget, splitEndpointId } from '@windrose/health'
-import { groupBy, teamOfAuthor } from '@windrose/system'
+import { teamOfAuthor } from '@windrose/system'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
 
@@ -150,7 +150,7 @@ function findMoved(made: Override, footprint: Footprint, layout: Layout): readon
       ? ownerOf(made) === 'hold' || isWithinMade(member) || hasAddedName(member, footprint, layout)
       : digestHas(heirs, unitOf(member, names))
   const successors = sample.flatMap((id) => findSuccessors(id, made, footprint, layout)).filter(mayFollow)
-  const units = [...groupBy(successors, (member) => unitOf(member, names)).values()]
+  const units = [...Map.groupBy(successors, (member) => unitOf(member, names)).values()]
   return units.map(([one]) => withNames(target, one!))
 }
 

@@ -1,6 +1,5 @@
 import { teamsIn, templateOf } from '@windrose/config'
 import { compileTarget, isGlob, type OverrideTarget, splitEndpointId, type TeamOf } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import type { IndexedConfiguration } from '../verdicts/endpoint-index.ts'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 
@@ -133,7 +132,7 @@ export class Layout {
     this.#members ??= readMembers(
       this.#ids?.map((id) => ({ id })) ?? this.#configuration.endpoints.map(({ endpoint }) => endpoint),
     )
-    if (!this.#indexes.has(index)) this.#indexes.set(index, groupBy(this.#members, KEYS[index]))
+    if (!this.#indexes.has(index)) this.#indexes.set(index, Map.groupBy(this.#members, KEYS[index]))
     return this.#indexes.get(index)!
   }
 }

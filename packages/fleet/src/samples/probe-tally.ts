@@ -1,5 +1,4 @@
 import { PASSES_FOR_A_FAILURE } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { ScoreVotes } from './score-votes.ts'
 
@@ -23,7 +22,7 @@ export class ProbeTally {
   static join(tallies: readonly ProbeTally[]): ProbeTally {
     const joined = new ProbeTally()
     const counts = tallies.flatMap((one) => [...one.#vantages])
-    for (const [vantage, own] of groupBy(counts, ([name]) => name))
+    for (const [vantage, own] of Map.groupBy(counts, ([name]) => name))
       joined.#add(vantage, sumOf(own.map(([, count]) => count)))
     return joined
   }

@@ -8,7 +8,6 @@ import {
   TargetState,
 } from '@windrose/health'
 import { type Endpoint, sumWeights } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { listVerdicts, type ScoreReport } from './score-votes.ts'
 
@@ -52,7 +51,7 @@ export class RecentSamples {
   update(index: EndpointIndex, reports: readonly ScoreReport[], now: LivedTime): void {
     this.#elapsedMs = this.#now === LONG_AGO ? 0 : elapsedMs(this.#now, now)
     this.#now = now
-    this.#vantages = [...groupBy(reports, ({ vantage }) => vantage)]
+    this.#vantages = [...Map.groupBy(reports, ({ vantage }) => vantage)]
     this.#series = new Map(reports.map((report) => [report.key, this.#follow(index, report)]))
   }
 

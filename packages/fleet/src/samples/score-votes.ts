@@ -9,7 +9,7 @@ import {
   TargetState,
   unmarked,
 } from '@windrose/health'
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 
 /** What one voting process reports. */
@@ -74,7 +74,7 @@ export class ScoreVotes {
   /** The endpoints with a target that is unreliable for a process at `any` or at `most` of its vantages. It reads no details. */
   listSuspects(vantages: 'any' | 'most'): ReadonlySet<IndexedEndpoint> {
     const { list, endpointsOf } = this.#index
-    const places = [...groupBy(this.#reports, ({ vantage }) => vantage).values()]
+    const places = [...Map.groupBy(this.#reports, ({ vantage }) => vantage).values()]
     const counts = new Map<string, number>()
     for (const reports of places)
       for (const id of new Set(reports.flatMap(listVerdicts))) counts.set(id, (counts.get(id) ?? 0) + 1)
@@ -122,7 +122,7 @@ export class ScoreVotes {
     if (this.#index.targets[position]!.check.type === 'push') return CLEAN
     const known = this.#counted.get(position)
     if (known !== undefined) return known
-    this.#byVantage ??= [...groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) =>
+    this.#byVantage ??= [...Map.groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) =>
       all.map((report) => readerOf(report, this.#index.list.ids, this.#verdicts === 'early')),
     )
     const vantages = this.#byVantage.map((readers) => readers.flatMap((read) => read(position)))

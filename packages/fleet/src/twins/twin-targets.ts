@@ -8,7 +8,7 @@ import {
   timingText,
 } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { groupBy, LastResult } from '@windrose/system'
+import { LastResult } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { WantedChecks } from '../keyed/wanted-targets.ts'
 
@@ -77,7 +77,7 @@ function pairChecks(own: readonly Check[], others: readonly (readonly Check[])[]
   const differing = others.filter((checks) => checks.length > 0 && !hasSameTimings(own, checks)).map(distinct)
   const ours = new Set(differing.length === 0 ? [] : own.map(definitionText))
   for (const checks of differing) {
-    const [theirs, byProbe] = [new Set(checks.map(definitionText)), groupBy(checks, probeText)]
+    const [theirs, byProbe] = [new Set(checks.map(definitionText)), Map.groupBy(checks, probeText)]
     for (const check of distinct(own)) {
       const isNamesake = ({ name }: Check): boolean => name === check.name
       // Two checks that both sides have are meant to differ.

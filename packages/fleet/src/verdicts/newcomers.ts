@@ -1,6 +1,5 @@
 import { elapsedMs, type LivedTime, LONG_AGO, returnedAt, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
@@ -41,7 +40,7 @@ export function followNewcomers(
     if (!came.has(record)) endWarmUp(record, rampMs, now)
     return record.warmBefore === undefined
   }
-  const warmGone = groupBy(
+  const warmGone = Map.groupBy(
     were.filter(({ record, configured }) => gone.has(record) && isWarm(record) && isServing(configured.endpoint)),
     ({ record }) => record.pool,
   )

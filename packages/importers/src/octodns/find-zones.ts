@@ -1,5 +1,4 @@
 import { basename, dirname, join, resolve } from 'node:path'
-import { groupBy } from '@windrose/system'
 import { Draft } from '../draft.ts'
 import { listFolder, readInput } from '../input-files.ts'
 import { startOf } from '../source-value.ts'
@@ -45,7 +44,7 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
     }
   }
   const rest = found.filter(({ path }) => !used.has(resolve(path)))
-  for (const [name, own] of groupBy(withoutYml(draft, rest, input), ({ zone }) => zone)) {
+  for (const [name, own] of Map.groupBy(withoutYml(draft, rest, input), ({ zone }) => zone)) {
     if (name !== '' && !zones.has(name)) zones.set(name, { name, files: own })
     else
       for (const { path } of own)
@@ -75,7 +74,7 @@ function sourcesKey({ files }: OctodnsZone): string {
 /** The configurations in a folder, in the two above it, and in `config` beside it or in it. */
 function configurationsNear(files: YamlFiles, folder: string): string[] {
   const near = ['.', 'config', '..', '../config', '../..'].map((step) => join(folder, step))
-  const folders = [...groupBy(near, (path) => resolve(path)).values()].map(([first]) => first!)
+  const folders = [...Map.groupBy(near, (path) => resolve(path)).values()].map(([first]) => first!)
   // These files are no input, and their problems are no findings. Most are not worth parsing.
   return folders
     .flatMap((one) => yamlFilesIn(new Draft(), one))

@@ -1,6 +1,5 @@
 import { asciiName } from '@windrose/config'
 import { type Name, nameKey, printName, readName } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 import type { Draft } from '../draft.ts'
 import { joinFamilies } from '../join-families.ts'
 import type { Plan } from '../plan.ts'
@@ -27,7 +26,7 @@ export function planOfName(zone: ZoneNames, records: readonly OctodnsRecord[], c
   const { owner, view } = records.find(({ type }) => type === 'AAAA') ?? records[0]!
   const subject = { draft, position: view.position, name: printName(owner).slice(0, -1) }
   const plansOf = (as: ServedAs): Plan[] =>
-    [...groupBy(records, ({ type }) => type)]
+    [...Map.groupBy(records, ({ type }) => type)]
       .sort(([a], [b]) => a.localeCompare(b))
       .flatMap(([type, same]) => {
         const plans = same.flatMap((record) => planOfRecord(zone, record, as) ?? [])

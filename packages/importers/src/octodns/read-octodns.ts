@@ -1,5 +1,4 @@
 import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
 import type { Draft } from '../draft.ts'
 import type { ImportOptions } from '../import-options.ts'
@@ -63,7 +62,7 @@ function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files:
   if (read.length === 0) return
   if (read.every(({ path }) => files.peek(path)!.items.length === 0)) draft.emptyZone(read[0]!.path)
   const zone: SteeredZone = { draft, apex, steer: new Map(), lines: [] }
-  const names: ZoneNames = { draft, apex, siteOf, owners: groupBy(records.all, ({ owner }) => nameKey(owner)) }
+  const names: ZoneNames = { draft, apex, siteOf, owners: Map.groupBy(records.all, ({ owner }) => nameKey(owner)) }
   for (const group of names.owners.values()) addName(zone, names, group)
   // Values may come from included files, which have been read only now.
   for (const { path } of read) files.use(path, () => undefined)

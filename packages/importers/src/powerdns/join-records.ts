@@ -1,4 +1,3 @@
-import { groupBy } from '@windrose/system'
 import { joinFamilies } from '../join-families.ts'
 import type { Plan } from '../plan.ts'
 import type { FindingSubject } from '../plan-by-area.ts'
@@ -11,7 +10,7 @@ export interface TypedPlan {
 
 /** Joins the plans of the records of a name; undefined if there are none. PowerDNS answers with the results of all of them. */
 export function joinRecords({ draft, position, name }: FindingSubject, plans: readonly TypedPlan[]): Plan | undefined {
-  const byType = [...groupBy(plans, ({ type }) => type)].sort(([a], [b]) => a.localeCompare(b))
+  const byType = [...Map.groupBy(plans, ({ type }) => type)].sort(([a], [b]) => a.localeCompare(b))
   const ofTypes = byType.map(([type, same]) => {
     const joined = same.map(({ plan }) => plan).reduce(joinFamilies)
     const isWhole = 'draw' in joined && joined.draw === 'all'

@@ -1,6 +1,5 @@
 import { basename, join } from 'node:path'
 import { equalNames, isWithin, nameKey, printName, ROOT, readName, readPeriod } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 import { answerWith, type SteeredZone, showClient } from '../answer-with.ts'
 import { splitString } from '../character-strings.ts'
 import type { Draft } from '../draft.ts'
@@ -59,7 +58,7 @@ function readZone(draft: Draft, path: string, { siteOf, read }: Reading): void {
   }
   read.set(nameKey(apex), path)
   const records = pieces.filter((piece): piece is SteeredPiece => piece.record !== undefined)
-  const owners = groupBy(records, ({ record }) => nameKey(record.owner))
+  const owners = Map.groupBy(records, ({ record }) => nameKey(record.owner))
   const zone: Zone = { draft, apex, steer: new Map(), lines: [], siteOf, owners }
   const replaced = new Map([...owners.values()].flatMap((group) => steerOwner(zone, group)))
   const kept = pieces.flatMap((piece) => replaced.get(piece) ?? [piece])

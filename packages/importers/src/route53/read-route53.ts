@@ -1,6 +1,5 @@
 import { nameKey, printName } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
-import { groupBy } from '@windrose/system'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
 import type { Draft } from '../draft.ts'
 import type { ImportOptions } from '../import-options.ts'
@@ -34,7 +33,7 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
     const hint = 'make sure that no filter or page has cut the list'
     draft.toDo(root.position, `${input}: the list has no SOA record, so it may be only a part of the zone`, hint)
   }
-  const owners = groupBy(sets, ({ owner }) => nameKey(owner))
+  const owners = Map.groupBy(sets, ({ owner }) => nameKey(owner))
   const blocks = readBlocks(draft, cidr)
   const zone: HostedZone = { draft, apex, owners, checks, blocks }
   const target: SteeredZone = { draft, apex, steer: new Map(), lines: [] }

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { printAddress, readAddress } from '@windrose/ip'
-import { groupBy, readFleetKeys, writerKey } from '@windrose/system'
+import { readFleetKeys, writerKey } from '@windrose/system'
 import { Document, visit } from 'yaml'
 import { type FolderChanges, type FolderFiles, FolderProblem, fieldsIn, textIn } from './folder-upgrade.ts'
 
@@ -85,7 +85,7 @@ function readServer(folder: FolderFiles, entry: string, name: string): Server {
     listening.find((one) => hostOf(one) === address)?.replace(/.*:/, '')
   const certified = certifiedIn(folder, entry, name, 'IP Address:').map((one) => printAddress(readAddress(one)!))
   // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
-  const found = [...groupBy(certified, (one) => one.includes(':')).values()].flatMap((group) => {
+  const found = [...Map.groupBy(certified, (one) => one.includes(':')).values()].flatMap((group) => {
     const isBehindNat = group.length === 2 && portOf(group[0]!) === undefined && portOf(group[1]!) !== undefined
     return isBehindNat ? { outer: group[0]!, inner: group[1]! } : group.map((one) => ({ outer: one, inner: one }))
   })

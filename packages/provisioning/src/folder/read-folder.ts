@@ -4,7 +4,6 @@ import { basename, join } from 'node:path'
 import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
 import { printAddress, readAddress } from '@windrose/ip'
 import { FOLDER_FORMAT } from '@windrose/migrations'
-import { groupBy } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { fromInside, storeUrl } from './addresses.ts'
 import { parseSettings, storesOf } from './edits/edits.ts'
@@ -155,7 +154,7 @@ export function readServer(folder: string, name: string): RecordedServer {
   const certified = read(certificateOf(folder, name)?.addresses.map((address) => withPort(address, 53)))
   const socketOf = ({ address }: SocketAddress): SocketAddress | undefined =>
     listening.find((one) => one.address === address)
-  const addresses = [...groupBy(certified, ({ family }) => family).values()].flatMap(
+  const addresses = [...Map.groupBy(certified, ({ family }) => family).values()].flatMap(
     (group): readonly ServerAddress[] => {
       const inner = group.length === 2 && socketOf(group[0]!) === undefined ? socketOf(group[1]!) : undefined
       if (inner === undefined) return group.map((one) => socketOf(one) ?? one)

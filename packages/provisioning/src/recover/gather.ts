@@ -1,4 +1,4 @@
-import { groupBy, readWriterKey, writerKey } from '@windrose/system'
+import { readWriterKey, writerKey } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { listZoneFiles } from '../folder/edits/change-settings.ts'
@@ -121,7 +121,7 @@ export function refuseDisagreement(machines: readonly Pick<Copy, 'name' | 'sight
           .map((one) => one.slice(writer.length + 1))
           .sort()
           .join(' ')
-      const views = [...groupBy(machines, keysOn)]
+      const views = [...Map.groupBy(machines, keysOn)]
       if (views.length === 1) return []
       return views.map(
         ([keys, some]) => `\n  ${writer} has ${keys || 'no key'} on ${printList(some.map(({ name }) => name))}`,

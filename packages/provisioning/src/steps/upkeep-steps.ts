@@ -1,4 +1,3 @@
-import { groupBy } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { AUTHORITY } from '../folder/authorities.ts'
 import { machineOf } from '../folder/member.ts'
@@ -8,7 +7,7 @@ import type { Work } from './work.ts'
 /* The steps that change no member: versions, stopped services, edited files and certificates. */
 
 export function install({ installs }: Work): Step[] {
-  return [...groupBy(installs, ({ from, to }) => `${from} with ${to}`)].flatMap(([versions, group]) => {
+  return [...Map.groupBy(installs, ({ from, to }) => `${from} with ${to}`)].flatMap(([versions, group]) => {
     const machines = group.map(({ member }) => member)
     const lines = machines
       .map(machineOf)

@@ -1,7 +1,6 @@
 import type { PlannedLossBody } from '@windrose/api'
 import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
 import { cellVerdict, FLAPPING, isCandidate, RAMP_SHIFT, RESULT_MASK, type Service, Verdict } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
@@ -63,7 +62,7 @@ export class Fallbacks {
 
 /** One entry for each site or risk group. */
 export function joinLosses(losses: readonly PlannedLossBody[]): readonly PlannedLossBody[] {
-  return [...groupBy(losses, ({ of }) => of)].map(([of, same]) => ({
+  return [...Map.groupBy(losses, ({ of }) => of)].map(([of, same]) => ({
     of,
     unserved: [...new Set(same.flatMap(({ unserved }) => unserved))],
     isOverCapacity: same.some(({ isOverCapacity }) => isOverCapacity),

@@ -11,7 +11,7 @@ import {
   findSecretLeak,
   Geographies,
 } from '@windrose/snapshot'
-import { groupBy, realMachine } from '@windrose/system'
+import { realMachine } from '@windrose/system'
 import { printPlainCount } from '@windrose/text'
 import type { Clock } from '../clock.ts'
 import {
@@ -138,7 +138,7 @@ function noteSecretLeaks(after: Configuration, added: readonly AddedEndpoint[]):
     const why = findSecretLeak(after, one)
     return why === undefined ? [] : { service: one.service, why }
   })
-  return [...groupBy(leaks, ({ service }) => service)]
+  return [...Map.groupBy(leaks, ({ service }) => service)]
     .slice(0, LISTED_MAX)
     .map(
       ([service, all]) =>

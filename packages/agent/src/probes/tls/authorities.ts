@@ -1,5 +1,4 @@
 import { X509Certificate } from 'node:crypto'
-import { groupBy } from '@windrose/system'
 
 /** A certificate that a check trusts. */
 export interface Authority {
@@ -44,7 +43,7 @@ function isRoot({ certificate }: Authority): boolean {
 /** The authorities from which issuers can be followed without end. */
 function findCircling(authorities: readonly Authority[]): readonly Authority[] {
   for (let left = authorities.filter((one) => !isRoot(one)); ;) {
-    const bySubject = groupBy(left, ({ certificate }) => certificate.subject)
+    const bySubject = Map.groupBy(left, ({ certificate }) => certificate.subject)
     const issued = left.filter(({ certificate }) =>
       bySubject.get(certificate.issuer)?.some((issuer) => certificate.checkIssued(issuer.certificate)),
     )

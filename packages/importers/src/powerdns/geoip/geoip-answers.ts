@@ -1,5 +1,4 @@
 import { EntryReader, equalNames, isWithin, nameKey, printName, readName, type Word } from '@windrose/dns'
-import { groupBy } from '@windrose/system'
 import { readTarget } from '../../names.ts'
 import type { Plan, PlannedEndpoint } from '../../plan.ts'
 import type { FindingSubject } from '../../plan-by-area.ts'
@@ -80,7 +79,7 @@ export function planOfRecords(question: GeoipQuestion, records: readonly GeoipRe
   const { draft, name, domain, own } = question
   const isWeighted = records.some(({ weight }) => weight !== undefined)
   const as = !equalNames(own.owner, domain.apex) && (own.records ?? []).every(isSteered) ? 'cname' : 'alias'
-  const plans = [...groupBy(records.filter(isSteered), ({ type }) => type)].flatMap(([type, same]): TypedPlan[] => {
+  const plans = [...Map.groupBy(records.filter(isSteered), ({ type }) => type)].flatMap(([type, same]): TypedPlan[] => {
     if (type === 'LUA') return same.flatMap((record) => planOfLua(question, record, as) ?? [])
     const isName = type === 'CNAME' || type === 'ALIAS'
     const endpoints = same.flatMap(({ content, weight = WEIGHT, position, beside }): PlannedEndpoint[] => {

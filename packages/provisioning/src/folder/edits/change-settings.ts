@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { groupBy } from '@windrose/system'
 import type { Member } from '../member.ts'
 import type { FolderMember } from '../read-folder.ts'
 import { FLEET_FILE } from '../revision/pulled-header.ts'
@@ -43,7 +42,7 @@ export function changeSettings({ files, dir, zone }: Settings, move: Move, other
   const host = `${member.name}.${zone}`
   const hosts = others.flatMap(({ kind, name }) => (kind === 'server' ? `${name}.${zone}` : []))
   const [edited, byHand, taken, read] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()]
-  for (const [path, group] of groupBy(listZoneFiles(settings, dir), (one) => one.path)) {
+  for (const [path, group] of Map.groupBy(listZoneFiles(settings, dir), (one) => one.path)) {
     const apexes = group.map(({ apex }) => apex)
     const addTo = (set: Set<string>): void => {
       for (const apex of apexes) set.add(apex)

@@ -2,7 +2,7 @@ import { teamsIn } from '@windrose/config'
 import { findUnreachedAddresses, lacksContact } from '@windrose/fleet'
 import { addMs, BEAT_MS, matchGlob, rankOverrides } from '@windrose/health'
 import { findMovedNames } from '@windrose/snapshot'
-import { groupBy, type Source, Value } from '@windrose/system'
+import { type Source, Value } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import { type Alarm, describeGroups, listNotes, listProblems } from './describe-alarms.ts'
@@ -78,7 +78,7 @@ function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClien
     teamsIn(fleet.endpointIndex.configuration),
   )
   return [
-    ...[...groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
+    ...[...Map.groupBy(lasting, ({ service }) => service)].flatMap(([service, groups]) =>
       describeGroups(groups, readings.all.get(service)!, overrideOf),
     ),
     ...high.flatMap(([service, meter]) => describeShares(service, meter.clients, overrideOf)),

@@ -1,7 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, FAMILIES } from '@windrose/guarantees'
 import { type ClientClass, type Decision, decide, type Endpoint, type Family, type Service } from '@windrose/steering'
-import { groupBy, LastResult } from '@windrose/system'
+import { LastResult } from '@windrose/system'
 
 export interface Counted {
   readonly decision: Decision
@@ -61,12 +61,12 @@ export function sharesOfAnswers({ variants }: Decision): ReadonlyMap<readonly En
 }
 
 export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
-  return VIEWS.of(clients, [], () => groupBy(clients, ({ view }) => view))
+  return VIEWS.of(clients, [], () => Map.groupBy(clients, ({ view }) => view))
 }
 
 export function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
   const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
-  return NEAREST.of(clients, [nearest], () => [...groupBy(clients, keyOf).values()])
+  return NEAREST.of(clients, [nearest], () => [...Map.groupBy(clients, keyOf).values()])
 }
 
 const VIEWS = new LastResult<ReadonlyMap<number, readonly ClientClass[]>>()

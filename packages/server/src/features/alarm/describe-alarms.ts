@@ -1,6 +1,6 @@
 import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import type { rankOverrides } from '@windrose/health'
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { clientsOf, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
@@ -90,7 +90,7 @@ const NAMED = 3
 
 export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
-  return [...groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
+  return [...Map.groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
     const failedShare = maxOf(own.map((one) => one.failedShare ?? 0))
     return {
       level: 'error',

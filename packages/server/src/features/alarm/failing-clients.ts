@@ -1,5 +1,4 @@
 import { guardOf } from '@windrose/fleet'
-import { groupBy } from '@windrose/system'
 import * as z from 'zod'
 import { type FailureTimer, recallTimer, stepTimer } from './failure-timer.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
@@ -51,7 +50,7 @@ export class FailingClients {
     excused: ReadonlySet<string> = new Set(),
   ): void {
     const [all, timers] = [[] as FailingGroup[], new Map<string, FailureTimer>()]
-    const timed = groupBy(this.all, ({ service }) => service)
+    const timed = Map.groupBy(this.all, ({ service }) => service)
     for (const service of new Set([...timed.keys(), ...changed, ...this.#excused])) {
       for (const [name, group] of listGroups(readings.get(service), timed.get(service))) {
         const served = this.#servedLike(group)

@@ -10,7 +10,6 @@ import {
   TargetState,
   unmarked,
 } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 
 /** What one connected server or agent reports, by position of the target. */
 export interface Report {
@@ -44,7 +43,7 @@ export class ProbeResults {
   constructor(index: EndpointIndex, reports: readonly Report[], isOnTrial: (endpoint: string) => boolean) {
     this.#index = index
     this.#reports = reports
-    this.#byVantage = groupBy(reports, ({ vantage }) => vantage)
+    this.#byVantage = Map.groupBy(reports, ({ vantage }) => vantage)
     this.#isOnTrial = isOnTrial
   }
 

@@ -4,7 +4,6 @@ import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { splitEndpointId } from '@windrose/health'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
-import { groupBy } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
@@ -33,7 +32,7 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
   })
   const states = aliases.states.filter(({ failure }) => failure !== '')
   const { endpoints, services } = served.current.compiled.configuration
-  const byName = groupBy(
+  const byName = Map.groupBy(
     states.length === 0 ? [] : endpoints.filter(({ endpoint }) => endpoint.isAlias),
     ({ endpoint }) => {
       const end = traceAlias(served.current.compiled.zones, endpoint.target)

@@ -1,4 +1,4 @@
-import { type Clock, groupBy, type Log, TimeSlice } from '@windrose/system'
+import { type Clock, type Log, TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import { dayOf, type TimeRange } from '../history/history-files.ts'
@@ -144,9 +144,9 @@ export class Days {
   /** Combines a day with the rows of another server, service by service. */
   merge(day: number, others: readonly BlockRow[], combine: Combine): Promise<void> {
     return this.#change(day, async (rows) => {
-      const [owned, slice] = [groupBy([...rows.values()], ({ service }) => service), new TimeSlice(this.#clock)]
+      const [owned, slice] = [Map.groupBy([...rows.values()], ({ service }) => service), new TimeSlice(this.#clock)]
       let hasChanged = false
-      for (const [service, other] of groupBy(others, (row) => row.service)) {
+      for (const [service, other] of Map.groupBy(others, (row) => row.service)) {
         if (slice.isOver) await slice.next()
         const own = owned.get(service) ?? []
         const combined = combine(own, other)

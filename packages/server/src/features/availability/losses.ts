@@ -1,4 +1,3 @@
-import { groupBy } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
 
 /** A period in which requests of a service failed at one site. Times are in epoch milliseconds. */
@@ -53,7 +52,7 @@ export function listSpans(incidents: readonly Incident[], now: number): Readonly
         return { service, incident, site, from: beganAt - EARLIER_MS, to, beganAt, mayBeLate }
       }),
     )
-  return groupBy(spans, ({ service }) => service)
+  return Map.groupBy(spans, ({ service }) => service)
 }
 
 /** Moves the start of a span back to the first of the failures that have led up to it without a long pause. */

@@ -2,7 +2,6 @@ import type { DeployCheckBody } from '@windrose/api'
 import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
 import { BEAT_MS, type Check, evaluateRule, type Override, TargetState, unmarked } from '@windrose/health'
 import { cellResult, DRAINED, type Endpoint, FLAPPING, isKeptOutCell, Verdict } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
 
@@ -44,7 +43,7 @@ export class Observation {
     this.#sampled = new Map()
     for (const [, members, probes] of this.#listPools(target)) {
       const positions = new Set(members.flatMap(({ index }) => endpoints[index]!.counting))
-      for (const group of groupBy(positions, (position) => targets[position]!.check.name).values()) {
+      for (const group of Map.groupBy(positions, (position) => targets[position]!.check.name).values()) {
         const { check } = targets[group[0]!]!
         const tally = tallyOf(probes, check)
         if (tally === undefined || check.type === 'push') continue
@@ -99,7 +98,7 @@ export class Observation {
     }
     const settlesAt = Math.max(checkedAt, now) + OBSERVE_MS
     const started = returning.filter(({ id }) => this.#hasRisen.get(id) !== false)
-    return [...groupBy(started, ({ id }) => poolOf(id))].map(([pool, members]) => {
+    return [...Map.groupBy(started, ({ id }) => poolOf(id))].map(([pool, members]) => {
       if (!this.#pools.has(pool)) this.#pools.set(pool, { tallies: new Map(), settlesAt })
       return [pool, members, this.#pools.get(pool)!]
     })

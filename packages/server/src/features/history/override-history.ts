@@ -10,7 +10,6 @@ import {
   type OverrideTarget,
   printOverrideTarget,
 } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 
@@ -85,7 +84,7 @@ export class OverrideHistory {
   pollRenamed(at: number): void {
     const shown = this.#overrides.inForce.filter(({ id, made }) => made !== undefined || this.#renamed.has(id))
     const renamed = new Map<string, string>()
-    for (const [id, some] of groupBy(shown, (one) => one.id)) {
+    for (const [id, some] of Map.groupBy(shown, (one) => one.id)) {
       const targets = some.some(({ made }) => made !== undefined) ? some.map(({ target }) => target) : []
       const text = [Math.floor(at / DAY_MS), ...targets.map(printOverrideTarget)].join(' ')
       if (text !== this.#renamed.get(id)) this.#files.add({ kind: 'renamed', at, id, targets } satisfies RenamedLine)

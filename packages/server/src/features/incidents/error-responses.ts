@@ -4,7 +4,6 @@
  */
 import { createReporter, type Fleet } from '@windrose/fleet'
 import { DRAINED, type Endpoint, healthCell, isDeadCell, Verdict } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
@@ -28,7 +27,7 @@ export function findErrorSites(fleet: Fleet, open: readonly Incident[], isChosen
       pool.endpoints.some(isDead) && pool.endpoints.every(isDrained) && isChosen(service.name) ? { service, pool } : [],
     ),
   )
-  const drained = [...groupBy(pools, ({ pool }) => pool.siteName)].flatMap(([site, some]) => {
+  const drained = [...Map.groupBy(pools, ({ pool }) => pool.siteName)].flatMap(([site, some]) => {
     const cells = table.health.cells.slice()
     for (const { index } of some.flatMap(({ pool }) => pool.endpoints)) cells[index] = healthCell(Verdict.up, 0, 0)
     // A standby has no connected clients, as nobody would get it even if it were up.

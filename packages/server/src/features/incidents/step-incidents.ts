@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import type {
   ChangedServer,
   ClientWeight,
@@ -60,7 +60,7 @@ export interface AvoidedPool extends PoolHarm {
 export function stepIncidents(before: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
   const known = followGaps(before, inputs)
   if (inputs.lacksContact) return known
-  const bySite = groupBy(inputs.avoided, ({ site }) => site)
+  const bySite = Map.groupBy(inputs.avoided, ({ site }) => site)
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
   const begun = [...bySite].flatMap(([site, pools]) => {
     const first = pools.filter(({ isKeptOut }) => !isKeptOut)

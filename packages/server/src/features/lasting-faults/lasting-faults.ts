@@ -1,6 +1,6 @@
 import type { NoteKind } from '@windrose/api'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
-import { groupBy, TimeSlice } from '@windrose/system'
+import { TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { openSavedValue } from '../../core/saved-value.ts'
 import type { Server } from '../../core/server.ts'
@@ -66,7 +66,7 @@ function addNotes(
       isSymptom: fault.isDormant || isPaged(fault),
     }))
     const untold = faults.filter((_, i) => !tickets[i]!.isSymptom)
-    shown = [...groupBy(untold, ({ service }) => service)].map(([service, own]) => {
+    shown = [...Map.groupBy(untold, ({ service }) => service)].map(([service, own]) => {
       const texts = own.map(({ text }) => text)
       return {
         subject: service,

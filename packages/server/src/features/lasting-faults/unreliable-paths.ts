@@ -1,7 +1,6 @@
 import type { Fleet, FoundNote } from '@windrose/fleet'
 import { isUpState, positionsIn, TargetState } from '@windrose/health'
 import { cellResult, isKeptOutCell, Verdict } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
@@ -30,7 +29,7 @@ export class UnreliablePaths {
     this.#follow(fleet)
     const faults = [...this.#paths.values()].flatMap((path) => (path.isProven ? listFaults(path, fleet, isPaged) : []))
     const vantages = new Set([...fleet.voters(), ...fleet.roster.members].map(({ vantage }) => vantage))
-    const byPlaces = groupBy(faults, ({ vantage, site }) => [...new Set([vantage, site])].sort().join(' and '))
+    const byPlaces = Map.groupBy(faults, ({ vantage, site }) => [...new Set([vantage, site])].sort().join(' and '))
     return [...byPlaces].map(([subject, all]) => {
       const untold = all.filter(({ isDormant }) => !isDormant)
       const named = (untold.length > 0 ? untold : all).sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -77,7 +76,7 @@ class Ties {
 
   constructor(fleet: Fleet, voters: readonly Voter[]) {
     this.#fleet = fleet
-    this.#vantages = [...groupBy(voters, ({ vantage }) => vantage).values()]
+    this.#vantages = [...Map.groupBy(voters, ({ vantage }) => vantage).values()]
     this.#confirmed = new Map(voters.map((one) => [one, new Set(one.unreliable())]))
   }
 

@@ -1,5 +1,4 @@
 import { KINDS, NOTE_KINDS } from '@windrose/api'
-import { groupBy } from '@windrose/system'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
@@ -26,7 +25,7 @@ export const ALERT_METRICS: readonly Metric<{ readonly server: Server; readonly 
     labelNames: ['kind'],
     help: 'Active notes of "windrose status" by kind, for the kinds that become tickets.',
     collect: ({ server }) => {
-      const byKind = groupBy(
+      const byKind = Map.groupBy(
         server.notes.tickets.filter(({ isSymptom }) => !isSymptom),
         ({ kind }) => kind,
       )

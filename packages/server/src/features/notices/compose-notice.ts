@@ -1,6 +1,5 @@
 import type { Headline, IncidentBody, Kind, Severity } from '@windrose/api'
 import { connectedClientsWords, incidentText } from '@windrose/api'
-import { groupBy } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import { type Incident, printIncident } from '../incidents/incident.ts'
@@ -111,11 +110,13 @@ function withHeading(
 /** Lists each pool and each set of clients once. */
 function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
   const sorted = HARM_KINDS.flatMap((kind) => harms.filter((one) => one.kind === kind))
-  return [...groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`).values()].map((same) => ({
-    ...same[0]!,
-    isNew: same.some(({ isNew }) => isNew),
-    isFlapping: same.some(({ isFlapping }) => isFlapping),
-  }))
+  return [...Map.groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`).values()].map(
+    (same) => ({
+      ...same[0]!,
+      isNew: same.some(({ isNew }) => isNew),
+      isFlapping: same.some(({ isFlapping }) => isFlapping),
+    }),
+  )
 }
 
 function printDoubt(seenFrom: readonly string[]): string {

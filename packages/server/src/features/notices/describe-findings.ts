@@ -1,5 +1,4 @@
 import { KINDS } from '@windrose/api'
-import { groupBy } from '@windrose/system'
 import { printFirst, printList } from '@windrose/text'
 import type { Alert, Finding } from './alert.ts'
 
@@ -52,7 +51,7 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
 
 /** One machine may serve a thousand services, and is named once. */
 function withServices(findings: readonly Finding[]): readonly string[] {
-  return [...groupBy(findings, ({ message }) => message)].map(([message, same]) => {
+  return [...Map.groupBy(findings, ({ message }) => message)].map(([message, same]) => {
     const services = distinct(same.map(({ service }) => service))
     return `${services.length === 1 ? 'service' : 'services'} ${printFirst(services, MESSAGES)}: ${message}`
   })

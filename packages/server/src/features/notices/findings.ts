@@ -1,7 +1,7 @@
 import { KINDS, NOTE_KINDS, type NoteKind } from '@windrose/api'
 import { type Fleet, isInMinority, Problems, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
-import { groupBy, minOf } from '@windrose/system'
+import { minOf } from '@windrose/system'
 import type { Note } from '../../core/notes.ts'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Incident } from '../incidents/incident.ts'
@@ -79,7 +79,7 @@ export class Findings {
       return sentTo !== 'none' && (severity === 'ticket' || (!isAlarm && !isAnnounced(one)))
     }
     const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom
-    const byKind = groupBy(notes.filter(isReason), ({ kind }) => kind)
+    const byKind = Map.groupBy(notes.filter(isReason), ({ kind }) => kind)
     for (const kind of NOTE_KINDS)
       this.#notes.set(kind, byKind.get(kind)?.map((one) => ({ ...one, level: 'warn' })) ?? [])
     for (const list of [problems, this.#notes]) list.passDelays(isReason)
@@ -99,7 +99,7 @@ export class Findings {
     this.#stuckAt = new Map(all.map((one) => [one.subject, stuckAt(one)]))
     const siteOf = ({ subject }: Problem): string => subject.slice(subject.indexOf('/') + 1)
     const firstAt = new Map(
-      [...groupBy(all, siteOf)].map(([site, some]) => [site, minOf(some.map(({ since }) => since))]),
+      [...Map.groupBy(all, siteOf)].map(([site, some]) => [site, minOf(some.map(({ since }) => since))]),
     )
     return (one) => unreliableKey(one.subject, siteOf(one), (stuckAt(one) ?? one.since) - firstAt.get(siteOf(one))!)
   }

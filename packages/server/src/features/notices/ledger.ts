@@ -1,5 +1,5 @@
 import type { Fleet, SharedPart } from '@windrose/fleet'
-import { groupBy, LastResult, Value } from '@windrose/system'
+import { LastResult, Value } from '@windrose/system'
 import { withoutAlerts } from './open-alerts.ts'
 import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
@@ -80,14 +80,14 @@ export class Ledger extends Value<SentNotices> {
 
   /** The topics that are unresolved, by receiver. */
   get openTopics(): ReadonlyMap<string, readonly string[]> {
-    const byReceiver = groupBy(this.#open.keys(), receiverIn)
+    const byReceiver = Map.groupBy(this.#open.keys(), receiverIn)
     return new Map([...byReceiver].map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
   }
 
   get #open(): ReadonlyMap<string, readonly Entry[]> {
     return OPEN.of(this, [this.current], () => {
       const open = Object.entries(this.current).filter(([, { status }]) => status === 'down')
-      return groupBy(open, ([key]) => key.replace(/^(\w+\/)attempt:\d+:/, '$1'))
+      return Map.groupBy(open, ([key]) => key.replace(/^(\w+\/)attempt:\d+:/, '$1'))
     })
   }
 

@@ -1,6 +1,6 @@
 import { KINDS } from '@windrose/api'
 import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
-import { groupBy, LastResult } from '@windrose/system'
+import { LastResult } from '@windrose/system'
 import type { ServiceChoice } from '../../core/choose-services.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
@@ -66,7 +66,7 @@ export function followFindings(
   at: number,
 ): Alert | undefined {
   const open = before?.incident.upAt === undefined ? before?.incident : undefined
-  const findings = [...groupBy(found, ({ key }) => key).values()].map((same) =>
+  const findings = [...Map.groupBy(found, ({ key }) => key).values()].map((same) =>
     same.length === 1 ? same[0]! : { ...same[0]!, services: same.map(({ service }) => service) },
   )
   const [first] = findings

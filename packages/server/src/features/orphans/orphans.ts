@@ -1,5 +1,5 @@
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
-import { groupBy, teamOfAuthor } from '@windrose/system'
+import { teamOfAuthor } from '@windrose/system'
 import { findIneffective, findOrphans, type Orphan, type Referrers } from '@windrose/what-if'
 import type { Server } from '../../core/server.ts'
 
@@ -36,7 +36,7 @@ export function startOrphans(server: Server, referrers: () => Referrers, isOnTri
 
 /** By the kind and name of an orphan. Only the platform can change a token. */
 function teamsOf({ overrides, lists }: Referrers): ReadonlyMap<string, string | undefined> {
-  const pools = [...groupBy(lists, ({ service, site }) => `list ${service}/${site}`)]
+  const pools = [...Map.groupBy(lists, ({ service, site }) => `list ${service}/${site}`)]
   return new Map([
     ...overrides.map(({ id, author }) => [`override ${id}`, teamOfAuthor(author)] as const),
     ...pools.flatMap(([name, some]) =>

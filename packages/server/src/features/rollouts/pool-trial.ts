@@ -1,6 +1,5 @@
 import { type EndpointIndex, type Fleet, type IndexedEndpoint, stateOn } from '@windrose/fleet'
 import { isUpState } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import type { TrialLosses, TrialResult } from './client-trial.ts'
 
 /**
@@ -59,7 +58,7 @@ type Pool = readonly IndexedEndpoint[]
 /** By a text such as `IPv6 address of pool web/fra`. */
 function listPools({ endpointIndex: { endpoints, configuration }, verdicts }: Fleet): ReadonlyMap<string, Pool> {
   const serving = endpoints.filter(({ index }) => configuration.endpoints[index]!.endpoint.weight > 0)
-  return groupBy(serving, (endpoint) => {
+  return Map.groupBy(serving, (endpoint) => {
     const { pool, family } = verdicts.records.of(endpoint)
     return `${family === 'ipv6' ? 'IPv6 ' : ''}address of pool ${pool.name}`
   })

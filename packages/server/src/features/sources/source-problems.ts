@@ -2,7 +2,7 @@ import type { ProblemKind } from '@windrose/api'
 import { templateOf } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import { indexServices, type Served } from '@windrose/snapshot'
-import { findOverflow, groupBy, teamOfAuthor } from '@windrose/system'
+import { findOverflow, teamOfAuthor } from '@windrose/system'
 import { printFirst, printPlainCount, printSpan } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
@@ -132,7 +132,7 @@ function findLostHosts({ sources: { registry }, served }: WithSources): readonly
   const lost = registry.addressless.filter(
     ({ list: { service } }) => templateOf(templates, service) && !indexServices(services).has(service),
   )
-  return [...groupBy(lost, ({ list }) => list.service)].slice(0, LISTED_MAX).map(([subject, [first]]) => {
+  return [...Map.groupBy(lost, ({ list }) => list.service)].slice(0, LISTED_MAX).map(([subject, [first]]) => {
     const message = `${subject} no longer resolves: ${printSource(listKey(first!.list))} still has this host, but no address for it`
     return { level: 'error', subject, about: { services: [subject] }, message }
   })

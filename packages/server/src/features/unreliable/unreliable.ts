@@ -14,7 +14,7 @@ import {
 import { leafPools } from '@windrose/guarantees'
 import { BEAT_MS, elapsedMs } from '@windrose/health'
 import type { Service } from '@windrose/steering'
-import { groupBy, LastResult } from '@windrose/system'
+import { LastResult } from '@windrose/system'
 import { printList } from '@windrose/text'
 import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
@@ -67,14 +67,16 @@ interface NamedPool extends UnreliablePool {
 
 /** Each address family of a pool is judged alone. People hear of the one that harms clients most. */
 function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): readonly NamedPool[] {
-  return [...groupBy(verdicts.unreliable.pools, ({ members }) => poolOf(members[0]!.id))].map(([name, families]) => {
-    const service = configuration.services[configuration.endpoints[families[0]!.members[0]!.index]?.service ?? -1]
-    // With `same_site`, the clients of both families leave if those of one do.
-    const left = service?.missingFamily === 'same_site' ? families.find(isLeft) : undefined
-    const worst =
-      left ?? families.find(whyClientsStay) ?? families.find(({ reaction }) => reaction !== 'noted') ?? families[0]!
-    return { ...worst, name, isIpv6Only: families.every(({ members }) => members[0]!.kind === 'ipv6') }
-  })
+  return [...Map.groupBy(verdicts.unreliable.pools, ({ members }) => poolOf(members[0]!.id))].map(
+    ([name, families]) => {
+      const service = configuration.services[configuration.endpoints[families[0]!.members[0]!.index]?.service ?? -1]
+      // With `same_site`, the clients of both families leave if those of one do.
+      const left = service?.missingFamily === 'same_site' ? families.find(isLeft) : undefined
+      const worst =
+        left ?? families.find(whyClientsStay) ?? families.find(({ reaction }) => reaction !== 'noted') ?? families[0]!
+      return { ...worst, name, isIpv6Only: families.every(({ members }) => members[0]!.kind === 'ipv6') }
+    },
+  )
 }
 
 /** Undefined if they have left, or the check does not ask for that. */
@@ -114,7 +116,7 @@ function describeEndpoints(
   const { unreliable } = verdicts
   const some = [...unreliable.endpoints].filter(([id]) => unreliable.isLeftOut(id) === isOut && only?.has(id) !== false)
   return new Map(
-    [...groupBy(some, ([id]) => poolOf(id))].map(([name, [first, ...others]]) => {
+    [...Map.groupBy(some, ([id]) => poolOf(id))].map(([name, [first, ...others]]) => {
       const [id, percent] = first!
       const more = others.length === 0 ? '' : ` (and ${others.length} more of this pool)`
       const effect = isOut ? '; clients get the rest of the pool' : ''

@@ -1,6 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { mayVote, positionsIn, TargetState } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { ProbeResults, type Report } from '../probe-results.ts'
 
 /** The counted probes of one target. */
@@ -26,7 +25,7 @@ export class CountedResults {
     this.index = index
     this.latest = new ProbeResults(index, reports, isOnTrial)
     this.#reports = reports
-    this.#byVantage = groupBy(reports, ({ vantage }) => vantage)
+    this.#byVantage = Map.groupBy(reports, ({ vantage }) => vantage)
     this.#hidden = new Map(reports.map((report) => [report, listHidden(report, index)]))
     for (const [{ states }, hidden] of this.#hidden) {
       for (const position of hidden.keys()) this.suspects.add(position)

@@ -1,5 +1,4 @@
 import { poolOf } from '@windrose/fleet'
-import { groupBy } from '@windrose/system'
 import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
 import { clientsOf } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'
@@ -12,7 +11,7 @@ export function describeShares(
   overrideOf: OverrideOf,
 ): readonly Alarm[] {
   if (!meters.some(isFiring)) return [describePending(service)]
-  const groups = [...groupBy(meters, ({ client }) => clientsOf(client)).values()]
+  const groups = [...Map.groupBy(meters, ({ client }) => clientsOf(client)).values()]
   const served = groups.flatMap((group) => (group.some(isFiring) ? [] : group[0]!.client))
   return groups.flatMap((group): Alarm[] => {
     const firing = group.filter(isFiring)

@@ -1,4 +1,4 @@
-import { groupBy, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import { addBlock, type Block, type BlockRow, coveredMsOf } from '../blocks.ts'
 import { newTally } from '../tally.ts'
 
@@ -29,7 +29,7 @@ export function fillGaps(
     return harmOf(ours) > harmOf(theirs) ? [...ours, padding(piece, ours.at(-1)!.row, leadMs)] : theirs
   })
   if (chosen.every(({ isOwn }) => isOwn)) return undefined
-  return [...groupBy(chosen, ({ row }) => row.team)].map(([team, ofTeam]) => {
+  return [...Map.groupBy(chosen, ({ row }) => row.team)].map(([team, ofTeam]) => {
     const blocks: Block[] = []
     for (const { block } of ofTeam) addBlock(blocks, block)
     return { service: ofTeam[0]!.row.service, team, blocks }

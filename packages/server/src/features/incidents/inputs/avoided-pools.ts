@@ -24,7 +24,6 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
 import { findLoss, isReplaced } from './last-addresses.ts'
@@ -50,7 +49,7 @@ export interface Reading {
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
 export function findAvoided(service: Service, reading: Reading): readonly AvoidedPool[] {
   const { endpointIndex, verdicts } = reading.fleet
-  const bySite = groupBy(verdicts.records.poolsOf(service), ({ site }) => site)
+  const bySite = Map.groupBy(verdicts.records.poolsOf(service), ({ site }) => site)
   const troubles = new Map(findTroubles(service, reading))
   for (const [site, pools] of bySite) {
     if (!isReplaced(pools)) continue

@@ -1,5 +1,5 @@
 import type { BoundsBody, IncidentReportBody } from '@windrose/api'
-import { groupBy, maxOf, minOf } from '@windrose/system'
+import { maxOf, minOf } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { printTime, printTimeOrNull } from '../../../control/print-values.ts'
 import type { HurtService } from '../incident.ts'
@@ -27,7 +27,9 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
       witness: { server, recordedUntil, awayUntil },
     }))
   })
-  const services = [...groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) => joinService(own, reason))
+  const services = [...Map.groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) =>
+    joinService(own, reason),
+  )
   const pages = records.flatMap(({ server, pages: own }) => own.map((page) => ({ ...page, server })))
   const upAt = endOf(group)
   return {
@@ -102,7 +104,7 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
         cachesExpireAt: left && printTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))),
       }
     }),
-    unserved: [...groupBy(unserved, ({ clients }) => clients).values()]
+    unserved: [...Map.groupBy(unserved, ({ clients }) => clients).values()]
       .flatMap(joinPeriods)
       .sort((a, b) => a.began.latest! - b.began.latest!)
       .map((period) => ({ clients: period.seen[0]!.clients, ...printPeriod(period) })),

@@ -1,13 +1,12 @@
-import { groupBy } from '@windrose/system'
 import type { Testimony } from './build-report.ts'
 import { groupOverlapping } from './overlapping.ts'
 
 /** Records are of the same incident if they have the same site, and their times overlap or they have the same id. Oldest first. */
 export function groupByIncident(all: readonly Testimony[]): readonly (readonly Testimony[])[] {
   const sorted = [...all].sort((a, b) => a.downAt - b.downAt || (a.key < b.key ? -1 : 1))
-  return [...groupBy(sorted, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
+  return [...Map.groupBy(sorted, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {
     // An id finds only one report, so all records with that id must be in it.
-    const byId = groupBy(ofSite, ({ id }) => id)
+    const byId = Map.groupBy(ofSite, ({ id }) => id)
     return groupOverlapping(ofSite, (one) => [byId.get(one.id)![0]!.downAt, lastTimeOf(one)]).map(markLate)
   })
 }

@@ -1,4 +1,4 @@
-import { groupBy, maxOf, minOf } from '@windrose/system'
+import { maxOf, minOf } from '@windrose/system'
 import type { Bounds, Outage, Period } from '../periods.ts'
 import { groupOverlapping } from './overlapping.ts'
 
@@ -40,7 +40,7 @@ export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>
   }
   return groupOverlapping(periods, spanOf).map((group) => {
     const seen = widenLate(group)
-    const byServer = [...groupBy(seen, ({ server }) => server).values()]
+    const byServer = [...Map.groupBy(seen, ({ server }) => server).values()]
     return {
       seen,
       began: narrow(byServer.map(([first]) => first!.began)),
@@ -78,7 +78,7 @@ function narrow(all: readonly Bounds[]): Bounds {
 
 /** When the servers took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it. */
 export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
-  const firsts = [...groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
+  const firsts = [...Map.groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
   // Failures in quick succession may be joined, and the site was back in the answers between them.
   const watching = seen.filter(({ began }) => began.earliest !== null)
   const times = (watching.length > 0 ? watching : firsts).flatMap(({ leftAt }) => leftAt ?? [])

@@ -1,5 +1,4 @@
 import { elapsedMs, type LivedTime, type Override } from '@windrose/health'
-import { groupBy } from '@windrose/system'
 import { type Alert, harmsIn, readTopic } from '../alert.ts'
 import type { Harm } from '../harms.ts'
 import type { OpenAlert, SharedPage } from '../sent-notices.ts'
@@ -86,7 +85,7 @@ export class ClaimedHarms {
   see(alert: Alert, moment: SharingMoment): void {
     const { pages, now, overrides } = moment
     if (pages.length + this.#pageOf.size + this.#outlasting.size === 0) return
-    const present = groupBy(
+    const present = Map.groupBy(
       harmsIn(alert).filter(({ isOver }) => !isOver),
       ({ key }) => key,
     )
@@ -118,7 +117,7 @@ export class ClaimedHarms {
     )
     const flapping = new Set(harmsIn(alert).flatMap(({ key, service }) => (this.#harms.lasts(key) ? service : [])))
     const isStale = (page: RecentPage, { service }: Harm): boolean => stale.has(page) && !flapping.has(service)
-    for (const [key, same] of groupBy(this.#harms.news, (harm) => harm.key)) {
+    for (const [key, same] of Map.groupBy(this.#harms.news, (harm) => harm.key)) {
       const page = pages.find((one) => one.isOpen && fits(key, one) && !isStale(one, same[0]!))
       if (page !== undefined) this.#pageOf.set(key, page)
       else if (!this.#outlasting.has(key) && same.some((harm) => hasReturned(alert, harm, moment)))
@@ -145,7 +144,7 @@ export class ClaimedHarms {
   }
 
   #keysByPage(): ReadonlyMap<RecentPage | undefined, readonly string[]> {
-    return groupBy(this.#pageOf.keys(), (key) => this.#pageOf.get(key))
+    return Map.groupBy(this.#pageOf.keys(), (key) => this.#pageOf.get(key))
   }
 }
 

@@ -2,7 +2,6 @@ import { teamsIn } from '@windrose/config'
 import type { EndpointIndex, EndpointRecord, Fleet } from '@windrose/fleet'
 import { compileTarget, type OverrideTarget, splitEndpointId } from '@windrose/health'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
-import { groupBy } from '@windrose/system'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
@@ -68,5 +67,5 @@ export function recordOf({ records }: DrainedTarget, { index }: Endpoint): Endpo
 
 /** The endpoints of the target, by `service/site`. */
 export function poolsIn(target: DrainedTarget): ReadonlyMap<string, readonly Endpoint[]> {
-  return groupBy(endpointsIn(target, target.rows), (one) => recordOf(target, one).pool.name)
+  return Map.groupBy(endpointsIn(target, target.rows), (one) => recordOf(target, one).pool.name)
 }
