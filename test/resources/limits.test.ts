@@ -100,3 +100,26 @@ test.each(ROWS)(
     }
   },
 )
+
+// The files of such a configuration alone take about 300 MB to read.
+test('check refuses more sets of sites than the tables of districts have room for', async () => {
+  const sites = Array.from({ length: 70 }, (_, i) => `s${i}`)
+  const pairs = sites.flatMap((one, i) => sites.slice(0, i).map((other) => [one, other]))
+  // Each order of sites is a district.
+  const orders = pairs.flatMap((pair) => sites.filter((site) => !pair.includes(site)).map((site) => [...pair, site]))
+  const pools = ([one, other]) => `{ ${one}: [192.0.2.1], ${other}: [192.0.2.2] }`
+  const files = {
+    'windrose.yaml': `geo: { networks: [n.csv] }
+sites:\n${list(sites.length, (i) => `  s${i}: { country: DE, at: [${i + 1}, ${i}] }`)}
+services:\n${list(pairs.length, (i) => `  v${i}: { policy: nearest, pools: ${pools(pairs[i])} }`)}
+zones: { z.test: { records: zone, steer_file: names } }`,
+    zone: ZONE,
+    names: list(pairs.length, (i) => `v${i} v${i}`),
+    'n.csv': `prefix,sites\n${list(Math.ceil(2 ** 27 / pairs.length), (i) => `10.${i >> 8}.${i & 255}.0/24,${orders[i].join(' ')}`)}`,
+  }
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-limits-'))
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)
+  const running = new Running(process.execPath, [WINDROSE, 'check'], { cwd: folder })
+  expect(await running.closed.finally(() => rmSync(folder, { recursive: true }))).toBe(1)
+  expect(running.output).toMatch(/2,415 sets of sites.* at most 134,217,728/)
+})

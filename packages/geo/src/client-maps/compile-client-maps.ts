@@ -99,5 +99,7 @@ function listLayers(
 }
 
 function tooLarge(maps: number): string {
-  return `${printNumber(maps)} combinations of sites, biases and areas tell more than ${printNumber(Math.floor(TABLE_ENTRIES_MAX / maps))} groups of clients apart, which is the limit; give more services the same sites and areas`
+  const districts = printNumber(Math.floor(TABLE_ENTRIES_MAX / maps))
+  const found = `${printNumber(maps)} sets of sites, biases and areas tell more than ${districts} groups of clients apart`
+  return `${found}, and their product may be at most ${printNumber(TABLE_ENTRIES_MAX)}; give more services the same sites and areas`
 }

@@ -141,5 +141,5 @@ test('tables above the limit are refused before they are built', () => {
     comment: '',
   }))
   const specs = new Array(8000).fill({ sites: [], preferred: 0, rules })
-  expect(compileClientMaps(mapPlaces([]), specs).problem).toMatch(/^8,000 combinations .* more than 16,777 groups/)
+  expect(compileClientMaps(mapPlaces([]), specs).problem).toMatch(/^8,000 sets .* more than 16,777 groups/)
 })

@@ -36,7 +36,7 @@ export class SiteOrder {
   /** By group: how many of its sites the current client has. */
   readonly #counts: number[]
   readonly #root: Branch = { sites: [], next: new Map() }
-  readonly #fromPoints = new Map<Coordinates, readonly number[]>()
+  readonly #fromPoints = new Map<string, readonly number[]>()
 
   /** `distances` must have the sites of the spec. */
   constructor(spec: OrderSpec, distances: SiteDistances) {
@@ -74,15 +74,16 @@ export class SiteOrder {
   /** The order in which the other sites follow `sites` by their distance from a point. */
   startingWith(sites: readonly number[], at: Coordinates | undefined): Order {
     if (at === undefined || this.#spec.sites.every(({ index }) => sites.includes(index))) return { sites }
-    if (!this.#fromPoints.has(at)) {
+    const point = `${at.latitude} ${at.longitude}`
+    if (!this.#fromPoints.has(point)) {
       const columns = sortByDistance([...this.#columns], this.#distances.from(at))
       this.#fromPoints.set(
-        at,
+        point,
         columns.map((column) => this.#distances.sites[column]!),
       )
     }
     // The list has all sites, so that the classes with one first site can share it.
-    return { sites, others: this.#fromPoints.get(at)! }
+    return { sites, others: this.#fromPoints.get(point)! }
   }
 }
 
