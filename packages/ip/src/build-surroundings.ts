@@ -26,40 +26,59 @@ export const DIVIDED = 127
  */
 export function buildSurroundings(trie: BinaryTrie, roots: TrieRoots): Uint32Array {
   const builder = new SurroundingsBuilder(trie)
-  const ipv4 = builder.write(builder.summarise(roots.ipv4, 0, 16), 0, [END])
-  const ipv6 = builder.write(builder.summarise(roots.ipv6, 0, 32), 0, [END])
+  const ipv4 = builder.write(builder.summarise(roots.ipv4, 0, 16), 0)
+  const ipv6 = builder.write(builder.summarise(roots.ipv6, 0, 32), 0)
   return builder.finish({ ipv4, ipv6 })
 }
 
-interface Summary {
-  /** The different numbers in a prefix. The search ends at one more than the limit. */
-  readonly numbers: readonly number[]
-  /** Left out for a block. */
-  readonly halves?: readonly [Summary, Summary]
-}
+/** The words of a summary, before its numbers. A block has no halves, and 0 in their place. */
+const [ZERO, ONE, COUNT, NUMBERS] = [0, 1, 2, 3]
+const LIST_WORDS = SURROUNDINGS_MAX + 1
 
+/** It works in flat arrays, because objects for all prefixes would keep the garbage collector busy. Unused memory costs only address space. */
 class SurroundingsBuilder {
   readonly #trie: BinaryTrie
   readonly #blocks = new BinaryTrie(1 << 17)
-  /** Room for the most lists that there can be: unused memory costs only address space. */
-  readonly #lists = new Uint32Array(END)
-  #end = 0
+  /** The different numbers in each prefix down to the blocks. The search ends at one more than the limit. */
+  #summaries = new Int32Array(1 << 22)
+  #summariesEnd = 1
+  /** By number: the last summary that has it, or its negative while the list of that summary is made. */
+  readonly #marks = new Int32Array(END)
+  /** By depth + 1: the list of the prefix that is being written. */
+  readonly #open = new Int32Array(34 * LIST_WORDS).fill(END)
+  /** The first list is that of all blocks without room: their queries read the leaves. */
+  readonly #lists = new Uint32Array(END).fill((DIVIDED << 24) | END, 0, 1)
+  #end = 1
 
   constructor(trie: BinaryTrie) {
     this.#trie = trie
   }
 
-  summarise(reference: number, depth: number, deepest: number): Summary {
-    const numbers: number[] = []
+  /** Returns the position of the summary. */
+  summarise(reference: number, depth: number, deepest: number): number {
     if (reference >= 0 || depth === deepest || (depth >= 16 && this.#countDown(reference, BLOCK_LEAVES_MAX) >= 0)) {
-      this.#collect(reference, numbers)
-      return { numbers }
+      const block = this.#begin(0, 0)
+      this.#collect(reference, block)
+      return block
     }
     const zero = this.summarise(this.#trie.half(reference, 0), depth + 1, deepest)
     const one = this.summarise(this.#trie.half(reference, 1), depth + 1, deepest)
-    for (const number of zero.numbers) numbers.push(number)
-    for (const number of one.numbers) this.#collect(number, numbers)
-    return { numbers, halves: [zero, one] }
+    const summary = this.#begin(zero, one)
+    const words = this.#summaries
+    for (let i = 0; i < words[zero + COUNT]!; i++) this.#collect(words[zero + NUMBERS + i]!, summary)
+    for (let i = 0; i < words[one + COUNT]!; i++) this.#collect(words[one + NUMBERS + i]!, summary)
+    return summary
+  }
+
+  #begin(zero: number, one: number): number {
+    const summary = this.#summariesEnd
+    if (summary + NUMBERS + LIST_WORDS > this.#summaries.length) {
+      this.#summaries = new Int32Array(this.#summaries.buffer.transfer(2 * this.#summaries.byteLength))
+    }
+    this.#summaries[summary + ZERO] = zero
+    this.#summaries[summary + ONE] = one
+    this.#summariesEnd += NUMBERS
+    return summary
   }
 
   /** Subtracts the leaves below a reference, until the result is negative. */
@@ -68,28 +87,55 @@ class SurroundingsBuilder {
     return this.#countDown(this.#trie.half(reference, 1), this.#countDown(this.#trie.half(reference, 0), left))
   }
 
-  #collect(reference: number, numbers: number[]): void {
-    if (numbers.length > SURROUNDINGS_MAX) return
+  /** Adds the numbers below a reference to the last summary. */
+  #collect(reference: number, summary: number): void {
+    if (this.#summaries[summary + COUNT]! > SURROUNDINGS_MAX) return
     if (reference < 0) {
-      this.#collect(this.#trie.half(reference, 0), numbers)
-      this.#collect(this.#trie.half(reference, 1), numbers)
-    } else if (!numbers.includes(reference)) numbers.push(reference)
+      this.#collect(this.#trie.half(reference, 0), summary)
+      this.#collect(this.#trie.half(reference, 1), summary)
+    } else if (this.#marks[reference] !== summary) {
+      this.#marks[reference] = summary
+      this.#summaries[this.#summariesEnd++] = reference
+      this.#summaries[summary + COUNT]!++
+    }
   }
 
-  /** Writes the lists of a prefix's blocks, and returns their trie. `above` is the list that its parent would have. */
-  write({ numbers, halves }: Summary, depth: number, above: readonly number[]): number {
-    const scope = (halves === undefined ? DIVIDED : depth + 1) << 24
-    const isListed = numbers.length <= SURROUNDINGS_MAX
-    const list = isListed ? numbers.map((number) => scope | number) : [scope | END]
-    if (isListed) for (const word of above) if (!numbers.includes(word & END)) list.push(word)
-    if (halves !== undefined) {
-      return this.#blocks.join(this.write(halves[0], depth + 1, list), this.write(halves[1], depth + 1, list))
+  /** Writes the lists of a prefix's blocks, and returns their trie. */
+  write(summary: number, depth: number): number {
+    const words = this.#summaries
+    const isBlock = words[summary + ZERO] === 0
+    const start = (depth + 1) * LIST_WORDS
+    const end = this.#openList(summary, start, (isBlock ? DIVIDED : depth + 1) << 24)
+    if (!isBlock) {
+      const zero = this.write(words[summary + ZERO]!, depth + 1)
+      return this.#blocks.join(zero, this.write(words[summary + ONE]!, depth + 1))
     }
-    // The first list is that of all blocks without room: their queries read the leaves.
-    if (this.#end === 0) this.#lists[this.#end++] = (DIVIDED << 24) | END
-    if (this.#end + list.length > this.#lists.length) return 0
-    for (const word of list) this.#lists[this.#end++] = word
-    return this.#end - list.length
+    const position = this.#end
+    if (position + LIST_WORDS > this.#lists.length) return 0
+    for (let at = start; at < end; at++) this.#lists[this.#end++] = this.#open[at]!
+    return position
+  }
+
+  /** Makes a list of a summary's numbers and the further ones of its parent's list. Returns its end. */
+  #openList(summary: number, start: number, scope: number): number {
+    const open = this.#open
+    const count = this.#summaries[summary + COUNT]!
+    if (count > SURROUNDINGS_MAX) {
+      open[start] = scope | END
+      return start + 1
+    }
+    for (let i = 0; i < count; i++) {
+      const number = this.#summaries[summary + NUMBERS + i]!
+      this.#marks[number] = -summary
+      open[start + i] = scope | number
+    }
+    let end = start + count
+    let above = start - LIST_WORDS
+    for (; (open[above]! & END) !== END; above++) {
+      if (this.#marks[open[above]! & END] !== -summary) open[end++] = open[above]!
+    }
+    open[end] = open[above]!
+    return end + 1
   }
 
   finish(roots: TrieRoots): Uint32Array {

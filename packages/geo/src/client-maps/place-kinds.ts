@@ -15,7 +15,8 @@ interface Kind {
 }
 
 /**
- * Groups the places that have one region, one view and one order of all sites. A City database has half a million places, but
+ * Groups the places that have one view, one order of all sites, and one region if a map has areas.
+ * A City database has half a million places, but
  * with 20 sites only some thousand kinds. Each bias counts as a further site. Kind 0 is that of the unknown place.
  */
 export class PlaceKinds {
@@ -39,12 +40,13 @@ export class PlaceKinds {
     }
     const columns = [...distances.sites.keys()]
     const numbers = new Map<string, number>()
+    const hasAreas = specs.some(({ areas = [] }) => areas.length > 0)
     for (let place = 1; place < places.size; place++) {
       const region = places.region(place)
       const at = places.coordinates(place)
       const km = places.hasPoint(place) ? distances.from(at) : undefined
       const views = km === undefined ? [] : viewOrders.map((order) => order.of(at, places.regions[region]!.country))
-      const key = `${region} ${views} ${km && sortByDistance(columns, km)}`
+      const key = `${hasAreas && region} ${views} ${km && sortByDistance(columns, km)}`
       if (!numbers.has(key)) numbers.set(key, this.#kinds.push({ region, km, views }) - 1)
       this.kindOf[place] = numbers.get(key)!
     }
