@@ -15,9 +15,9 @@ interface Kind {
 }
 
 /**
- * Groups the places that have one view, one order of all sites, and one region if a map has areas.
- * A City database has half a million places, but
- * with 20 sites only some thousand kinds. Each bias counts as a further site. Kind 0 is that of the unknown place.
+ * Groups the places that have one view, one order of all sites, and one region if a map has areas. A City database has half a
+ * million places, but with 20 sites only some thousand kinds. Each bias counts as a further site.
+ * Kind 0 is that of the unknown place.
  */
 export class PlaceKinds {
   /** By place number. */
