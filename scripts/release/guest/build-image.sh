@@ -7,7 +7,7 @@ trap 'rm -rf --one-file-system root' EXIT
 
 # The namespace takes mmdebstrap's mounts with it, however the build ends.
 unshare --mount mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io \
-  --include=systemd-sysv,systemd-resolved,udev,dbus,linux-image-cloud-amd64,dropbear,openssh-sftp-server,iproute2,procps,adduser,sudo \
+  --include=systemd-sysv,systemd-resolved,udev,dbus,linux-image-cloud-amd64,dropbear,openssh-sftp-server,iproute2,procps,adduser,libatomic1,sudo \
   --essential-hook='mkdir -p "$1/srv/apt"' \
   --essential-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get install -qq --download-only -o "Dir::Cache::Archives=$1/srv/apt" redis-server' \
   bookworm root

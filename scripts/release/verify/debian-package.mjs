@@ -22,7 +22,7 @@ const BACKUP = [
  * It also removes the package and installs it again. `npm run test:machine` tries what needs a kernel, Redis or an earlier release.
  */
 export function verifyDebianPackage(file, root) {
-  const include = '--include=systemd,systemd-sysv,dbus,iproute2,ethtool'
+  const include = '--include=systemd,systemd-sysv,dbus,iproute2,ethtool,libatomic1'
   execFileSync('mmdebstrap', ['--quiet', '--variant=minbase', include, 'bookworm', root])
   cpSync(file, join(root, 'root', basename(file)))
   const section = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8')
