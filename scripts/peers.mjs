@@ -27,6 +27,7 @@ export const PEERS_OF_PACKAGES = {
   config: ['openssl'],
   geo: ['mmdblookup'],
   importers: ['curl', 'openssl'],
+  kubernetes: ['openssl'],
   provisioning: ['git'],
   server: ['openssl', 'promtool', 'redis-server'],
   store: ['openssl', 'redis-server'],
