@@ -13,7 +13,8 @@ export interface Size {
 }
 
 export const SITES: readonly number[] = [1, 2, 3]
-const POOL = 10
+/** The endpoints of a service at one site. */
+export const POOL = 10
 
 export function countEndpoints({ services }: Size): number {
   return services * SITES.length * POOL
