@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { getPriority, tmpdir } from 'node:os'
+import os, { getPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Worker } from 'node:worker_threads'
@@ -89,19 +89,34 @@ test('an urgent task has the priority of the process, also after tasks that had 
   expect(await niceOfTask()).toBe(behind)
 })
 
+/** Hurries a task that is running at the lowest priority. Resolves to its outcome, and to whether it has kept its thread. */
+async function hurryRunningTask() {
+  await niceOfTask()
+  await clock.advance(0)
+  const [before, gate] = [worker, new Int32Array(new SharedArrayBuffer(4))]
+  const outcome = thread.run({ code: 'Atomics.wait(task.gate, 0, 0); return getPriority()', gate })
+  thread.hurry(true)
+  Atomics.store(gate, 0, 1)
+  Atomics.notify(gate, 0)
+  return { ...(await outcome), keepsThread: worker === before }
+}
+
 ;(process.getuid() === 0 ? test : test.skip)(
   'a task that is running gets the priority of the process when it is hurried',
   async () => {
-    await niceOfTask()
-    await clock.advance(0)
-    const gate = new Int32Array(new SharedArrayBuffer(4))
-    const outcome = thread.run({ code: 'Atomics.wait(task.gate, 0, 0); return getPriority()', gate })
-    thread.hurry(true)
-    Atomics.store(gate, 0, 1)
-    Atomics.notify(gate, 0)
-    expect(await outcome).toEqual({ answer: getPriority() })
+    expect(await hurryRunningTask()).toEqual({ answer: getPriority(), keepsThread: true })
   },
 )
+
+test('without the permission to raise a priority, a hurried task begins again in a new thread', async () => {
+  const { setPriority } = os
+  const withoutPermission = jest.spyOn(os, 'setPriority').mockImplementation((systemThread, nice) => {
+    if (nice < getPriority(systemThread)) throw new Error('EACCES')
+    setPriority(systemThread, nice)
+  })
+  const outcome = await hurryRunningTask().finally(() => withoutPermission.mockRestore())
+  expect(outcome).toEqual({ answer: getPriority(), keepsThread: false })
+})
 
 test('a report that crosses the next task does not end the thread', async () => {
   expect(await thread.run({ code: 'parentPort.postMessage("large"); return 7' })).toEqual({ answer: 7 })

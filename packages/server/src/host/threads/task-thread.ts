@@ -96,10 +96,19 @@ export class TaskThread {
     return this.#running !== undefined || [...this.#lines.values()].some(({ size }) => size > 0)
   }
 
-  /** While true, all tasks count as urgent. Without CAP_SYS_NICE, one that is running already stays behind. */
+  /**
+   * While true, all tasks count as urgent. Without CAP_SYS_NICE a thread cannot get its priority back, so the running task begins
+   * again in a new one. It must therefore be safe to repeat.
+   */
   hurry(isHurried: boolean): void {
     this.#isHurried = isHurried
-    if (this.#running !== undefined) this.#setPriority(this.#running.job)
+    const running = this.#running
+    if (running === undefined || this.#setPriority(running.job)) return
+    try {
+      this.#send(running.job)
+    } catch (error) {
+      running.end({ failure: 'crashed', message: (error as Error).message })
+    }
   }
 
   /** Ends the running task and all waiting ones, and refuses later ones. */
@@ -136,12 +145,8 @@ export class TaskThread {
   }
 
   async #perform(job: Job): Promise<void> {
-    const { task, deadlineMs, isLast } = job
-    // A new thread begins at normal priority, and needs no permission for that.
-    if (!this.#setPriority(job)) void this.#endThread()
-    const worker = this.#demandWorker()
-    if (job.endsAtRest) this.#thread!.endsAtRest = true
-    worker.postMessage(task)
+    const { deadlineMs, isLast } = job
+    this.#send(job)
     let cancelDeadline: Cancel | undefined
     const outcome = await new Promise<Outcome>((end) => {
       this.#running = { job, end }
@@ -153,6 +158,14 @@ export class TaskThread {
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
     if ('failure' in outcome) await within(this.#clock, ENDING_MS, this.#endThread())
     else if (isLast?.(outcome.answer)) void this.#endThread()
+  }
+
+  #send(job: Job): void {
+    // A new thread begins at normal priority, and needs no permission for that.
+    if (!this.#setPriority(job)) void this.#endThread()
+    const worker = this.#demandWorker()
+    if (job.endsAtRest) this.#thread!.endsAtRest = true
+    worker.postMessage(job.task)
   }
 
   /** False if the thread stays behind, although the job is urgent. */
