@@ -6,6 +6,7 @@ const check = (options) =>
 test.each([
   [{ write: true, against: 'other' }, 'cannot use --write with --against'],
   [{ only: 'cold,cots' }, 'there is no suite "cots"'],
+  [{ shapes: 'small,huge' }, 'there is no shape "huge"'],
   [{ rounds: 'many' }, 'invalid --rounds "many"'],
   [{ soak: '0' }, 'invalid --soak "0"'],
 ])('the benchmark refuses %j', (options, message) => {

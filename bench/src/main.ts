@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { checkOptions, NUMBERS } from './check-options.ts'
+import { SHAPES } from './commands/shapes.ts'
 import { GeneratorProcess } from './load/generator-process.ts'
 import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { type ListedSuite, PAGES } from './pages.ts'
@@ -25,7 +26,7 @@ const DEFAULTS = { rounds: '15', slice: '500', soak: '600', changes: '100' } as 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
 Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About two hours.
-The suites outage, unreliable, clients, large, main, front, busy, probes, xdp and flood need root.
+The suites outage, unreliable, clients, large, main, front, busy, probes, commands, xdp and flood need root.
 On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
 
   --only SUITE,...   only these: ${[...SUITES.keys()].join(', ')}
@@ -33,8 +34,9 @@ On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
   --slice MS         length of one load (${DEFAULTS.slice})
   --soak SECONDS     length of the soak test, and of the failures in the suite unreliable (${DEFAULTS.soak})
   --changes N        reloads, rollouts and changes of health under load (${DEFAULTS.changes})
+  --shapes NAME,...  the sizes of configuration in the suite commands (${Object.keys(SHAPES).join(',')})
   --against FOLDER   a built checkout of another version, for the suites cost, latency, cold, memory, pool, proof, losses, unreliable, large,
-                     main, front, busy, probes, fleet, watching and teams
+                     main, front, busy, probes, fleet, watching, teams and commands
   --write            replace each suite's section of its page in bench/, as soon as it has run; not with --against
 `
 
@@ -46,6 +48,7 @@ async function main(): Promise<number> {
       slice: { type: 'string', default: DEFAULTS.slice },
       soak: { type: 'string', default: DEFAULTS.soak },
       changes: { type: 'string', default: DEFAULTS.changes },
+      shapes: { type: 'string' },
       against: { type: 'string' },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
@@ -83,6 +86,7 @@ async function main(): Promise<number> {
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
   const options = NUMBERS.flatMap((key) => (values[key] === DEFAULTS[key] ? [] : `--${key} ${values[key]}`))
+  if (values.shapes !== undefined) options.push(`--shapes ${values.shapes}`)
   const goals: Goal[] = []
   const failed: string[] = []
   try {
@@ -98,6 +102,7 @@ async function main(): Promise<number> {
       sliceMs,
       soakSeconds,
       changes,
+      shapes: values.shapes?.split(','),
       against: values.against === undefined ? undefined : resolve(values.against),
       say,
     }

@@ -1,5 +1,6 @@
 import { daySection } from './capacity/day-section.ts'
 import { realClients } from './clients/real-clients.ts'
+import { commands } from './commands/commands.ts'
 import { agentCapacity } from './health/agent-capacity.ts'
 import { fleetSize } from './health/fleet-size.ts'
 import { watching } from './health/watching.ts'
@@ -28,7 +29,6 @@ import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
 import { outage } from './suites/outage.ts'
-import { plan } from './suites/plan.ts'
 import { policies } from './suites/policies.ts'
 import { poolSize } from './suites/pool-size.ts'
 import { proof } from './suites/proof.ts'
@@ -166,6 +166,10 @@ export const PAGES: readonly Page[] = [
     },
   },
   {
+    file: 'COMMANDS.md',
+    suites: { commands: { run: commands, programs: [...REDIS, ...ESTATE], needsRoot: true, skipsDatabase } },
+  },
+  {
     file: 'CHANGES.md',
     suites: {
       start: { run: startUp },
@@ -176,7 +180,6 @@ export const PAGES: readonly Page[] = [
       maps: { run: maps },
       changes: { run: changesUnderLoad },
       rollout: { run: rollout, programs: REDIS, skipsDatabase },
-      plan: { run: plan, skipsDatabase },
       proof: { run: proof, skipsDatabase },
       simulate: { run: whatIf },
     },

@@ -24,6 +24,7 @@ export function addressesOf(site: number, service: number): readonly string[] {
   return Array.from({ length: POOL }, (_, i) => service * POOL + i).map((n) => `127.${site}.${n >> 7}.${(n & 127) + 1}`)
 }
 
+const LISTEN = 'ipv6only=off backlog=4096'
 const RULES = { silent: 'drop', closed: 'tcp flags == syn drop' } as const
 /** `closed`: it takes no new connections, and serves the old ones. */
 export type SiteFailure = keyof typeof RULES
@@ -34,7 +35,8 @@ export class Estate {
   readonly folder: string
   readonly #nginx: ChildProcess
 
-  constructor(folder: string, core: string) {
+  /** It listens on the ports 80 and 443, plus `portOffset`. */
+  constructor(folder: string, core: string, portOffset = 0) {
     this.folder = folder
     mkdirSync(folder)
     writeCertificate(folder)
@@ -42,7 +44,7 @@ export class Estate {
       join(folder, 'nginx.conf'),
       `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; }
 http { log_format one x; access_log probes.log one; split_clients $request_id $is_drawn { 1% yes; * no; } server {
-  listen 80 backlog=4096; listen 443 ssl backlog=4096; ssl_protocols TLSv1.2 TLSv1.3;
+  listen [::]:${80 + portOffset} ${LISTEN}; listen [::]:${443 + portOffset} ssl ${LISTEN}; ssl_protocols TLSv1.2 TLSv1.3;
   ssl_certificate origin.crt; ssl_certificate_key origin.key;
   location / { if (-f ${folder}/errors-$is_drawn) { return 503; } return 200 ok; } } }`,
     )
@@ -57,12 +59,12 @@ http { log_format one x; access_log probes.log one; split_clients $request_id $i
     return (statSync(join(this.folder, 'probes.log'), { throwIfNoEntry: false })?.size ?? 0) / 2
   }
 
-  /** Lets the first site fail while `watch` runs. */
-  async fail<T>(failure: SiteFailure, watch: () => Promise<T>): Promise<T> {
-    await nft(
-      `table ip estate { chain input { type filter hook input priority 0; ip daddr 127.1.0.0/16 ${RULES[failure]}; }; }`,
-    )
-    return watch().finally(() => nft('delete table ip estate'))
+  /** Lets the first site, or only one address, fail while `watch` runs. */
+  async fail<T>(failure: SiteFailure, watch: () => Promise<T>, address?: string): Promise<T> {
+    const targets = address ? [`ip daddr ${address}`] : ['ip daddr 127.1.0.0/16', 'ip6 daddr 2001:db8:1::/48']
+    const rules = targets.map((target) => `${target} ${RULES[failure]};`).join(' ')
+    await nft(`table inet estate { chain input { type filter hook input priority 0; ${rules} }; }`)
+    return watch().finally(() => nft('delete table inet estate'))
   }
 
   /** Lets all endpoints fail 1 % of their requests while `watch` runs. */

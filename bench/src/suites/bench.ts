@@ -22,6 +22,8 @@ export interface Bench {
   readonly soakSeconds: number
   /** Number of reloads, and of changes of health, under load. */
   readonly changes: number
+  /** The names of the shapes for the suite `commands`. Default: all. */
+  readonly shapes?: readonly string[] | undefined
   /** A built checkout of another version to compare with. */
   readonly against?: string | undefined
   readonly say: (line: string) => void

@@ -1,0 +1,100 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { sumMetric } from '../large-site/measure-watcher.ts'
+import { processSeconds } from '../measure/threads.ts'
+import { versionsOf } from '../peers/windrose.ts'
+import type { Bench } from '../suites/bench.ts'
+import { delayOfFailover } from './failover-in-reload.ts'
+import type { Shape } from './shapes.ts'
+import { HEALTHY_STEPS, OFFLINE_STEPS, OUTAGE_STEPS, RECOVERED_STEPS, type Step } from './steps.ts'
+import { type Cost, medianCosts, timeStep, watchServer } from './time-step.ts'
+import { TimedFleet } from './timed-fleet.ts'
+
+/** What was measured with one shape. */
+export interface Played {
+  /** By the name of the step: the cost in this version, and in that of `--against`. */
+  readonly costs: ReadonlyMap<string, readonly Cost[]>
+  /** How much later this version leaves a site that has gone silent during a reload than otherwise. */
+  readonly failoverDelayS: number
+}
+
+export const LOST_SITE = 'a lost site, 25 s'
+
+/** Runs all steps on a fleet of each version. The fleets run at the same time, and take turns at each step. */
+export async function playShape(bench: Bench, shape: Shape): Promise<Played> {
+  const fleets = versionsOf(bench).map((version) => new TimedFleet(bench, shape, version))
+  const own = fleets[0]!
+  const runs = new Map<string, readonly (readonly Cost[])[]>()
+  const note = (name: string, ...more: readonly (readonly Cost[])[]): void => {
+    runs.set(name, [...(runs.get(name) ?? []), ...more])
+    const found = medianCosts(more)
+    bench.say(`${name}: ${found.map(({ seconds, failure }) => `${seconds.toFixed(3)} s ${failure ?? ''}`).join(' ')}`)
+  }
+  const play = async (steps: readonly Step[]): Promise<void> => {
+    for (const step of steps)
+      if (shape.teams > 0 || !step.needsTeams) note(step.name, ...(await timeStep(step, fleets)))
+  }
+  const inAll = <T>(run: (fleet: TimedFleet) => Promise<T>): Promise<T[]> => Promise.all(fleets.map(run))
+  try {
+    await play(OFFLINE_STEPS)
+    note('serve, until it answers', await inAll(start))
+    await inAll(settle)
+    note('at rest, 20 s', await inAll(rest))
+    await play(HEALTHY_STEPS)
+    note('GET events, 10 s', await inAll(followEvents))
+    await inAll((fleet) => fleet.untilServedBy(0))
+    await own.estate.fail('silent', async () => {
+      note(LOST_SITE, await inAll(loseSite))
+      await play(OUTAGE_STEPS)
+    })
+    await inAll((fleet) => fleet.untilServedBy(0))
+    await play(RECOVERED_STEPS)
+    for (const other of fleets.splice(1)) await other.stop()
+    const costs = new Map([...runs].map(([name, all]) => [name, medianCosts(all)]))
+    return { costs, failoverDelayS: await delayOfFailover(own, bench.say) }
+  } finally {
+    await inAll((fleet) => fleet.stop())
+  }
+}
+
+async function start(fleet: TimedFleet): Promise<Cost> {
+  await fleet.startServer()
+  return { seconds: processSeconds(fleet.servers[0]!.pid) }
+}
+
+/** Starts the second server, and waits until both vote and every endpoint has a verdict. */
+async function settle(fleet: TimedFleet): Promise<void> {
+  await fleet.startServer()
+  const count = (series: string): Promise<number> => sumMetric(fleet.api, series)
+  for (let seconds = 0; seconds < 180; seconds++) {
+    await pause(1000)
+    const unknown = await count('windrose_site_endpoints\\{site="\\w+",verdict="(?:unknown|down)"\\}')
+    if (unknown === 0 && (await count('windrose_witnesses\\{.*state="voting".*\\}')) > 0) return pause(5000)
+  }
+  throw new Error(`the endpoints of ${fleet.version.name} did not come up: ${fleet.servers[0]!.output()}`)
+}
+
+async function rest(fleet: TimedFleet): Promise<Cost> {
+  const used = watchServer(fleet)
+  const cost = await withProbes(fleet, () => pause(20_000))
+  fleet.idleRate = used() / 20
+  return cost
+}
+
+function loseSite(fleet: TimedFleet): Promise<Cost> {
+  return withProbes(fleet, () => Promise.all([fleet.untilServedBy(1), pause(25_000)]))
+}
+
+/** All that the first server uses during `wait`. */
+async function withProbes(fleet: TimedFleet, wait: () => Promise<unknown>): Promise<Cost> {
+  const { pid } = fleet.servers[0]!
+  const before = processSeconds(pid)
+  await wait()
+  return { seconds: processSeconds(pid) - before }
+}
+
+async function followEvents(fleet: TimedFleet): Promise<Cost> {
+  const used = watchServer(fleet)
+  const { body } = await fleet.get('/api/v1/events')
+  await body!.pipeTo(new WritableStream(), { signal: AbortSignal.timeout(10_000) }).catch(() => undefined)
+  return { seconds: used() }
+}
