@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8'
 import { parentPort } from 'node:worker_threads'
-import { ownThread, shrinkHeap, yieldThread } from '@windrose/system'
+import { collectGarbage, ownThread, shrinkHeap, yieldThread } from '@windrose/system'
 
 /**
  * The worker's side of a TaskThread. After `restMs` without a task, it collects its garbage and reports whether it is small enough
@@ -16,6 +16,8 @@ export function answerTasks<Task extends object>(answer: (task: Task) => Promise
   let last: WeakRef<Task> | undefined
   const rest = async (): Promise<void> => {
     const task = last
+    // After a large task the heap is nearly all garbage, but too large for `shrinkHeap`.
+    collectGarbage()
     await shrinkHeap()
     if (task !== last) return
     const { used_heap_size, external_memory } = getHeapStatistics()

@@ -62,6 +62,11 @@ test('a small thread is kept for a minute after each task', async () => {
   expect(await runAndRest()).not.toBe(first)
 })
 
+test('a thread is kept after a task that has left much garbage', async () => {
+  const first = await runAndRest('task.garbage = Array.from({ length: 2e6 }, (_, i) => ({ i }))')
+  expect(await runAndRest()).toBe(first)
+})
+
 test('a kept thread does not hold the shared buffers of its last task', async () => {
   await runAndRest('globalThis.zone = new WeakRef(task.zone)')
   expect(await runAndRest('return zone.deref() === undefined')).toBe(true)
