@@ -1,6 +1,5 @@
 import { lookup } from 'node:dns/promises'
-import http, { type IncomingMessage } from 'node:http'
-import https from 'node:https'
+import type { RequestOptions as HttpOptions, IncomingMessage } from 'node:http'
 import { networkInterfaces } from 'node:os'
 import {
   type ApiClient,
@@ -231,16 +230,15 @@ export class ControlClient {
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
-  #open(url: URL, options: http.RequestOptions, body: unknown, onConnect: () => void): Promise<IncomingMessage> {
+  #open(url: URL, options: HttpOptions, body: unknown, onConnect: () => void): Promise<IncomingMessage> {
     const { caFile } = this.#options
     const trust = caFile === undefined ? {} : { ca: readAuthorities(caFile) }
     allowDistantHosts()
     return new Promise((resolve, reject) => {
-      const sent = (url.protocol === 'https:' ? https : http).request(
-        url,
-        { ...options, timeout: TIMEOUT_MS, ...trust },
-        resolve,
-      )
+      // An import of these modules would also load undici, which takes a fifth of the time of a short command.
+      const sent = process
+        .getBuiltinModule(url.protocol === 'https:' ? 'node:https' : 'node:http')
+        .request(url, { ...options, timeout: TIMEOUT_MS, ...trust }, resolve)
       sent.once('error', reject)
       sent.once('socket', (socket) => (socket.connecting ? socket.once('connect', onConnect) : onConnect()))
       // A request may take minutes, but a server that is there takes the connection at once.
@@ -288,7 +286,8 @@ async function readOutcome(response: IncomingMessage): Promise<Outcome> {
 /** An empty object if the text is not JSON. */
 function readJson(text: string): unknown {
   try {
-    return withForeignTexts(JSON.parse(text))
+    // JSON has only these two spellings of a line break, and a simulation has a million texts without one.
+    return /\\(?:n|u000a)/i.test(text) ? withForeignTexts(JSON.parse(text)) : JSON.parse(text)
   } catch {
     return {}
   }
