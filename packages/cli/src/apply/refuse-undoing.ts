@@ -24,11 +24,14 @@ export function compareOrigin(
   return { isSameFile: place === own, isSamePath: pathOf(place) === pathOf(own), commit }
 }
 
+/** A rollout, and the name of the caller's token if it has one. */
+export type AuthoredChange = Pick<NonNullable<PlanBody['undoes']>, 'rollout' | 'caller'>
+
 /**
  * Whether the change that a file undoes is its author's own. Colleagues may share a token and a runner, so where the change came from a
  * commit, the file's history must have that commit.
  */
-export function isOwnChange({ rollout, caller = userName() }: NonNullable<PlanBody['undoes']>, file: string): boolean {
+export function isOwnChange({ rollout, caller = userName() }: AuthoredChange, file: string): boolean {
   if (rollout.author !== caller) return false
   if (rollout.origin === undefined) return true
   const { isSamePath, commit } = compareOrigin(rollout.origin, file)

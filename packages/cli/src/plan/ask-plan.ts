@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from 'node:path'
-import type { PlanBody, PlanRequest } from '@windrose/api'
+import type { PlanBody, PlanRequest, RolloutsBody } from '@windrose/api'
 import {
   type FileOutline,
   mainFileBeside,
@@ -12,7 +12,8 @@ import {
 import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '@windrose/terminal'
-import { compareOrigin, isOwnChange } from '../apply/refuse-undoing.ts'
+import { ownerView } from '../apply/owner-view.ts'
+import { type AuthoredChange, compareOrigin, isOwnChange } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
@@ -40,20 +41,23 @@ export async function askPlan(
   { notesMachineSettings = false, overrule, since, outline, revision }: PlanOptions,
 ): Promise<PlanBody> {
   const config = resolve(file)
-  const request = (await takesRevisions(client))
-    ? await revisionOf(file, revision)
-    : { config, files: await readTexts(config) }
+  const fleetFile = outline?.fleetFile ?? file
+  const fleet = await client.call('GET /api/v1/rollouts')
+  const request =
+    fleet.unavailable === undefined ? await revisionOf(file, revision) : { config, files: await readTexts(config) }
+  // The server would compile the files before that change, only for a result that is dropped below.
+  const isOwn = since === undefined && (await hasMadeLatest(client, ownerView(fleet, undefined), fleetFile))
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
   const body = await client.call(
     'POST /api/v1/plan',
-    { ...request, overrule, since },
+    { ...request, overrule, since: isOwn ? 'none' : since },
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, outline) : []
   const note = `a revision has no machine settings, so these were left out, and may differ from the server's: ${leftOut.join(', ')}`
   const uncompared = leftOut.length > 0 && { comparedAll: false, notes: [...body.notes, note] }
   return {
-    ...withoutOwnUndoing(body, outline?.fleetFile ?? file),
+    ...withoutOwnUndoing(body, fleetFile),
     after: { ...body.after, file },
     ...uncompared,
   }
@@ -62,8 +66,21 @@ export async function askPlan(
 /** People need no warning when they take back their own change in the file that it came from. */
 function withoutOwnUndoing(body: PlanBody, file: string): PlanBody {
   const { undoes, ...rest } = body
-  if (undoes === undefined) return body
-  return compareOrigin(undoes.rollout.origin, file).isSameFile && isOwnChange(undoes, file) ? rest : body
+  return undoes !== undefined && isOwnInFile(undoes, file) ? rest : body
+}
+
+function isOwnInFile(change: AuthoredChange, file: string): boolean {
+  return compareOrigin(change.rollout.origin, file).isSameFile && isOwnChange(change, file)
+}
+
+/** Whether the caller has made the owner's latest change, from this file. */
+async function hasMadeLatest(client: ControlClient, { head, rollouts }: RolloutsBody, file: string): Promise<boolean> {
+  const rollout = rollouts.find(({ id }) => id === head)
+  if (rollout === undefined) return false
+  const { user, teams } = await client.call('GET /api/v1/session')
+  // The changes of the server's own token, which has no name, are recorded under the user's login.
+  const caller = user === null || user === 'administrator' ? undefined : user
+  return teams === undefined && isOwnInFile({ rollout, caller }, file)
 }
 
 /** The keys that the file sets, unless the server says that it has the same values. */
@@ -71,10 +88,6 @@ async function findMachineChanges(client: ControlClient, outline: FileOutline | 
   const { machineSettings = {} } = outline ?? {}
   const keys = Object.keys(machineSettings)
   return keys.length === 0 ? [] : ((await compareMachine(client, machineSettings))?.differing ?? keys)
-}
-
-async function takesRevisions(client: ControlClient): Promise<boolean> {
-  return (await client.call('GET /api/v1/rollouts')).unavailable === undefined
 }
 
 async function revisionOf(file: string, packed: RevisionFiles | undefined): Promise<PlanRequest> {

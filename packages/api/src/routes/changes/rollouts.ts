@@ -102,7 +102,9 @@ export const since = z
   .string()
   .max(64)
   .optional()
-  .describe('the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one)')
+  .describe(
+    'the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one); "none" leaves "undoes" out, which saves a compilation',
+  )
 
 export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)
 export const overrule = z

@@ -457,4 +457,5 @@ test('with "since", a plan finds what it undoes of earlier changes too', async (
     Array(3).fill(undefined),
   )
   expect([(await ofTeam(bobs)).rollout.author, (await ofPlatform(anns)).rollout.author]).toEqual(['bob', 'ann'])
+  expect([await ofTeam('none'), await ofPlatform('none')]).toEqual([undefined, undefined])
 })
