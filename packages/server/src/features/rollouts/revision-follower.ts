@@ -89,8 +89,7 @@ export class RevisionFollower {
       // A trial compares with the last good revision, never with an aborted one that is still served.
       const wasGood = this.serving === this.goodIn(ledger)
       await this.serveGood(ledger)
-      const isKnown = (wasGood || this.#problem !== undefined) && RevisionTrial.canBegin(fleet)
-      if (!isDue || !isKnown) return
+      if (!isDue || !(wasGood || this.#problem !== undefined) || !RevisionTrial.canBegin(fleet)) return
     }
     if (running.content !== null && (await this.#obtain(running.content)) === undefined) {
       this.#problem = printLack(running)
