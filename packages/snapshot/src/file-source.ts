@@ -7,6 +7,7 @@ import type {
   Compiler,
   ConfigurationFiles,
   Geography,
+  OwnHashes,
 } from './compile/compiled.ts'
 import { withServedKeys } from './compile/served-keys.ts'
 import type { RunTimeRecords } from './copy/run-time-records.ts'
@@ -64,6 +65,7 @@ export class FileSource extends Value<Compiled> {
   readonly #options: FileSourceOptions
   readonly #runTime: () => RunTimeRecords
   readonly #listed: () => readonly string[]
+  #ownHashes: OwnHashes | undefined
 
   /** `listed` gives the names that sources have endpoints for. */
   constructor(
@@ -93,6 +95,13 @@ export class FileSource extends Value<Compiled> {
     const served = new Set(configuration.hosts)
     const hasNew = chooseHosts(configuration, listed).some((host) => !served.has(host))
     return hasNew ? this.#prepareWith(inputs, configuration.hosts) : prepared
+  }
+
+  /** The hashes of files that may not be served. Undefined if they have errors. */
+  async hash(inputs: Inputs): Promise<OwnHashes | undefined> {
+    const found = await this.#options.compiler.hashes(this.#request(inputs, []), this.#ownHashes)
+    this.#ownHashes = 'refusal' in found ? undefined : found
+    return this.#ownHashes
   }
 
   /** Compiles the files as they were last loaded, with the hosts that sources list now. */

@@ -4,6 +4,7 @@ import type { Problem } from '@windrose/dns'
 import { FILES_FORMAT } from '@windrose/migrations'
 import { textOf } from '../files/file-content.ts'
 import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
+import { digestOfContents, readAgain } from '../files/read-again.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { isError } from '../problems/is-error.ts'
@@ -42,10 +43,8 @@ export function packFolder(file: string): PackedFolder | Unpackable {
 
 /** Whether the disk still has all that a reader has read. */
 function isUnchanged(reader: FileReader): boolean {
-  const [contents, again] = [reader.contents(), createFileReader(undefined, undefined, undefined, reader.knownFiles())]
-  for (const path of contents.keys()) void (path.includes('*') ? again.list(path) : again.readMaster(path))
-  const now = again.contents()
-  return [...contents].every(([path, octets]) => now.has(path) && Buffer.compare(now.get(path)!, octets) === 0)
+  const contents = reader.contents()
+  return digestOfContents(readAgain(contents.keys(), undefined, reader.knownFiles())) === digestOfContents(contents)
 }
 
 /** The revision that a server would store of a configuration. With `contents`, nothing is read from the disk. */

@@ -62,6 +62,7 @@ export const inlineCompiler = {
   everything: (files) => compileRequest(realMachine, { kind: 'everything', files }),
   zones: (files, geography) => compileRequest(realMachine, { kind: 'zones', files, geography }),
   geography: (geo) => compileRequest(realMachine, { kind: 'geography', geo }),
+  hashes: (files, known) => compileRequest(realMachine, { kind: 'hashes', files, known }),
 } as Compiler
 
 export const ZONE = `

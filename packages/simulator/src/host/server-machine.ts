@@ -101,6 +101,7 @@ export class ServerMachine extends Machine {
       everything: (files) => inThread(() => compileRequest(hardware, { kind: 'everything', files })),
       zones: (files, geography) => inThread(() => compileRequest(hardware, { kind: 'zones', files, geography })),
       geography: (geo) => inThread(() => compileRequest(hardware, { kind: 'geography', geo })),
+      hashes: (files, known) => inThread(() => compileRequest(hardware, { kind: 'hashes', files, known })),
     } as Compiler
     return {
       ...hardware,

@@ -28,7 +28,9 @@ import type {
   CompileRequest,
   ConfigurationFiles,
   Geography,
+  OwnHashes,
 } from './compiled.ts'
+import { hashOwnFiles } from './hash-own-files.ts'
 import { proveSnapshot } from './prove-snapshot.ts'
 import { mapFolder } from './saved-map.ts'
 
@@ -36,7 +38,8 @@ import { mapFolder } from './saved-map.ts'
 export async function compileRequest(
   machine: Machine,
   asked: CompileRequest,
-): Promise<Compiled | CompiledZones | Geography | CompileRefusal> {
+): Promise<Compiled | CompiledZones | Geography | OwnHashes | CompileRefusal> {
+  if (asked.kind === 'hashes') return hashOwnFiles(asked.files, asked.known)
   if (asked.kind === 'geography') return new Geographies(machine).compile(asked.geo)
   if (asked.kind === 'zones') return compileZonesAgain(machine, asked.files, asked.geography)
   return compileEverything(machine, asked.files)

@@ -148,11 +148,20 @@ export interface ConfigurationFiles {
   readonly before?: Kept & { readonly geography?: Geography }
 }
 
+/** The hashes of the fleet settings in a server's own files. */
+export interface OwnHashes extends Pick<Configuration, 'revision' | 'bareRevision'> {
+  /** From `editHashOf`. */
+  readonly editHash: string
+  /** The hashes hold while these files have this `digestOfContents`. Absent if they depend on more. */
+  readonly read?: { readonly paths: readonly string[]; readonly digest: string }
+}
+
 /** A request to the compile thread. */
 export type CompileRequest =
   | { readonly kind: 'everything'; readonly files: ConfigurationFiles }
   | { readonly kind: 'zones'; readonly files: ConfigurationFiles; readonly geography: Geography }
   | { readonly kind: 'geography'; readonly geo: Configuration['geo'] }
+  | { readonly kind: 'hashes'; readonly files: ConfigurationFiles; readonly known: OwnHashes | undefined }
 
 /**
  * A running server gives up a compilation after this time. It is long: on a machine under attack the compile thread gets little
@@ -167,6 +176,8 @@ export interface Compiler {
   /** Compiles only the zones and keeps the client maps. */
   zones(files: ConfigurationFiles, geography: Geography): Promise<CompiledZones | CompileRefusal>
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
+  /** `known` is the last result, which saves the compilation if no file has changed. */
+  hashes(files: ConfigurationFiles, known: OwnHashes | undefined): Promise<OwnHashes | CompileRefusal>
   /** While true, compilations run at normal priority, the running one included. Absent if priorities mean nothing to it. */
   hurry?(isHurried: boolean): void
 }

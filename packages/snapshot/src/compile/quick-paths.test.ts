@@ -1,9 +1,9 @@
 import assert from 'node:assert'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { copyRecords } from '@windrose/answering'
-import { readConfiguration } from '@windrose/config'
+import { editHashOf, readConfiguration } from '@windrose/config'
 import { printName, printRr } from '@windrose/dns'
 import { realMachine } from '@windrose/system'
 import { Blocks } from '@windrose/zone'
@@ -11,6 +11,7 @@ import fc from 'fast-check'
 import { copyZone } from '../copy/copy-zones.ts'
 import { exportZone } from '../copy/export-zone.ts'
 import { compileEverything } from './compile-everything.ts'
+import { hashOwnFiles } from './hash-own-files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-quick-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -88,6 +89,38 @@ test('after any edits, a compilation that builds on the one before gives the res
     }),
     { numRuns: 40 },
   )
+})
+
+test('after any edits, the hashes of the own files are those of a full compilation, and unchanged files are not compiled', async () => {
+  const edits = fc.array(fc.record(parts, { requiredKeys: [] }), { maxLength: 4 })
+  await fc.assert(
+    fc.property(fc.record(parts), edits, async (first, later) => {
+      let [state, known] = [first, undefined]
+      for (const edit of [{}, ...later]) {
+        state = { ...state, ...edit }
+        const file = write(state)
+        const { configuration, kept } = await compileEverything(machine, { file })
+        known = await hashOwnFiles({ file }, known)
+        const expected = [editHashOf(configuration), configuration.revision, configuration.bareRevision]
+        assert.deepStrictEqual([known.editHash, known.revision, known.bareRevision], expected)
+        assert.strictEqual(await hashOwnFiles({ file, before: kept }, known), known)
+      }
+    }),
+    { numRuns: 30 },
+  )
+})
+
+test('the hashes of the own files follow a new file that a pattern includes, and one that breaks', async () => {
+  const file = write({ ...Object.fromEntries(APEXES.map((_, i) => [i, { lines: [] }])), services: ['web'], number: 1 })
+  appendFileSync(file, 'include: "part-*.yaml"\n')
+  writeFileSync(join(folder, 'part-1.yaml'), 'sites: { iad: {} }\n')
+  const known = await hashOwnFiles({ file }, undefined)
+  expect(await hashOwnFiles({ file }, known)).toBe(known)
+  writeFileSync(join(folder, 'part-2.yaml'), 'sites: { sin: {} }\n')
+  const next = await hashOwnFiles({ file }, known)
+  expect([typeof next.editHash, next.editHash === known.editHash]).toEqual(['string', false])
+  rmSync(join(folder, 'a.example'))
+  expect(await hashOwnFiles({ file }, next)).toHaveProperty('refusal')
 })
 
 test('an exported zone has the records that it has when all zones are compiled', async () => {

@@ -155,7 +155,12 @@ export class Reloader {
     }, options.isWayBack)
   }
 
-  /** Compiles the own file as it is on the disk, and changes nothing. Undefined if it has errors. */
+  /** Whether the server could start with its own file as it is on the disk. */
+  isOwnFileValid(): Promise<boolean> {
+    return this.#context.queue.alone(async () => !('refusal' in (await this.#context.files.prepare(this.#ownInputs))))
+  }
+
+  /** Reads the own file as it is on the disk, and changes nothing. Undefined if it has errors. */
   readOwnFile(): Promise<OwnFile | undefined> {
     return this.#context.queue.alone(() => this.#readOwnFile())
   }
@@ -196,14 +201,14 @@ export class Reloader {
     return first
   }
 
-  #prepareOwnFile(): Promise<Prepared | CompileRefusal> {
-    const toleratesMistakes = this.applied !== undefined
-    return this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true, toleratesMistakes })
+  get #ownInputs(): Inputs {
+    return { ...this.#inputs([]), skipsGuarantees: true, toleratesMistakes: this.applied !== undefined }
   }
 
   async #readOwnFile(): Promise<OwnFile | undefined> {
-    const own = await this.#prepareOwnFile()
-    return 'refusal' in own ? undefined : compareOwnFile(own, this.#context.files.current.configuration)
+    const { files } = this.#context
+    const own = await files.hash(this.#ownInputs)
+    return own && { hash: own.editHash, isServed: isServed(own, files.current.configuration) }
   }
 
   /** The files on the disk, except those `kept`, and the pending zones that are not there yet. */
@@ -236,11 +241,11 @@ export class Reloader {
   async #unlessHidden(prepared: Prepared, trigger: ReloadTrigger): Promise<Prepared | CompileRefusal> {
     const { contents, configuration: served } = prepared.compiled
     if ((trigger !== 'SIGHUP' && trigger !== 'api') || revisionIn(contents, this.#file) === undefined) return prepared
-    const own = await this.#prepareOwnFile()
+    const own = await this.#context.files.prepare(this.#ownInputs)
     if ('refusal' in own)
       return { ...own, refusal: `the server cannot start again with its local configuration: ${own.refusal}` }
-    const { hash, isServed } = compareOwnFile(own, served)
-    if (hash === this.#editHash || isServed) {
+    const hash = editHashOf(own.compiled.configuration)
+    if (hash === this.#editHash || isServed(own.compiled.configuration, served)) {
       this.#editHash = hash
       return prepared
     }
@@ -304,8 +309,8 @@ function hasWarningsOf(stored: RevisionFiles, tried: RevisionFiles, { warnings }
   )
 }
 
-function compareOwnFile({ compiled: { configuration } }: Prepared, served: Configuration): OwnFile {
-  return { hash: editHashOf(configuration), isServed: hasSameSettings(configuration, served.platformHashes ?? served) }
+function isServed(own: Pick<Configuration, 'revision' | 'bareRevision'>, served: Configuration): boolean {
+  return hasSameSettings(own, served.platformHashes ?? served)
 }
 
 /** What the hash of a revision does not cover: machine settings by their keys, and the files of secrets by their names. */

@@ -9,12 +9,12 @@ import { listGaps } from './fleet.ts'
 /** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
 export function addSetupRoute(server: Server, dashboards: Dashboards, readEnds: ReadEnds): void {
   // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
-  let reading: Promise<unknown> | undefined
+  let reading: Promise<boolean> | undefined
   server.routes.add('GET /api/v1/setup', async () => {
-    reading ??= server.loader.reloader.readOwnFile().finally(() => {
+    reading ??= server.loader.reloader.isOwnFileValid().finally(() => {
       reading = undefined
     })
-    const body = await setupBody(server, readEnds, (await reading) !== undefined)
+    const body = await setupBody(server, readEnds, await reading)
     return { ...body, siteLosses: listSiteLosses(server), nameServers: listNameServers(server, dashboards) }
   })
 }

@@ -48,6 +48,7 @@ export function compileThread(
     },
     zones: (files, geography) => runBehind({ kind: 'zones', files, geography }),
     geography: (geo) => runBehind({ kind: 'geography', geo }),
+    hashes: (files, known) => runBehind({ kind: 'hashes', files, known }),
     hurry: (isHurried) => thread.hurry(isHurried),
   }
 }
