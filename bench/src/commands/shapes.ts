@@ -21,4 +21,5 @@ export const SHAPES: Readonly<Record<string, Shape>> = {
   usual: { ...ORDINARY, services: 100, sites: 5, zones: 20, teams: 10 },
   large: { ...ORDINARY, services: 1000, sites: 20, zones: 200, teams: 100, interval: '60s' },
   hoster: { ...ORDINARY, services: 40, sites: 3, zones: 5000, teams: 0, records: [1, 3, 6] },
+  estate: { services: 30, sites: 4, zones: 2, teams: 0, records: [40_000], machines: [20, 60], interval: '60s' },
 }
