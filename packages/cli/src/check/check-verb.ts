@@ -2,6 +2,7 @@ import { basename } from 'node:path'
 import type { Configuration } from '@windrose/config'
 import { MAIN_FILE, readConfiguration, SERVER_NEEDS_FILE } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
+import { mayBeTooLarge } from '@windrose/geo'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { findStateRefusal } from '@windrose/server'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
@@ -69,7 +70,10 @@ function checkGuarantees(configuration: Configuration | undefined): {
   readonly problems: readonly Problem[]
 } {
   const first = configuration?.guarantees?.[0]
-  if (configuration === undefined || (first === undefined && configuration.geo.mapSpecs.length <= FEW_MAPS)) {
+  if (
+    configuration === undefined ||
+    (first === undefined && !mayBeTooLarge(configuration.geo.databases, configuration.geo.mapSpecs))
+  ) {
     return { proofs: [], problems: [] }
   }
   const geography = new Geographies(realMachine).compile(configuration.geo)
@@ -80,9 +84,6 @@ function checkGuarantees(configuration: Configuration | undefined): {
   const proofs = proveGuarantees(configuration, geography.maps)
   return { proofs, problems: problemsOf(proofs) }
 }
-
-/** Fewer tables reach their limit only with two million districts. Even a City database has fewer places. */
-const FEW_MAPS = 64
 
 /** What was proven, and then each assumption once. */
 function printProven(proofs: readonly GuaranteeProof[]): readonly string[] {
