@@ -61,6 +61,7 @@ export class TaskThread {
   #thread: Thread | undefined
   #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
   #cancelIdleEnd: Cancel | undefined
+  #cancelDeadline: Cancel | undefined
   #isWorking = false
   #isStopped = false
   #isHurried = false
@@ -98,7 +99,7 @@ export class TaskThread {
 
   /**
    * While true, all tasks count as urgent. Without CAP_SYS_NICE a thread cannot get its priority back, so the running task begins
-   * again in a new one. It must therefore be safe to repeat.
+   * again in a new one, with its whole deadline. It must therefore be safe to repeat.
    */
   hurry(isHurried: boolean): void {
     this.#isHurried = isHurried
@@ -145,19 +146,16 @@ export class TaskThread {
   }
 
   async #perform(job: Job): Promise<void> {
-    const { deadlineMs, isLast } = job
     this.#send(job)
-    let cancelDeadline: Cancel | undefined
     const outcome = await new Promise<Outcome>((end) => {
       this.#running = { job, end }
-      if (deadlineMs !== undefined) cancelDeadline = this.#clock.after(deadlineMs, () => end({ failure: 'late' }))
     })
-    cancelDeadline?.()
+    this.#cancelDeadline?.()
     this.#running = undefined
     job.resolve(outcome)
     // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
     if ('failure' in outcome) await within(this.#clock, ENDING_MS, this.#endThread())
-    else if (isLast?.(outcome.answer)) void this.#endThread()
+    else if (job.isLast?.(outcome.answer)) void this.#endThread()
   }
 
   #send(job: Job): void {
@@ -166,6 +164,9 @@ export class TaskThread {
     const worker = this.#demandWorker()
     if (job.endsAtRest) this.#thread!.endsAtRest = true
     worker.postMessage(job.task)
+    this.#cancelDeadline?.()
+    if (job.deadlineMs !== undefined)
+      this.#cancelDeadline = this.#clock.after(job.deadlineMs, () => this.#running?.end({ failure: 'late' }))
   }
 
   /** False if the thread stays behind, although the job is urgent. */
