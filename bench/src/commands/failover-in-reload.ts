@@ -1,14 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { median } from '../measure/statistics.ts'
 import { ZONE } from '../world/world.ts'
 import type { TimedFleet } from './timed-fleet.ts'
 import { addressOf } from './write-files.ts'
 
 /** Each round has a service of its own, because an endpoint that fails twice is flapping. */
 const ROUNDS = 10
-const RELOAD_EVERY_MS = 250
 
-/** How many seconds later the first server leaves a silent endpoint while it reloads one change after the other. */
+/** The slowest failover of the first server while it reloads one change after the other, less the slowest at rest, in seconds. */
 export async function delayOfFailover(fleet: TimedFleet, say: (line: string) => void): Promise<number> {
   const names = Array.from({ length: ROUNDS }, (_, i) => `trial${i}`)
   const primaryOf = (round: number): string => addressOf(0, 31_000 + round)
@@ -27,20 +25,30 @@ export async function delayOfFailover(fleet: TimedFleet, say: (line: string) => 
   process.kill(fleet.servers[1]!.pid, 'SIGHUP')
   await pause(15_000)
 
+  const failOver = async (round: number): Promise<number> => {
+    const name = `${names[round]}.${ZONE}`
+    await fleet.untilServedBy(0, name)
+    const seconds = await fleet.estate.fail('silent', () => fleet.untilServedBy(1, name), primaryOf(round))
+    say(`failover ${round + 1} of ${ROUNDS}: ${seconds.toFixed(1)} s`)
+    return seconds
+  }
   const [calm, reloading]: [number[], number[]] = [[], []]
-  let ttl = 2
-  const reload = (): void => {
-    fleet.setTtl(++ttl)
-    process.kill(fleet.servers[0]!.pid, 'SIGHUP')
+  for (let round = 0; round < ROUNDS / 2; round++) calm.push(await failOver(round))
+  let isOver = false
+  const reloadOften = async (): Promise<void> => {
+    for (let ttl = 3; !isOver; ttl++) {
+      fleet.setTtl(ttl)
+      await fleet.reload()
+    }
   }
-  for (const [round, name] of names.entries()) {
-    const isCalm = round < ROUNDS / 2
-    await fleet.untilServedBy(0, `${name}.${ZONE}`)
-    const reloads = isCalm ? undefined : setInterval(reload, RELOAD_EVERY_MS)
-    const watch = (): Promise<number> => fleet.untilServedBy(1, `${name}.${ZONE}`)
-    const seconds = await fleet.estate.fail('silent', watch, primaryOf(round)).finally(() => clearInterval(reloads))
-    say(`a failover ${isCalm ? 'at rest' : 'during reloads'}: ${seconds.toFixed(1)} s`)
-    ;(isCalm ? calm : reloading).push(seconds)
+  const failOften = async (): Promise<void> => {
+    for (let round = ROUNDS / 2; round < ROUNDS; round++) reloading.push(await failOver(round))
   }
-  return median(reloading) - median(calm)
+  await Promise.all([
+    reloadOften(),
+    failOften().finally(() => {
+      isOver = true
+    }),
+  ])
+  return Math.max(...reloading) - Math.max(...calm)
 }

@@ -21,7 +21,7 @@ export const LOST_SITE = 'a lost site, 25 s'
 
 /** Runs all steps on a fleet of each version. The fleets run at the same time, and take turns at each step. */
 export async function playShape(bench: Bench, shape: Shape): Promise<Played> {
-  const fleets = versionsOf(bench).map((version) => new TimedFleet(bench, shape, version))
+  const fleets = versionsOf(shape.isOnlyOwn ? {} : bench).map((version) => new TimedFleet(bench, shape, version))
   const own = fleets[0]!
   const runs = new Map<string, readonly (readonly Cost[])[]>()
   const note = (name: string, ...more: readonly (readonly Cost[])[]): void => {

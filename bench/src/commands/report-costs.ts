@@ -16,8 +16,8 @@ const RATIO_MAX: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 }
 const OTHER_RATIO_MAX = 1.1
 const GROWTH_MAX = 10
-/** The background work of a server varies by this much, so a smaller cost counts as this. */
-const NOISE_S = 0.05
+/** The background work of a server varies by this much for each request, so a smaller cost counts as this. */
+const NOISE_S = 0.005
 
 /** The table of all steps and shapes. Steps and goals begin with the one that is furthest from its goal. */
 export function reportCosts(played: ReadonlyMap<string, Played>): Section {
@@ -34,7 +34,7 @@ export function reportCosts(played: ReadonlyMap<string, Played>): Section {
   })
   steps.sort((a, b) => b.gap - a.gap)
   const delays = [...played].map(([shape, { failoverDelayS: value }]) => {
-    return { what: `a failover is later during reloads: ${shape}`, value, max: 1, unit: ' s' }
+    return { what: `failover delay during reloads: ${shape}`, value, max: 1, unit: ' s' }
   })
   const failed = steps.flatMap(({ step }) =>
     shapes.filter((shape) => costsOf(shape, step)[0]?.failure !== undefined).map((shape) => `${step} (${shape})`),
@@ -43,11 +43,11 @@ export function reportCosts(played: ReadonlyMap<string, Played>): Section {
   const listed = steps.flatMap(({ goals }) => goals).filter((goal) => goal.max < 1 || gapOf(goal) > 1)
   return {
     title: 'Every command and route',
-    text: [TEXT, ...Object.entries(NOT_TIMED).map(([why, names]) => `* ${why} \`${names.join('`, `')}\`.`)].join('\n'),
+    text: [TEXT, ...Object.entries(NOT_TIMED).map(([why, names]) => `* ${why}: \`${names.join('`, `')}\`.`)].join('\n'),
     columns: ['command or route', ...shapes],
     rows: [
       ...steps.map(({ step }) => [step, ...shapes.map((shape) => printCell(costsOf(shape, step)))]),
-      ['a failover is later during reloads, by', ...delays.map(({ value }) => value.toFixed(1))],
+      ['failover delay during reloads, s', ...delays.map(({ value }) => value.toFixed(1))],
     ],
     goals: [...listed, ...delays].sort((a, b) => gapOf(b) - gapOf(a)),
     flaw: failed.length === 0 ? undefined : `these steps failed, for the reasons printed above: ${failed.join(', ')}`,
@@ -68,10 +68,10 @@ function goalOf(what: string, [own, other]: readonly (Cost | undefined)[], max: 
 
 function printCell([own, other]: readonly Cost[]): string {
   if (own === undefined) return ''
-  const seconds = own.seconds.toFixed(2)
+  const seconds = own.seconds.toFixed(own.seconds < 0.1 ? 3 : 2)
   return other === undefined ? seconds : `${seconds} (${other.failure ? '< ' : ''}${ratioOf(own, other).toFixed(2)})`
 }
 
-const TEXT = `Processor seconds of the command and of the asked server together. The first row is the furthest from its goal.
-These commands have no row:
+const TEXT = `Processor seconds of the command and of the asked server together. The first row is the furthest from its goal. With
+\`--against\`, the ratio to that version is in parentheses; \`<\` means that it gave up. These commands have no row:
 `

@@ -3,6 +3,10 @@ export interface Shape {
   readonly services: number
   readonly sites: number
   readonly zones: number
+  /** The zones beyond this number share the files of the first ones. Default: each has its own. */
+  readonly zoneFiles?: number
+  /** It is beyond the limits of 0.7.0, so `--against` leaves it out. */
+  readonly isOnlyOwn?: true
   /** Each has a grant, and the first has files. */
   readonly teams: number
   /** The number of records that a zone has beyond the usual ones is drawn from these. */
@@ -14,12 +18,14 @@ export interface Shape {
 }
 
 const ORDINARY = { records: [5, 20, 100], machines: [1, 1, 1, 2] } as const
+const HOSTER = { ...ORDINARY, services: 40, sites: 3, zones: 5000, teams: 0, records: [1, 3, 6] } as const
 
 /** By their names in `--shapes`. */
 export const SHAPES: Readonly<Record<string, Shape>> = {
   small: { ...ORDINARY, services: 3, sites: 2, zones: 1, teams: 0 },
   usual: { ...ORDINARY, services: 100, sites: 5, zones: 20, teams: 10 },
   large: { ...ORDINARY, services: 1000, sites: 20, zones: 200, teams: 100, interval: '60s' },
-  hoster: { ...ORDINARY, services: 40, sites: 3, zones: 5000, teams: 0, records: [1, 3, 6] },
+  hoster: { ...HOSTER, zoneFiles: 900 },
+  files: { ...HOSTER, isOnlyOwn: true },
   estate: { services: 30, sites: 4, zones: 2, teams: 0, records: [40_000], machines: [20, 60], interval: '60s' },
 }

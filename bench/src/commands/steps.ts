@@ -76,14 +76,16 @@ export const OFFLINE_STEPS: readonly Step[] = [
 export const HEALTHY_STEPS: readonly Step[] = [
   { name: 'plan after a start', line: 'plan gslb/new.yaml', ...CHANGE },
   { name: 'reload, no change', line: 'reload', ...CHANGE },
-  { name: 'reload, one line', line: 'reload', before: withTtl(3), ...CHANGE },
-  { name: 'plan, one line', line: `plan ${FILE}`, before: withTtl(4), ...CHANGE },
-  { name: 'apply, the first', line: `apply ${FILE} --yes --reason first`, ...CHANGE },
+  ...[5, 6, 3].map((ttl): Step => ({ name: 'reload, one line', line: 'reload', before: withTtl(ttl), ...CHANGE })),
+  { name: 'apply, the first', line: `apply ${FILE} --yes --reason first`, before: withTtl(4), ...CHANGE },
   { name: 'apply --team', line: 'apply team/team.yaml --team t0 --yes --reason team', needsTeams: true, ...CHANGE },
-  ...thrice(
-    { name: 'apply, one line', line: `apply ${FILE} --yes --reason ttl`, before: withTtl(2), ...CHANGE },
-    { name: 'rollback, one line', line: 'rollback --yes --reason back', ...CHANGE },
-  ),
+  ...[5, 6, 7].flatMap((ttl): Step[] => [
+    { name: 'plan, one line', line: `plan ${FILE}`, before: withTtl(ttl), ...CHANGE },
+    { name: 'apply, one line', line: `apply ${FILE} --yes --reason ttl`, ...CHANGE },
+  ]),
+  ...thrice({ name: 'rollback, one line', line: 'rollback --yes --reason back', ...CHANGE }),
+  // The server also compiles the files before a change that is not the caller's own.
+  { name: 'plan after a rollback', line: `plan ${FILE}`, before: withTtl(8), ...CHANGE },
   command('simulate', '--kill fra', { maySayNo, ...CHANGE }),
   command('replay', 'queries.log --candidate gslb/new.yaml', { maySayNo, ...CHANGE }),
   { name: 'config show' },
@@ -168,13 +170,13 @@ export const RECOVERED_STEPS: readonly Step[] = [
 
 /** The commands that the suite leaves out, by the reason. */
 export const NOT_TIMED: Readonly<Record<string, readonly string[]>> = {
-  'Other suites time': ['agent', 'kubernetes', 'upgrade'],
-  'These need other machines, a download or a split fleet:': [
+  'Other suites time these': ['agent', 'kubernetes', 'upgrade'],
+  'These need other machines, a download or a split fleet': [
     ...['setup', 'fleet recover', 'fleet trust', 'fleet distrust'],
     ...['zone retransfer', 'geo update', 'config dismiss'],
   ],
-  'These do not read the configuration:': ['demo', 'keys dnssec import', 'keys dnssec rollover'],
-  'The work of `endpoint remove` is also that of': ['source retire'],
+  'These do not read the configuration': ['demo', 'keys dnssec import', 'keys dnssec rollover'],
+  'This does the work of `endpoint remove`': ['source retire'],
 }
 
 async function firstIncident(fleet: TimedFleet): Promise<string> {

@@ -15,7 +15,7 @@ const AFTER_LONG_MS = 3000
 const RUNS_MAX = 7
 const ENOUGH_S = 3
 /** The kernel counts the time of a process in steps of 10 ms. */
-const REQUESTS = 10
+const REQUESTS = 20
 
 /** Runs a step in all fleets, in turn. A quick step is repeated if it can be. Each run has a cost for each fleet. */
 export async function timeStep(step: Step, fleets: readonly TimedFleet[]): Promise<readonly (readonly Cost[])[]> {

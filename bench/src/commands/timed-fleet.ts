@@ -45,9 +45,7 @@ export class TimedFleet {
     run(`init --dir sample --zone ${ZONE} --site fra=192.0.2.1 --site iad=192.0.2.2`)
     const sample = readFileSync(join(this.folder, 'sample/windrose.yaml'), 'utf8')
     const checkDefaults = /^check_defaults:\n(?: .*\n)+/m.exec(sample)?.[0] ?? ''
-    // Both versions get the same files, and a revision of 0.7.0 has at most 1,000.
-    const zoneFilesMax = bench.against === undefined ? shape.zones : 900
-    writeFiles(this.folder, shape, { checkDefaults, portOffset, zoneFilesMax })
+    writeFiles(this.folder, shape, { checkDefaults, portOffset })
     this.settings = readFileSync(join(this.folder, 'gslb/gslb.yaml'), 'utf8')
     this.setTtl(3, 'gslb/new.yaml')
   }
@@ -91,6 +89,13 @@ export class TimedFleet {
     const result = timeCommand(line.split(' '), { cwd: this.folder, command: this.version.command, env })
     this.printed = result.stdout
     return result
+  }
+
+  /** Throws if the first server refuses its files. */
+  async reload(): Promise<void> {
+    const response = await fetchApi(`${this.api}/api/v1/reload`, { method: 'POST' })
+    const body = await response.text()
+    if (!response.ok) throw new Error(`${this.version.name} did not reload: ${body}`)
   }
 
   async get(path: string): Promise<Response> {

@@ -14,8 +14,6 @@ export interface Dialect {
   readonly checkDefaults: string
   /** Of the origins: HTTP on port 80 plus this, and HTTPS on 443 plus this. */
   readonly portOffset: number
-  /** The zones beyond this number share the files of the first ones. */
-  readonly zoneFilesMax: number
 }
 
 /** Writes a file, and the folders that lead to it. */
@@ -28,9 +26,10 @@ export function writeFile(folder: string, name: string, text: string): void {
 export function writeFiles(folder: string, shape: Shape, dialect: Dialect): void {
   const services = new Services(shape, dialect)
   const { pick, sites } = services
+  const { zoneFiles = shape.zones } = shape
   const zones = Array.from({ length: shape.zones }, (_, i) => ({
     name: i === 0 ? ZONE : `${pick(WORDS)}-${pick(WORDS)}${i}.example`,
-    file: `zones/${i < dialect.zoneFilesMax ? i : 1 + (i % 20)}.zone`,
+    file: `zones/${i < zoneFiles ? i : 1 + (i % 20)}.zone`,
     records: recordsOf(i, pick(shape.records), pick),
     steer: i === 0 ? ['www: web', 'db: db'] : [],
   }))
@@ -53,7 +52,7 @@ export function writeFiles(folder: string, shape: Shape, dialect: Dialect): void
     zones: zoneLines,
   }
   writeFile(folder, 'gslb/gslb.yaml', dialect.checkDefaults + printBlocks(blocks))
-  for (const { file, records } of zones.slice(0, dialect.zoneFilesMax)) writeFile(folder, `gslb/${file}`, records)
+  for (const { file, records } of zones.slice(0, zoneFiles)) writeFile(folder, `gslb/${file}`, records)
 
   const team = WORDS.slice(0, 5).map((word) => `t0-${word}`)
   const steered = `${ZONE}: { steer: { ${team.map((name) => `${name}.t0: ${name}`).join(', ')} } }`
