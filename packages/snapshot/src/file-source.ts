@@ -97,7 +97,7 @@ export class FileSource extends Value<Compiled> {
     return hasNew ? this.#prepareWith(inputs, configuration.hosts) : prepared
   }
 
-  /** The hashes of files that may not be served. Undefined if they have errors. */
+  /** The hashes of files that may not be served. Undefined if they have changed, and do not compile. */
   async hash(inputs: Inputs): Promise<OwnHashes | undefined> {
     const found = await this.#options.compiler.hashes(this.#request(inputs, []), this.#ownHashes)
     this.#ownHashes = 'refusal' in found ? undefined : found

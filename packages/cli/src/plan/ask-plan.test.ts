@@ -5,18 +5,25 @@ import { askPlan } from './ask-plan.ts'
 const FILE = '/nowhere/gslb.yaml'
 
 test.each([
-  ['is made with the same token from the same file', { author: 'ci' }, { user: 'ci' }, 'none'],
-  ["is made by the same login with the server's token", { author: userName() }, { user: 'administrator' }, 'none'],
-  ["is a colleague's", { author: 'ann' }, { user: 'ci' }, undefined],
-  ['is made with the same login and another token', { author: userName() }, { user: 'ci' }, undefined],
-  ['is from another file', { author: 'ci', origin: originOf('/elsewhere/gslb.yaml') }, { user: 'ci' }, undefined],
-])(
-  'a plan is compared with the latest change only if its result counts: the change %s',
-  async (_, made, session, since) => {
-    const fleet = { head: 'r1', lost: [], rollouts: [{ id: 'r1', phase: 'done', origin: originOf(FILE), ...made }] }
-    const responses = { 'GET /api/v1/rollouts': fleet, 'GET /api/v1/session': session, 'POST /api/v1/plan': {} }
-    const call = jest.fn(async (route) => responses[route])
-    await askPlan({ call }, FILE, { revision: { files: {} } })
-    expect(call.mock.lastCall.slice(0, 2)).toEqual(['POST /api/v1/plan', { revision: { files: {} }, since }])
-  },
-)
+  ['skips a change by the same token from the same file', { author: 'ci' }, { user: 'ci' }, 'after:r1'],
+  [
+    "skips a change by the same login with the server's token",
+    { author: userName() },
+    { user: 'administrator' },
+    'after:r1',
+  ],
+  ["covers a colleague's change", { author: 'ann' }, { user: 'ci' }, undefined],
+  ['covers a change by the same login with another token', { author: userName() }, { user: 'ci' }, undefined],
+  [
+    'covers a change from another file',
+    { author: 'ci', origin: originOf('/elsewhere/gslb.yaml') },
+    { user: 'ci' },
+    undefined,
+  ],
+])('the search for what a plan undoes %s', async (_, made, session, since) => {
+  const fleet = { head: 'r1', lost: [], rollouts: [{ id: 'r1', phase: 'done', origin: originOf(FILE), ...made }] }
+  const responses = { 'GET /api/v1/rollouts': fleet, 'GET /api/v1/session': session, 'POST /api/v1/plan': {} }
+  const call = jest.fn(async (route) => responses[route])
+  await askPlan({ call }, FILE, { revision: { files: {} } })
+  expect(call.mock.lastCall.slice(0, 2)).toEqual(['POST /api/v1/plan', { revision: { files: {} }, since }])
+})

@@ -46,11 +46,12 @@ export async function askPlan(
   const request =
     fleet.unavailable === undefined ? await revisionOf(file, revision) : { config, files: await readTexts(config) }
   // The server would compile the files before that change, only for a result that is dropped below.
-  const isOwn = since === undefined && (await hasMadeLatest(client, ownerView(fleet, undefined), fleetFile))
+  const own = ownerView(fleet, undefined)
+  const isOwn = since === undefined && (await hasMadeLatest(client, own, fleetFile))
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
   const body = await client.call(
     'POST /api/v1/plan',
-    { ...request, overrule, since: isOwn ? 'none' : since },
+    { ...request, overrule, since: isOwn ? `after:${own.head}` : since },
     { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile, isReadOnly: true },
   )
   const leftOut = notesMachineSettings && 'revision' in request ? await findMachineChanges(client, outline) : []

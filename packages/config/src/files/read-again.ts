@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { createFileReader, type FileContents, type KnownFiles } from './file-reader.ts'
 
-/** What these files and patterns have now. Files in `given`, and unchanged `known` ones, are not read from the disk. */
+/** Reads these files and patterns again. Files in `given`, and unchanged `known` ones, are not read from the disk. */
 export function readAgain(paths: Iterable<string>, given?: FileContents, known?: KnownFiles): FileContents {
   const reader = createFileReader(undefined, given, undefined, known)
   for (const path of paths) void (path.includes('*') ? reader.list(path) : reader.readMaster(path))

@@ -5,7 +5,7 @@ import type { CompileRefusal, ConfigurationFiles, OwnHashes } from './compiled.t
 
 /**
  * The hashes of a server's own files, which it needs after each rollout. It returns `known` if the files are still the same, and
- * otherwise compiles them without client maps.
+ * otherwise compiles them without client maps. So a result does not show that the server could start with them.
  */
 export async function hashOwnFiles(
   { file, listen, contents: given, toleratesMistakes, heldKeys, before }: ConfigurationFiles,

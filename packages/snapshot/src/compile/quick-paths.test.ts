@@ -1,10 +1,10 @@
 import assert from 'node:assert'
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { copyRecords } from '@windrose/answering'
-import { editHashOf, readConfiguration } from '@windrose/config'
-import { printName, printRr } from '@windrose/dns'
+import { ALGORITHMS, editHashOf, makeZoneKey, printZoneKey, readConfiguration } from '@windrose/config'
+import { printName, printRr, readName } from '@windrose/dns'
 import { realMachine } from '@windrose/system'
 import { Blocks } from '@windrose/zone'
 import fc from 'fast-check'
@@ -121,6 +121,23 @@ test('the hashes of the own files follow a new file that a pattern includes, and
   expect([typeof next.editHash, next.editHash === known.editHash]).toEqual(['string', false])
   rmSync(join(folder, 'a.example'))
   expect(await hashOwnFiles({ file }, next)).toHaveProperty('refusal')
+})
+
+test('the hashes of the own files follow a new key in the folder of a signed zone', async () => {
+  const file = write({ ...Object.fromEntries(APEXES.map((_, i) => [i, { lines: [] }])), services: ['web'], number: 1 })
+  writeFileSync(file, readFileSync(file, 'utf8').replace('records: a.example', '$&, dnssec: { keys: keys }'))
+  mkdirSync(join(folder, 'keys'))
+  const revisions = []
+  for (let [i, known] = [0]; i < 2; i++) {
+    const key = makeZoneKey(readName('a.example.'), ALGORITHMS.ed25519, {})
+    const { publicText, privateText } = printZoneKey(key)
+    writeFileSync(join(folder, `keys/${i}.key`), publicText)
+    writeFileSync(join(folder, `keys/${i}.private`), privateText, { mode: 0o600 })
+    known = await hashOwnFiles({ file }, known)
+    expect(known.revision).toBe((await readConfiguration(file)).configuration.revision)
+    revisions.push(known.revision)
+  }
+  expect(revisions[1]).not.toBe(revisions[0])
 })
 
 test('an exported zone has the records that it has when all zones are compiled', async () => {

@@ -160,7 +160,7 @@ export class Reloader {
     return this.#context.queue.alone(async () => !('refusal' in (await this.#context.files.prepare(this.#ownInputs))))
   }
 
-  /** Reads the own file as it is on the disk, and changes nothing. Undefined if it has errors. */
+  /** Hashes the own file as it is on the disk, and changes nothing. Undefined if it has changed, and does not compile. */
   readOwnFile(): Promise<OwnFile | undefined> {
     return this.#context.queue.alone(() => this.#readOwnFile())
   }

@@ -103,7 +103,7 @@ export const since = z
   .max(64)
   .optional()
   .describe(
-    'the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one); "none" leaves "undoes" out, which saves a compilation',
+    'the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one); after:ID leaves "undoes" out while ID is the latest one, which saves a compilation',
   )
 
 export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)

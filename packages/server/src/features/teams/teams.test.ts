@@ -457,5 +457,10 @@ test('with "since", a plan finds what it undoes of earlier changes too', async (
     Array(3).fill(undefined),
   )
   expect([(await ofTeam(bobs)).rollout.author, (await ofPlatform(anns)).rollout.author]).toEqual(['bob', 'ann'])
-  expect([await ofTeam('none'), await ofPlatform('none')]).toEqual([undefined, undefined])
+  await post('rollouts', platform(PLATFORM))
+  const latest = (await post('rollouts', platform(PLATFORM.replace('60s', '62s'), { author: 'eve' }))).json().id
+  expect([await ofPlatform(`after:${latest}`), (await ofPlatform(`after:${anns}`)).rollout.author]).toEqual([
+    undefined,
+    'eve',
+  ])
 })

@@ -18,7 +18,7 @@ export async function findLatestChange(
   { team, since }: { readonly team?: Owner; readonly since: string | undefined },
 ): Promise<LatestChange | undefined> {
   const { head, running, done } = ownRollouts(rollouts.ledger, team)
-  if (head === undefined || running !== undefined || since === 'none') return undefined
+  if (head === undefined || running !== undefined || since === `after:${head.id}`) return undefined
   const first = done.find(({ id }) => id === since) ?? head
   const between = done.filter(({ generation }) => generation >= first.generation && generation < head.generation)
   for (const rollout of [...between.toSorted((a, b) => a.generation - b.generation), head]) {
