@@ -6,8 +6,8 @@ import { INCLUDED_DISTRICTS_MAX, mayBeTooLarge } from './may-be-too-large.ts'
 
 test('the included database has fewer places than check assumes, even if areas name countries and states', () => {
   const areas = [
-    { kind: 'country', code: 'DE' },
-    { kind: 'subdivision', code: 'US-CA' },
+    { kind: 'country', country: 'DE' },
+    { kind: 'subdivision', country: 'US', name: 'CA' },
   ]
   const { length } = mapPlaces([openDatabase(defaultDatabase())], nameAreas(areas)).places
   expect([length > 1000, 2 * length < INCLUDED_DISTRICTS_MAX]).toEqual([true, true])
