@@ -9,8 +9,8 @@ test('the included database has fewer places than check assumes, even if areas n
     { kind: 'country', country: 'DE' },
     { kind: 'subdivision', country: 'US', name: 'CA' },
   ]
-  const { length } = mapPlaces([openDatabase(defaultDatabase())], nameAreas(areas)).places
-  expect([length > 1000, 2 * length < INCLUDED_DISTRICTS_MAX]).toEqual([true, true])
+  const { size } = mapPlaces([openDatabase(defaultDatabase())], nameAreas(areas)).places
+  expect([size > 1000, 2 * size < INCLUDED_DISTRICTS_MAX]).toEqual([true, true])
 })
 
 test.each([
