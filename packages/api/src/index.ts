@@ -80,6 +80,7 @@ export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody, Transiti
 export type { BoundsBody, IncidentReportBody } from './routes/incident-report.ts'
 export type { IncidentBody } from './routes/incidents.ts'
 export type {
+  DetourBody,
   EffectBody,
   OverrideBody,
   OverrideMadeBody,
@@ -130,6 +131,7 @@ export { availabilityWords, estimateWords, figuresWords, secondsWords } from './
 export { clock, hourMinute } from './texts/clock.ts'
 export { connectedClientsIn, connectedClientsWords } from './texts/connected-clients.ts'
 export { departuresOf } from './texts/departures.ts'
+export { type DrainOutlook, drainedName, drainHeadline, findOverfilled } from './texts/drain-headline.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {
   extentWords,

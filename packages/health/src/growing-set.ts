@@ -62,6 +62,11 @@ function listStanding<T extends Instruction>(known: GrowingSet<T>, timeMs: numbe
     .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1))
 }
 
+/** Whether an instruction that is not cleared is in force at a time, in epoch milliseconds. */
+export function isInForceAt(instruction: Instruction, timeMs: number): boolean {
+  return hasBegun(instruction, timeMs) && !isExpired(instruction, timeMs)
+}
+
 function hasBegun({ startsAt = 0 }: Instruction, timeMs: number): boolean {
   return startsAt <= timeMs
 }

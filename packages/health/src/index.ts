@@ -105,6 +105,7 @@ export {
   type Instruction,
   isCleared,
   isExpired,
+  isInForceAt,
   listInForce,
   listPlanned,
   mergeSets,

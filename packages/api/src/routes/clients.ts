@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
-import { share } from './fields.ts'
+import { moment, share } from './fields.ts'
 import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './simulation.ts'
 
 export type ClientsBody = BodyOf<typeof ClientsBody>
@@ -13,6 +13,7 @@ export const ClientsBody = named('ClientsBody', () =>
       .array(SiteShareBody())
       .describe('shares with everything healthy, largest first; in a drain preview, the current shares'),
     after: z.array(SiteShareBody()).describe('current shares; in a drain preview, the shares during the drain'),
+    isInForce: z.boolean().exactOptional().describe('true if the drain of a preview is in force already'),
     moved: share,
     moves: z.array(MoveBody()).describe('largest first'),
     weighted: WeightedBody(),
@@ -51,7 +52,10 @@ const ClientsRequest = z.strictObject({
   drain: z
     .string()
     .exactOptional()
-    .describe('the name of a site, to preview a drain of it; fra=25% for a share of its clients'),
+    .describe(
+      'the name of a site, to preview a drain of it; fra=25% for a share of its clients. A drain in force is compared with the state without it',
+    ),
+  from: moment,
   services: z.enum(['all']).exactOptional().describe('all, to add the moves of every service'),
   only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),
 })

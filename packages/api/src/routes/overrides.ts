@@ -49,18 +49,33 @@ export const EffectBody = named('EffectBody', () =>
   }),
 )
 
-export type PreviewBody = BodyOf<typeof PreviewBody>
-export const PreviewBody = named('PreviewBody', () =>
-  EffectBody()
-    .omit({ servers: true })
-    .extend({
-      stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
-    }),
+export type DetourBody = BodyOf<typeof DetourBody>
+export const DetourBody = named('DetourBody', () =>
+  z.object({
+    service: z.string(),
+    family: z.enum(['ipv4', 'ipv6']),
+    kind: z
+      .enum(['stays', 'drained', 'down', 'no_address'])
+      .describe('some clients still get the target, get another site that is drained or down, or lose their address'),
+    sites: z.array(z.string()).describe('the sites that these clients get'),
+    from: time
+      .optional()
+      .describe('when another override begins or ends and causes this; absent if it is so from the start'),
+  }),
 )
+
+const outlook = () => ({
+  stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
+  detours: z.array(DetourBody()).describe('where a full drain sends clients other than to a healthy site in service'),
+})
+
+export type PreviewBody = BodyOf<typeof PreviewBody>
+export const PreviewBody = named('PreviewBody', () => EffectBody().omit({ servers: true }).extend(outlook()))
 
 export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = named('OverrideMadeBody', () =>
   EffectBody().extend({
+    ...outlook(),
     override: OverrideBody(),
     lingerSeconds: z
       .number()
@@ -145,9 +160,9 @@ export const OVERRIDE_ROUTES = {
     output: OverridesBody,
   },
   'GET /api/v1/overrides/preview': {
-    summary: 'Preview the effect of an override',
+    summary: 'Preview the effect of an override, together with all that overlap its time',
     role: 'read',
-    input: z.strictObject({ target, action }),
+    input: OVERRIDE_FIELDS.pick({ target: true, action: true, from: true, for: true }),
     output: PreviewBody,
   },
   'POST /api/v1/overrides': {

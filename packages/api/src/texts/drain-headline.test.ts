@@ -1,5 +1,5 @@
-import type { ClientsBody } from '@windrose/api'
-import { drainHeadline } from './headline.ts'
+import type { ClientsBody } from '../routes/clients.ts'
+import { drainHeadline } from './drain-headline.ts'
 
 function load(site: string, before: number, after: number | null): ClientsBody['loads'][number] {
   return { site, before, after, limit: 1000, unit: 'queries' }
@@ -27,6 +27,7 @@ function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>, more = 
   return drainHeadline({
     site: 'fra',
     sites: [],
+    preview: { stranded: [], detours: [] },
     clients: { weighted: { ...clients, by: 'queries' }, ...clients },
     ...more,
   })
@@ -58,12 +59,6 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     'Draining fra sends 40 % of recent queries to iad and sin.',
   ],
   [
-    'that there is no other site',
-    [],
-    { after: [{ site: 'fra', share: 1 }] },
-    'Do not shut fra down: web has no other healthy site.',
-  ],
-  [
     'how many networks move if the site has no recent queries',
     [],
     { ...moved, weighted: { by: 'queries', after: [], moves: [], moved: 0 } },
@@ -83,26 +78,45 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
   expect(judged(sites, clients).heading).toBe(heading)
 })
 
-test('the preview of a drain warns of clients that stay at the site', () => {
-  const after = [{ site: 'fra', share: 0.21 }]
-  const warning = 'Do not shut fra down: a fifth of recent queries have no other healthy site and stay there.'
-  expect(judged([], { ...moved, after }).lead).toBe(warning)
-  expect(judged([load('iad', 820, 1120)], { ...moved, after }).lead).toContain(warning)
+const detour = (kind, more) => ({ service: 'api', family: 'ipv4', kind, sites: [], ...more })
+
+test.each([
+  [detour('stays'), ['api'], 'Do not shut fra down: api has no other healthy site.'],
+  [detour('stays'), [], 'Do not shut fra down: clients of api stay there.'],
+  [detour('drained', { sites: ['iad'] }), ['api'], 'Clients of api go to iad, which is drained.'],
+  [detour('down', { sites: ['iad', 'sin'] }), ['api'], 'Clients of api go to iad and sin, which are down.'],
+  [detour('no_address', { family: 'ipv6' }), [], 'Some clients of api lose their IPv6 address.'],
+])('the preview of a drain begins with its harm: %j', (one, stranded, heading) => {
+  const told = judged([load('iad', 820, 1120)], moved, { preview: { stranded, detours: [one] } })
+  expect(told).toEqual({ heading, lead: expect.stringContaining('iad 12 % over its limit'), isRisky: true })
+})
+
+test('a harm that begins with a booking makes a drain risky, and is not told as present', () => {
+  const preview = { stranded: ['api'], detours: [detour('stays', { from: '2027-01-10T02:00:00Z' })] }
+  expect(judged([], moved, { preview })).toMatchObject({
+    heading: expect.stringMatching(/^Draining fra sends/),
+    isRisky: true,
+  })
 })
 
 test('the preview names the service that is drained, and does not let one service speak for a whole site', () => {
-  const services = ['api', 'shop'].map((service) => ({ service, weighted: { ...moved, after: [] } }))
-  const there = [{ site: 'fra', share: 1 }]
-  const tax = { service: 'tax', weighted: { before: there, after: there, moved: 0, moves: [] } }
-  expect(judged([], moved, { isOneService: true }).heading).toMatch(/^Draining web at fra sends 40 %/)
-  expect(judged([], { services: [...services, tax] })).toEqual({
-    heading: 'Draining fra sends clients of 2 services to iad and sin.',
-    lead: 'Do not shut fra down: clients of tax have no other healthy site and stay there.',
+  const services = ['api', 'shop'].map((service) => ({ service, weighted: moved }))
+  const tax = { service: 'tax', moves: [], weighted: { moved: 0, moves: [] } }
+  expect(judged([], moved, { service: 'web' }).heading).toMatch(/^Draining web at fra sends 40 %/)
+  expect(judged([], { services: [...services, tax] }).heading).toBe(
+    'Draining fra sends clients of 2 services to iad and sin.',
+  )
+})
+
+test('a partial drain in force is told with its effect', () => {
+  expect(judged([], moved, { percent: 25, isInForce: true })).toMatchObject({
+    heading: 'fra is drained for 25 %.',
+    lead: 'The drain sends 40 % of recent queries to iad and sin. Do not shut fra down: it keeps its other clients.',
   })
 })
 
 test('the preview of a partial drain does not take the clients that it leaves for stranded', () => {
-  expect(judged([], { ...moved, after: [{ site: 'fra', share: 0.4 }] }, { percent: 50 })).toEqual({
+  expect(judged([], { ...moved, after: [{ site: 'fra', share: 0.4 }] }, { percent: 50 })).toMatchObject({
     heading: 'Draining 50 % of fra sends 40 % of recent queries to iad and sin.',
     lead: 'Do not shut fra down: it keeps its other clients.',
   })

@@ -1,19 +1,64 @@
-import type { ClientsBody, SiteBody } from '@windrose/api'
-import { titlesOf, WEIGHT_WORDS } from '@windrose/api'
 import { printCount, printFraction, printList, printWholePercent } from '@windrose/text'
+import type { ClientsBody } from '../routes/clients.ts'
+import type { DetourBody, PreviewBody } from '../routes/overrides.ts'
+import { titlesOf } from './status-words.ts'
+import { WEIGHT_WORDS } from './traffic-words.ts'
 
-interface Predicted {
+/** All that is known of a drain at one site. The command and the dashboard print their sentences from it. */
+export interface DrainOutlook {
   readonly site: string
-  readonly sites: readonly SiteBody[]
-  readonly clients: ClientsBody
-  /** Whether only the service of `clients` is drained at the site. */
-  readonly isOneService?: boolean
+  /** For their titles. */
+  readonly sites: Parameters<typeof titlesOf>[0]
+  readonly preview: Pick<PreviewBody, 'stranded' | 'detours'>
+  /** Undefined until the server has counted who moves. */
+  readonly clients: ClientsBody | undefined
+  /** The one service that is drained there; default: all. */
+  readonly service?: string | undefined
+  /** The team whose services are drained there. `clients` then has only one of them, and is not used. */
+  readonly team?: string | undefined
   /** The share of the site's clients that the drain moves; default: 100. */
   readonly percent?: number
+  /** Default: as `clients` has it. */
+  readonly isInForce?: boolean
 }
 
-/** The site that a drain would fill above its limit, and by what part of it; undefined if all others have room. */
-export function overfilled(loads: ClientsBody['loads']): { readonly site: string; readonly over: number } | undefined {
+export interface DrainHeadline {
+  readonly heading: string
+  readonly lead: string
+  /** The drain harms clients, at once or together with a booking. */
+  readonly isRisky: boolean
+}
+
+/** Describes the effect of a drain on users, the worst first. */
+export function drainHeadline(outlook: DrainOutlook): DrainHeadline {
+  const { preview, clients, team, percent = 100 } = outlook
+  const detours = percent < 100 ? [] : preview.detours
+  const now = detours.filter(({ from }) => from === undefined)
+  const harms = KINDS.flatMap((kind) => describeDetours(outlook, now, kind))
+  const full = team === undefined && clients !== undefined ? findOverfilled(clients.loads) : undefined
+  const [heading, ...lead] = [...harms.flat(), ...describeMoves(outlook, full, now.length > 0)]
+  return { heading: heading!, lead: lead.join(' '), isRisky: detours.length > 0 || full !== undefined }
+}
+
+/** What is drained, such as `api at Frankfurt`. */
+export function drainedName({
+  site,
+  sites,
+  service,
+  team,
+}: Pick<DrainOutlook, 'site' | 'sites' | 'service' | 'team'>): string {
+  const title = titlesOf(sites)(site)
+  return service !== undefined ? `${service} at ${title}` : team === undefined ? title : `${title} for team ${team}`
+}
+
+interface Overfilled {
+  readonly site: string
+  /** The part of its limit by which it is over it. */
+  readonly over: number
+}
+
+/** The site that a drain would fill most above its limit; undefined if all others have room. */
+export function findOverfilled(loads: ClientsBody['loads']): Overfilled | undefined {
   return loads
     .flatMap(({ site, before, after, limit }) =>
       after !== null && after > (before ?? 0) && after > 1.005 * limit ? { site, over: after / limit - 1 } : [],
@@ -21,76 +66,71 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
     .sort((a, b) => b.over - a.over)[0]
 }
 
-/** Describes the effect of a drain on users, the worst first. */
-export function drainHeadline({ site, sites, clients, isOneService, percent = 100 }: Predicted): {
-  heading: string
-  lead: string
-} {
-  const { service, weighted } = clients
-  // A site without recent queries may still be the only one for some networks, so their numbers decide what is shown.
-  const { moves, moved, after } = clients
-  const part = (ofWeight: number, ofNetworks: number): string =>
-    ofWeight > 0 || ofNetworks === 0
-      ? `${printFraction(ofWeight)} ${WEIGHT_WORDS[weighted.by]}`
-      : `${printFraction(ofNetworks)} ${WEIGHT_WORDS.networks}`
+const KINDS: readonly DetourBody['kind'][] = ['stays', 'down', 'drained', 'no_address']
+
+function describeDetours(
+  { site, sites, preview }: DrainOutlook,
+  all: readonly DetourBody[],
+  kind: DetourBody['kind'],
+): string[] {
+  const detours = all.filter((one) => one.kind === kind)
+  if (detours.length === 0) return []
   const titleOf = titlesOf(sites)
-  const title = titleOf(site)
-  const drained = `${percent < 100 ? `${percent} % of ` : ''}${isOneService ? `${service} at ` : ''}${title}`
-  const nameTargets = (all: ClientsBody['moves']): string =>
-    printList([...new Set(all.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
-  // The service on the map must not speak for the others at the site.
-  const present = (clients.services ?? []).filter(
-    (one) => shareOf(site, one.weighted.before) > 0 || one.weighted.moved > 0,
-  )
-  const isOneOfMany = present.some((one) => one.service !== service)
-  if (!isOneOfMany && percent === 100 && keepsAllClients(site, clients)) return strandedHeadline(title, [service])
-  const moving = present.filter((one) => one.weighted.moved > 0)
-  const what = isOneOfMany
-    ? `clients of ${printCount(moving.length, 'service')} to ${nameTargets(moving.flatMap((one) => one.weighted.moves))}`
-    : `${part(weighted.moved, moved)} to ${nameTargets(weighted.moved > 0 ? weighted.moves : moves)}`
-  const staying = present.flatMap((one) => (shareOf(site, one.weighted.after) > 0 ? one.service : []))
-  const who = isOneOfMany
-    ? `clients of ${printList(staying.length > 0 ? staying : [service])}`
-    : part(shareOf(site, weighted.after), shareOf(site, after))
-  const why = percent < 100 ? 'it keeps its other clients' : `${who} have no other healthy site and stay there`
-  const stay = staying.length > 0 || hasClientsAfter(site, clients) ? `Do not shut ${title} down: ${why}.` : ''
-  const full = overfilled(clients.loads)
+  const names = [...new Set(detours.map(({ service }) => service))]
+  const services = printList(names)
+  const others = [...new Set(detours.flatMap((one) => one.sites))].map(titleOf)
+  if (kind === 'stays') {
+    const why = names.every((name) => preview.stranded.includes(name))
+      ? `${services} ${names.length === 1 ? 'has' : 'have'} no other healthy site`
+      : `clients of ${services} stay there`
+    return [
+      `Do not shut ${titleOf(site)} down: ${why}.`,
+      'A drained site keeps getting the traffic that has nowhere else to go.',
+    ]
+  }
+  if (kind === 'no_address') {
+    const families = [...new Set(detours.map(({ family }) => (family === 'ipv4' ? 'IPv4' : 'IPv6')))].sort()
+    return [`Some clients of ${services} lose their ${printList(families)} address.`]
+  }
+  const goes = `Clients of ${services} go to ${printList(others)}, which ${others.length === 1 ? 'is' : 'are'} ${kind}.`
+  return kind === 'drained' ? [goes, `Keep ${printList(others)} running, or end one of the drains.`] : [goes]
+}
+
+function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasDetours: boolean): string[] {
+  const { site, sites, clients, team, percent = 100, isInForce = clients?.isInForce } = outlook
+  const titleOf = titlesOf(sites)
+  const name = drainedName(outlook)
+  const keeps = percent < 100 ? [`Do not shut ${titleOf(site)} down: it keeps its other clients.`] : []
+  const state = isInForce ? `${name} is drained${percent < 100 ? ` for ${percent} %` : ''}.` : `Preview: drain ${name}.`
+  if (team !== undefined) return [state, 'The services of other owners keep their clients.', ...keeps]
+  if (clients === undefined) return [state, ...keeps]
+  const moved = describeMoved(clients, titleOf)
+  if (isInForce)
+    return [state, moved === undefined ? 'The drain moves no traffic.' : `The drain sends ${moved}.`, ...keeps]
+  const draining = `Draining ${percent < 100 ? `${percent} % of ` : ''}${name}`
   if (full !== undefined) {
-    return {
-      heading: `Draining ${drained} would put ${titleOf(full.site)} ${printWholePercent(full.over)} over its limit.`,
-      lead: `A drain would send ${what}. ${stay}`.trim(),
-    }
+    const over = `${draining} would put ${titleOf(full.site)} ${printWholePercent(full.over)} over its limit.`
+    return [over, ...(moved === undefined ? [] : [`A drain would send ${moved}.`]), ...keeps]
   }
-  if (isOneOfMany ? moving.length === 0 : isStill(clients)) {
-    return { heading: `Draining ${drained} moves no traffic.`, lead: stay || 'No clients go there now.' }
+  const heading = moved === undefined ? `${draining} moves no traffic.` : `${draining} sends ${moved}.`
+  if (hasDetours || percent < 100) return [heading, ...keeps]
+  return [heading, moved === undefined ? 'No clients go there now.' : MOVING]
+}
+
+const MOVING = 'New connections go elsewhere once cached answers expire. Connected clients stay.'
+
+/** Who moves where; undefined if nobody does. A site without recent queries may still have networks, so these count too. */
+function describeMoved(clients: ClientsBody, titleOf: (site: string) => string): string | undefined {
+  const targetsOf = (some: readonly Pick<ClientsBody, 'moves' | 'weighted'>[]): string => {
+    const moves = some.flatMap(({ moves, weighted }) => (weighted.moved > 0 ? weighted.moves : moves))
+    return printList([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
   }
-  return {
-    heading: `Draining ${drained} sends ${what}.`,
-    lead: stay || 'New connections go elsewhere once cached answers expire. Connected clients stay.',
-  }
-}
-
-/** Whether the site has clients, and a drain moves none of them. */
-export function keepsAllClients(site: string, clients: ClientsBody): boolean {
-  return hasClientsAfter(site, clients) && isStill(clients)
-}
-
-function hasClientsAfter(site: string, { after, weighted }: ClientsBody): boolean {
-  return shareOf(site, after) > 0 || shareOf(site, weighted.after) > 0
-}
-
-function isStill({ moved, weighted }: ClientsBody): boolean {
-  return moved === 0 && weighted.moved === 0
-}
-
-function shareOf(site: string, shares: ClientsBody['after']): number {
-  return shares.find((one) => one.site === site)?.share ?? 0
-}
-
-/** Warns that a drained site keeps the traffic of some services. */
-export function strandedHeadline(title: string, services: readonly string[]): { heading: string; lead: string } {
-  return {
-    heading: `Do not shut ${title} down: ${printList(services)} ${services.length === 1 ? 'has' : 'have'} no other healthy site.`,
-    lead: 'A drained site keeps getting the traffic that has nowhere else to go.',
-  }
+  const { service, weighted, moved } = clients
+  const moving = (clients.services ?? []).filter((one) => one.weighted.moved > 0 || one.moves.length > 0)
+  // The service on the map must not speak for the others at the site.
+  if (moving.some((one) => one.service !== service))
+    return `clients of ${printCount(moving.length, 'service')} to ${targetsOf(moving)}`
+  if (weighted.moved === 0 && moved === 0) return undefined
+  const [share, by] = weighted.moved > 0 ? [weighted.moved, weighted.by] : [moved, 'networks' as const]
+  return `${printFraction(share)} ${WEIGHT_WORDS[by]} to ${targetsOf([clients])}`
 }

@@ -17,18 +17,23 @@ test('undrain ends nothing if a site and a service of that name are both drained
 })
 
 test.each([
-  [3, /: e0, e1, e2\n.*s2: [^\n]* would move\n$/s],
+  [3, /: e0, e1, e2\nDraining 25 % of fra moves no traffic\..*s2: [^\n]* would move\n$/s],
   [
     12,
     /e9 and 2 more \(--json lists all\)\n.*\nand 9 more services: "windrose simulate --drain fra=25%" shows all\n$/s,
   ],
 ])('the dry run of a drain of %d services and endpoints says what it leaves out', async (length, pattern) => {
   const [endpoints, services] = ['e', 's'].map((letter) => Array.from({ length }, (_, i) => letter + i))
+  const still = { moved: 0, moves: [], weighted: { by: 'queries', moved: 0, moves: [] } }
   jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({
     override: { action: 'drain', kind: 'site', target: 'site:fra', share: 0.25, expiresAt: null },
     affected: { endpoints, services },
     warnings: [],
-    weighted: { by: 'queries', moved: 0, moves: [] },
+    stranded: [],
+    detours: [],
+    ...still,
+    loads: [],
+    services: services.map((service) => ({ service, ...still })),
   })
   const [given, captured] = capture()
   await withSurroundings(given, () => drain({ api: 'http://127.0.0.1:1', target: 'fra', dryRun: true }))

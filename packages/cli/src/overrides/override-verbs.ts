@@ -6,7 +6,7 @@ import type {
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
-import { actionWords, chooseDrains, WEIGHT_WORDS } from '@windrose/api'
+import { actionWords, chooseDrains } from '@windrose/api'
 import { CommandFailure, ExitCode, pause, print, printJson, printNote, progress, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -26,6 +26,7 @@ import type {
 import type { InputOf } from '../verbs/define-verb.ts'
 import { printLinger, readLinger } from './linger.ts'
 import { describeObstacles, describeStaying } from './obstacles.ts'
+import { printMoves } from './print-moves.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
 function readShareOption(text: string): number {
@@ -142,35 +143,7 @@ async function listObstacles(
   }
 }
 
-/** The preview of the drain of a site: who would move, for its first services. */
-async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
-  if (override.action !== 'drain' || override.kind !== 'site') return
-  const share = override.share === undefined ? '' : `=${Math.round(override.share * 100)}%`
-  const drain = override.target.slice('site:'.length) + share
-  for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
-    progress('computing which clients would move')
-    const query = { service, drain }
-    // A busy server may refuse: the dry run is complete without the moves.
-    const clients = await client
-      .call('GET /api/v1/clients', query, { timeoutMs: PREVIEW_TIMEOUT_MS })
-      .catch((error: Error) => printNote(`no preview for ${service}: ${error.message}`))
-    if (clients === undefined) return
-    const { weighted } = clients
-    const targets = weighted.moves.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
-    print(
-      `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
-    )
-  }
-  const leftOut = affected.services.length - SERVICES_PREVIEWED
-  if (leftOut > 0)
-    print(`and ${printPlainCount(leftOut, 'more service')}: "windrose simulate --drain ${drain}" shows all`)
-}
-
-const SERVICES_PREVIEWED = 3
 const ENDPOINTS_SHOWN = 10
-
-/** The server goes through all client networks for it, in a thread that yields to answering. */
-const PREVIEW_TIMEOUT_MS = 120_000
 
 function printEffect(
   { override, replaced = [], affected, ttlSeconds, servers }: OverrideMadeBody,

@@ -1,8 +1,16 @@
-import type { StatusBody } from '@windrose/api'
-import { hourMinute, isLost, ongoingServices, titlesOf } from '@windrose/api'
+import type { OverrideBody, StatusBody } from '@windrose/api'
+import {
+  drainedName,
+  drainHeadline,
+  findOverfilled,
+  hourMinute,
+  isLost,
+  ongoingServices,
+  titlesOf,
+} from '@windrose/api'
 import { printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
@@ -14,7 +22,6 @@ import { linkTo } from '../route.ts'
 import { AffectedServices } from './affected-services.tsx'
 import { CountryTable } from './country-table.tsx'
 import { fittingHours, nextFit } from './fitting-hours.ts'
-import { drainHeadline, keepsAllClients, overfilled, strandedHeadline } from './headline.ts'
 import { OverrideButton, type OverrideOptions, usePreview } from './override-dialog.tsx'
 import { OverrideList } from './override-list.tsx'
 import { useRights } from './rights.ts'
@@ -37,10 +44,15 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const wanted = asked.get('service') ?? ''
   /** Empty for all services, and `team:NAME` for those of a team. */
   const service = mayOverride(wanted) || groups.some(({ name }) => name === wanted) ? wanted : groups[0]!.name
-  const share = asked.get('share') ?? ''
-  const percent = readPercent(`${share || 100}%`)
+  const linked = asked.get('share') ?? ''
+  // The preview and its button follow each key. The address follows only when the field is left.
+  const [typed, type] = useState<string>()
+  useEffect(() => type(undefined), [linked, site, service])
+  const inForce = findShareInForce(status, site, service)
+  const share = typed ?? (linked || `${inForce ?? 100}`)
+  const percent = readPercent(`${share}%`)
   const go = (change: Readonly<Record<string, string>>): void => {
-    location.hash = linkTo('drain', { site, service, share, ...change })
+    location.hash = linkTo('drain', { site, service, share: linked, ...change })
   }
   if (sites.length === 0) return <Answer isHurt={false} heading="There are no sites to drain." lead="" />
   return (
@@ -59,7 +71,8 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
             type="number"
             min={1}
             max={100}
-            defaultValue={share || '100'}
+            value={share}
+            onInput={(event) => type(event.currentTarget.value)}
             onChange={(event) => go({ share: event.currentTarget.value })}
           />
         </label>
@@ -67,7 +80,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
       {percent === undefined ? (
         <Answer isHurt={false} heading="Cannot preview this share." lead="Enter a whole number from 1 to 100." />
       ) : (
-        <DrainPreview key={`${site} ${service}`} {...{ status, site, service, percent }} />
+        <DrainPreview key={`${site} ${service}`} {...{ status, site, service, percent, inForce }} />
       )}
     </>
   )
@@ -79,35 +92,47 @@ interface DrainPreviewProps {
   readonly service: string
   /** The share of the site's clients to move, 1 to 100. */
   readonly percent: number
+  /** The share that is drained already. */
+  readonly inForce: number | undefined
 }
 
-function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JSX.Element {
-  const { sites, services, overrides, planned, problems } = status
+/** Whether an override takes all that is chosen. */
+function covering({ services }: StatusBody, site: string, service: string): (one: OverrideBody) => boolean {
+  const owner = services.find(({ name }) => name === service)?.team ?? ''
+  return ({ target }) => [`${service}/${site}`, `site:${site}`, `team:${owner}/${site}`].includes(target)
+}
+
+/** In percent. Of several drains, the largest applies. */
+function findShareInForce(status: StatusBody, site: string, service: string): number | undefined {
+  const drains = status.overrides.filter(covering(status, site, service)).filter(({ action }) => action === 'drain')
+  return drains.length === 0 ? undefined : Math.round(100 * Math.max(...drains.map(({ share = 1 }) => share)))
+}
+
+function DrainPreview({ status, site, service, percent: wanted, inForce }: DrainPreviewProps): JSX.Element {
+  const { sites, services, overrides, planned } = status
   const team = /^team:(.*)/.exec(service)?.[1]
   const isOneService = service !== '' && team === undefined
   const target = service === '' ? `site:${site}` : `${service}/${site}`
   const title = titlesOf(sites)(site)
-  const what = isOneService ? `${service} at ${title}` : team === undefined ? title : `${title} for team ${team}`
-  const owner = services.find(({ name }) => name === service)?.team ?? ''
-  const covers = (one: { readonly target: string }): boolean =>
-    [target, `site:${site}`, `team:${owner}/${site}`].includes(one.target)
+  const chosenPart = { site, sites, service: isOneService ? service : undefined, team }
+  const what = drainedName(chosenPart)
+  const covers = covering(status, site, service)
   const own = [...overrides, ...planned].filter(
     (one) => covers(one) || (!isOneService && one.target.split('/')[1] === site),
   )
-  const isDrained = overrides.some((one) => covers(one) && one.action === 'drain' && one.share === undefined)
+  // A smaller share does not replace a full drain of somebody else.
+  const percent = inForce === 100 ? 100 : wanted
+  const isDrained = inForce === percent
   const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', markOf(status))
   const affected = preview?.affected.services ?? []
-  const stranded = isDrained
-    ? problems.flatMap(({ kind, subject }) => (kind === 'service_drained' && affected.includes(subject) ? subject : []))
-    : (preview?.stranded ?? [])
+  const stranded = preview?.stranded ?? []
   // The map has one service at a time: at first the largest one that the drain affects.
   const [chosen, choose] = useState<string>()
   const mapped = services.filter(({ name }) => (isOneService ? name === service : affected.includes(name)))
   const shown = chosen ?? [...mapped].sort((a, b) => b.endpoints.total - a.endpoints.total)[0]?.name
   const [type, setType] = useState<ShownFamily>('A')
-  // If the drain is in force, the map shows its effect.
   const scope = service !== '' ? ({ only: 'service' } as const) : ({ services: 'all' } as const)
-  const drain = isDrained ? {} : { drain: percent < 100 ? `${site}=${percent}%` : site, ...scope }
+  const drain = { drain: percent < 100 ? `${site}=${percent}%` : site, ...scope }
   const { body: traffic } = useResponse('GET /api/v1/traffic', { limit: 1 }, status.now.slice(0, 18))
   const siteShare = traffic && siteShares(traffic.series).get(site)
   // The load changes all the time: it is asked for every minute, and when it becomes known after a start.
@@ -138,57 +163,50 @@ function DrainPreview({ status, site, service, percent }: DrainPreviewProps): JS
     )
   }
   const isSiteLost = status.incidents.some((one) => one.site === site && isLost(one, status))
-  const effect = isDrained
-    ? { heading: `${what} is drained.`, lead: 'New traffic goes to other sites.' }
-    : isSiteLost
-      ? {
-          heading: `${title} is down: a drain keeps clients away when it returns.`,
-          lead: 'Clients without another healthy site return to it anyway.',
-        }
-      : clients === undefined
-        ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
-        : team !== undefined
-          ? { heading: `Preview: drain ${what}.`, lead: 'The services of other owners keep their clients.' }
-          : drainHeadline({ site, sites, clients, isOneService, percent })
-  const warning = stranded.length === 0 || isSiteLost ? undefined : strandedHeadline(title, stranded)
+  const { isRisky, ...effect } = drainHeadline({ ...chosenPart, preview, clients, percent, isInForce: isDrained })
+  const lostHeadline = {
+    heading: `${title} is down: a drain keeps clients away when it returns.`,
+    lead: 'Clients without another healthy site return to it anyway.',
+  }
+  const pending = clients === undefined && team === undefined ? (error ?? 'Calculating which clients move …') : ''
   const failed = status.incidents.filter((one) => one.site === site).flatMap(ongoingServices)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
-  const also =
-    isDrained || (clients && (affected.length > 1 || !keepsAllClients(site, clients))) ? ` ${effect.heading}` : ''
   return (
     <>
       <Answer
         isHurt={false}
-        isOld={isPreviewOld || (isOld && !isDrained)}
-        {...(warning ? { heading: warning.heading, lead: `${warning.lead}${also}` } : effect)}
+        isOld={isPreviewOld || isOld}
+        {...(isSiteLost && !isDrained && !isRisky
+          ? lostHeadline
+          : { ...effect, lead: `${effect.lead} ${pending}`.trim() })}
       >
         {service === '' && siteShare !== undefined && (
           <p class="lead">
             {title} has {printPercent(siteShare)} of the traffic of all services now.
           </p>
         )}
-        {!isDrained &&
-          preview.warnings.slice(0, 5).map((text) => (
-            <p key={text} class="lead harm">
-              Warning: {text}
-            </p>
-          ))}
+        {preview.warnings.slice(0, 5).map((text) => (
+          <p key={text} class="lead harm">
+            Warning{percent < 100 && ' for a full drain'}: {text}
+          </p>
+        ))}
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
-        {!own.some((one) => covers(one) && one.share === undefined) && (
+        {!isDrained && (
           <DrainActions
             target={target}
             title={`Drain ${affected.length > 1 && service === '' ? `${all} services at ` : ''}${what}`}
             isLasting={isSiteLost || affected.every((name) => failed.some((one) => one.service === name))}
             percent={percent}
-            isRisky={warning !== undefined || overfilled(loads) !== undefined}
-            fitsAt={warning === undefined && overfilled(loads) ? nextFit(hours, now) : undefined}
+            isRisky={isRisky}
+            fitsAt={preview.detours.length === 0 && findOverfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
       </Answer>
       <div class="wide cols">
         <div class="stack">
           <AffectedServices
-            {...{ site, affected, stranded, isDrained }}
+            {...{ site, affected, stranded }}
+            isDrained={inForce === 100}
             moves={clients && (clients.services ?? (isOneService ? [clients] : undefined))}
             mark={markOf(status)}
           />

@@ -26,7 +26,7 @@ export async function evaluateDrill(
   const { fleet } = server
   const { clock } = server.host
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
-  const { affected, ttlSeconds } = preview(server, `site:${site}`, 'drain').effect
+  const { affected, ttlSeconds } = preview(server, { target: `site:${site}`, action: 'drain' }).effect
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
     signal.throwIfAborted()

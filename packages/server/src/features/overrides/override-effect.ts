@@ -3,11 +3,15 @@ import { teamsIn } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { matchesOverride, type Override } from '@windrose/health'
 import { maxOf } from '@windrose/system'
-import { DrainPrediction } from './obstacles/drain-prediction.ts'
-import { findObstacles } from './obstacles/find-obstacles.ts'
+import { DrainPrediction, type OtherTime } from './obstacles/drain-prediction.ts'
+import { findObstacles, type Obstacle, type ObstacleKind } from './obstacles/find-obstacles.ts'
 
 /** Computes the effect of overrides of one target that are not in force yet. Obstacles are only warnings here (H6). */
-export function predictOverride(fleet: Fleet, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
+export function predictOverride(
+  fleet: Fleet,
+  overrides: readonly Pick<Override, 'target' | 'action'>[],
+  time?: OtherTime,
+): Omit<PreviewBody, 'detours'> {
   const { configuration } = fleet.endpointIndex
   const teamOf = teamsIn(configuration)
   const matched = configuration.endpoints.filter(({ endpoint }) =>
@@ -20,10 +24,16 @@ export function predictOverride(fleet: Fleet, overrides: readonly Pick<Override,
     ),
   )
   const { target, action } = overrides.find((one) => one.action !== 'up') ?? overrides[0]!
-  const obstacles =
-    action === 'up'
-      ? []
-      : findObstacles(fleet, { target, prediction: new DrainPrediction(fleet, target, action) }, WARNINGS)
+  const find = <Kind extends ObstacleKind>(
+    kinds: readonly Kind[],
+    prediction: DrainPrediction,
+  ): readonly Obstacle<Kind>[] => findObstacles(fleet, { target, prediction }, kinds)
+  const predict = (at?: OtherTime): DrainPrediction =>
+    new DrainPrediction(fleet, target, action === 'down' ? action : 'drain', at)
+  const own = predict(time?.health && { health: time.health })
+  // The table of another time has the other drains already, and so would lose the load that they move.
+  const ofLoad = time?.alsoDrained?.length ? predict({ alsoDrained: time.alsoDrained }) : own
+  const obstacles = action === 'up' ? [] : [...find(OF_CLIENTS, own), ...find(OF_LOAD, ofLoad)]
   const stranded = new Set(obstacles.flatMap((one) => (one.kind === 'unserved' ? one.service : [])))
   const affected = configuration.services.filter(({ index, name }) => touched.has(index) || stranded.has(name))
   return {
@@ -37,11 +47,5 @@ export function predictOverride(fleet: Fleet, overrides: readonly Pick<Override,
   }
 }
 
-const WARNINGS = [
-  'unserved',
-  'following',
-  'over_limit',
-  'maybe_over_limit',
-  'over_capacity',
-  'shared_overload',
-] as const
+const OF_CLIENTS = ['unserved', 'following'] as const
+const OF_LOAD = ['over_limit', 'maybe_over_limit', 'over_capacity', 'shared_overload'] as const

@@ -48,12 +48,10 @@ export class OverrideMaker {
     const { host, served, fleet } = this.#server
     const { action, reason, from, for: durationMs, share = 1, outage } = asked
     const createdAt = host.clock.wallMs()
-    const { target, effect } = preview(
-      this.#server,
-      asked.target,
-      action,
-      action === 'drain' ? caller?.team : undefined,
-    )
+    const startsAt = from ?? createdAt
+    const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
+    const team = action === 'drain' ? caller?.team : undefined
+    const { target, effect } = preview(this.#server, { target: asked.target, action, startsAt: from, expiresAt }, team)
     const isGuessed = target.kind === 'team' && !asked.target.startsWith('team:')
     if (isGuessed && caller?.others?.some(({ team }) => team !== target.team))
       throw new ApiError(400, `"${caller.name}" is in several teams: name one, as in ${printOverrideTarget(target)}`)
@@ -65,8 +63,6 @@ export class OverrideMaker {
     }
     if (from !== undefined && from <= createdAt)
       throw new ApiError(400, 'from is in the past: leave it out to begin now')
-    const startsAt = from ?? createdAt
-    const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
     if (expiresAt !== undefined && expiresAt <= startsAt) {
       throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
     }
@@ -101,6 +97,8 @@ export class OverrideMaker {
       ...(replaced.length > 0 && { replaced: replaced.map(printOverride) }),
       affected: effect.affected,
       ttlSeconds: effect.ttlSeconds,
+      stranded: effect.stranded,
+      detours: effect.detours,
       ...(lingerSeconds > 0 && { lingerSeconds }),
       warnings: [...warnings, ...notes, ...warnOfPlatform(this.#server, override, effect), ...(await broken)],
       servers: { have: [], missing: [] },

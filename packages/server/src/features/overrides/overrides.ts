@@ -24,7 +24,10 @@ export function startOverrides(server: Server): OverrideMaker {
     }
   })
 
-  routes.add('GET /api/v1/overrides/preview', async ({ target, action }) => preview(server, target, action).effect)
+  routes.add('GET /api/v1/overrides/preview', async ({ from, for: durationMs, ...asked }) => {
+    const expiresAt = durationMs === undefined ? undefined : (from ?? server.host.clock.wallMs()) + durationMs
+    return preview(server, { ...asked, startsAt: from, expiresAt }).effect
+  })
 
   routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
     const draft = maker.draft(asked, caller)

@@ -17,6 +17,7 @@ test('a reader can preview an override: it covers exactly its target, and change
     affected: { services: ['plain'], endpoints: ['plain/fra/192.0.2.3'] },
     ttlSeconds: 60,
     stranded: [],
+    detours: [],
     warnings: [],
   })
   expect((await preview('site:fra', 'up')).json().stranded).toEqual([])

@@ -1,22 +1,90 @@
-import type { PreviewBody } from '@windrose/api'
-import type { Override } from '@windrose/health'
+import type { DetourBody, PreviewBody } from '@windrose/api'
+import { type Override, printOverrideTarget } from '@windrose/health'
+import { printFirst } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
+import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
+import { type Booking, listPeriods, type Period } from './calendar.ts'
+import { readTarget, tableUnder } from './obstacles/drained-target.ts'
+import { describeDetour, findDetours } from './obstacles/find-detours.ts'
 import { predictOverride } from './override-effect.ts'
+import { describeOverride } from './print-override.ts'
 
-/** Resolves a target, and computes the effect of an action on it. For a `team`, a site stands for the team's pools there. */
+/** Each period costs as much as a preview without any. */
+const PERIODS_MAX = 20
+
+/**
+ * Resolves a target, and computes the effect of an action on it in each period of its time. The checks are assumed to stay as they
+ * are. For a `team`, a site stands for the team's pools there.
+ */
 export function preview(
   server: Server,
-  text: string,
-  action: Override['action'],
+  asked: Omit<Booking, 'target'> & { readonly target: string },
   team?: string,
 ): Pick<Override, 'target'> & { effect: PreviewBody } {
-  const read = readKnownTarget(text, knownNames(server.served.current.compiled.configuration))
+  const { fleet, host } = server
+  const read = readKnownTarget(asked.target, knownNames(server.served.current.compiled.configuration))
   if ('problem' in read) throw new ApiError(400, read.problem)
-  if (team !== undefined && read.target.kind === 'site')
-    return preview(server, `team:${team}/${read.target.site}`, action)
-  const effect = predictOverride(server.fleet, [{ target: read.target, action }])
-  const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
-  return { target: read.target, effect: { ...effect, warnings } }
+  const { target } = read
+  if (team !== undefined && target.kind === 'site')
+    return preview(server, { ...asked, target: `team:${team}/${target.site}` })
+  const nowMs = host.clock.wallMs()
+  const own: Override = { id: '', target, action: asked.action, reason: '', author: '', createdAt: nowMs }
+  const drained = readTarget(fleet, target)
+  const periods = listPeriods(fleet.overrides, { ...asked, target }, drained, nowMs)
+  const effects = periods.slice(0, PERIODS_MAX).map((period, i): PreviewBody => {
+    const health = tableUnder(drained, period.overrides, nowMs)
+    const alsoDrained = period.booked.filter(isFullDrain).map((one) => one.target)
+    const effect = predictOverride(fleet, [own], { health, alsoDrained })
+    const found =
+      own.action === 'drain' ? findDetours(drained, health, tableUnder(drained, [...period.overrides, own], nowMs)) : []
+    const detours = found.map((one): DetourBody => ({ ...one, ...(i > 0 && { from: printTime(period.fromMs) }) }))
+    const isNews = ({ kind, service }: DetourBody): boolean => kind === 'drained' || !effect.stranded.includes(service)
+    return {
+      ...effect,
+      detours,
+      warnings: [...new Set([...effect.warnings, ...detours.filter(isNews).map(describeDetour)])],
+    }
+  })
+  const warnings = firstOfEach(
+    effects.flatMap(({ warnings }, i) => warnings.map((text) => ({ text, period: periods[i]!, isLater: i > 0 }))),
+    ({ text }) => text,
+  ).map(({ text, period, isLater }) => `${text}${describePeriod(period, isLater)}`)
+  const rest = periods[PERIODS_MAX]
+  return {
+    target,
+    effect: {
+      ...effects[0]!,
+      stranded: [...new Set(effects.flatMap(({ stranded }) => stranded))],
+      detours: firstOfEach(
+        effects.flatMap(({ detours }) => detours),
+        ({ service, family, kind }) => `${service} ${family} ${kind}`,
+      ),
+      warnings: [
+        ...(read.warning === undefined ? [] : [read.warning]),
+        ...warnings,
+        ...(rest
+          ? [
+              `bookings from ${printTime(rest.fromMs)} on were not compared: give ${printOverrideTarget(target)} an earlier end`,
+            ]
+          : []),
+      ],
+    },
+  }
+}
+
+function isFullDrain({ action, percent }: Override): boolean {
+  return action === 'drain' && percent === undefined
+}
+
+function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
+  return [...Map.groupBy(all, keyOf).values()].map(([first]) => first!)
+}
+
+/** The overrides in force are in the status for all to see, but nobody expects a booking. */
+function describePeriod({ fromMs, booked }: Period, isLater: boolean): string {
+  const others = booked.map((one) => `${describeOverride(one)} (${one.author}, ${one.id})`)
+  const from = isLater ? `, from ${printTime(fromMs)}` : ''
+  return others.length === 0 ? from : `${from}, together with the booked ${printFirst(others, 3)}`
 }

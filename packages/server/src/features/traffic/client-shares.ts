@@ -1,6 +1,8 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
+import { teamOfService } from '@windrose/config'
 import { stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
+import { isInForceAt, type Override, printOverrideTarget } from '@windrose/health'
 import type { Compiled } from '@windrose/snapshot'
 import {
   type ClientsTask,
@@ -58,11 +60,18 @@ export class ClientShares {
   get #present(): string {
     const { served, fleet } = this.#server
     const { compiled, table } = served.current
-    return [compiled.configuration.revision, ...fleet.overrides.inForce.map(({ id }) => id), ...table.epochs].join()
+    const { inForce, planned } = fleet.overrides
+    return [
+      compiled.configuration.revision,
+      ...[...inForce, { id: '' }, ...planned].map(({ id }) => id),
+      ...table.epochs,
+    ].join()
   }
 
   async of(asked: ClientsRequest, options: ShareOptions = {}): Promise<Answer> {
-    const { caller, signal, withLoads = asked.drain !== undefined } = options
+    const isInForce = asked.from === undefined && this.#server.fleet.overrides.inForce.some(this.#isAsked(asked))
+    // The load of a drain in force has moved already.
+    const { caller, signal, withLoads = asked.drain !== undefined && !isInForce } = options
     const kept = this.#findOrBegin(asked, caller, withLoads)
     const leave = (): void => {
       if (--kept.callers === 0) kept.cancel.abort()
@@ -72,11 +81,20 @@ export class ClientShares {
     signal?.addEventListener('abort', leave)
     const result = await kept.computed.finally(() => signal?.removeEventListener('abort', leave))
     if (!('counted' in result)) return result
-    if (!withLoads) return { ...result.body, loads: [] }
+    if (!withLoads) return { ...result.body, ...(isInForce && { isInForce }), loads: [] }
     // Clients move in the same way until a state changes, but the load changes all the time.
     const { configuration, geography } = this.#server.served.current.compiled
     const state = stateBeforeLoss(this.#server.fleet, geography.maps)
     return { ...result.body, loads: loadsAfter(state.measured, result.moved, new LossPredictor(configuration, state)) }
+  }
+
+  /** Whether an override has the effect of the drain that is asked about. */
+  #isAsked({ drain = '', service, only }: ClientsRequest): (override: Override) => boolean {
+    const [site, share = '100'] = drain.split('=')
+    const team = teamOfService(this.#server.served.current.compiled.configuration, service)?.name
+    const targets = [`site:${site}`, ...(only ? [`${service}/${site}`, `team:${team}/${site}`] : [])]
+    return ({ action, percent = 100, target }) =>
+      action === 'drain' && percent === Number.parseInt(share, 10) && targets.includes(printOverrideTarget(target))
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {
@@ -117,7 +135,12 @@ export class ClientShares {
       host.clock.wallMs(),
       isWhole ? undefined : asked.service,
     )
-    const present = { ...state, ...(isWhole && measured && { measured }), recent }
+    const { inForce, planned } = fleet.overrides
+    const { from } = asked
+    const all = from === undefined ? inForce : [...inForce, ...planned].filter((one) => isInForceAt(one, from))
+    const isAsked = this.#isAsked(asked)
+    const overrides = all.filter((one) => !isAsked(one))
+    const present = { ...state, overrides, ...(isWhole && measured && { measured }), recent }
     const result = await host.whatIf.run(
       { kind: 'clients', present, asked, counted: this.#counted.get(geography) },
       caller,

@@ -3,11 +3,18 @@ import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
 import { isHealthy, LossPredictor, type PredictedState, type printOverload, takesLoad } from '@windrose/guarantees'
 import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/health'
-import { DRAINED, type Endpoint, isSheddingCell } from '@windrose/steering'
+import { DRAINED, type Endpoint, type HealthTable, isSheddingCell } from '@windrose/steering'
 
 export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof printOverload>[0]
 type LossPrediction = ReturnType<LossPredictor['predict']>
+
+/** How the time of a drain differs from the present. */
+export interface OtherTime {
+  readonly health?: HealthTable
+  /** These are drained too, so their load moves with that of the target. */
+  readonly alsoDrained?: readonly OverrideTarget[]
+}
 
 /**
  * What the drain of a target would do to clients and load. It keeps the state from before the drain: afterwards the target counts as
@@ -27,16 +34,23 @@ export class DrainPrediction {
   readonly #serving: readonly Endpoint[]
   #loss: LossPrediction | undefined
 
-  constructor(fleet: Fleet, target: OverrideTarget, how: 'drain' | 'down' = 'drain') {
+  constructor(
+    fleet: Fleet,
+    target: OverrideTarget,
+    how: 'drain' | 'down' = 'drain',
+    { health, alsoDrained = [] }: OtherTime = {},
+  ) {
     const { configuration, maps } = fleet.endpointIndex
     const state = stateBeforeLoss(fleet, maps)
-    const cells = state.health.cells.slice()
+    const cells = (health ?? state.health).cells.slice()
     this.#configuration = configuration
     this.#state = { ...state, health: { ...state.health, cells } }
     this.#target = target
     this.#how = how
     this.#applied = new Set(fleet.overrides.inForce.map(({ id }) => id))
-    this.#healthy = this.#match(target).filter(({ index }) => isHealthy(cells[index]!))
+    this.#healthy = [target, ...alsoDrained]
+      .flatMap((one) => this.#match(one))
+      .filter(({ index }) => isHealthy(cells[index]!))
     const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOf(members[0]!.id)))
     this.#serving = this.#healthy.filter((one) => !isInReserve(fleet, one) && !failsByItself(fleet, one, failing))
     const own = new Set(this.#serving.map(({ id }) => poolOf(id)))

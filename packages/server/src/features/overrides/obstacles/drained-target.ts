@@ -1,6 +1,6 @@
 import { teamsIn } from '@windrose/config'
-import type { EndpointIndex, EndpointRecord, Fleet } from '@windrose/fleet'
-import { compileTarget, type OverrideTarget, splitEndpointId } from '@windrose/health'
+import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
+import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/health'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
 import { Reliability } from './reliability.ts'
 
@@ -33,6 +33,21 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
   verdicts.writeChecked(index, scope.nearby, checked)
   const records = new Map([...scope.nearby].map((row) => [row, verdicts.records.rows[row]!]))
   return { ...scope, index, records, checked, reliability: new Reliability(fleet) }
+}
+
+/** The health table with these overrides in the `nearby` rows, in place of those in force. */
+export function tableUnder(
+  { index, nearby, checked }: DrainedTarget,
+  overrides: readonly Override[],
+  timeMs: number,
+): HealthTable {
+  const overrideOf = rankOverrides(overrides, timeMs, teamsIn(index.configuration))
+  const cells = checked.cells.slice()
+  for (const row of nearby) {
+    const override = overrideOf(index.endpoints[row]!.id)
+    for (let at = row; at < cells.length; at += checked.endpoints) cells[at] = underOverride(cells[at]!, override)
+  }
+  return { ...checked, cells }
 }
 
 type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby' | 'nearbyOf'>

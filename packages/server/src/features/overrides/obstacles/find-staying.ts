@@ -1,6 +1,6 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import { poolOf, underOverride } from '@windrose/fleet'
+import { poolOf } from '@windrose/fleet'
 import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
 import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/health'
 import {
@@ -19,7 +19,7 @@ import {
   Verdict,
 } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
-import type { DrainedTarget } from './drained-target.ts'
+import { type DrainedTarget, tableUnder } from './drained-target.ts'
 
 interface Situation extends DrainedTarget {
   readonly health: HealthTable
@@ -56,19 +56,13 @@ export function findStaying(
   timeMs: number,
   deploy?: Deploying,
 ): readonly Staying[] {
-  const { index, checked } = target
+  const { index } = target
   const rank = (some: readonly Override[]): Ranking => rankOverrides(some, timeMs, teamsIn(index.configuration))
-  const overrideOf = rank(overrides)
-  const cells = checked.cells.slice()
-  for (const row of target.nearby) {
-    const override = overrideOf(index.endpoints[row]!.id)
-    for (let at = row; at < cells.length; at += checked.endpoints) cells[at] = underOverride(cells[at]!, override)
-  }
   const situation = {
     ...target,
-    health: { ...checked, cells },
+    health: tableUnder(target, overrides, timeMs),
     deploy,
-    overrideOf,
+    overrideOf: rank(overrides),
     platformsOf: rank(overrides.filter(isOfPlatform)),
     runningOf: rank(overrides.filter((one) => one.deploy !== undefined && !deploy?.isAbandoned(one))),
     forcedUpOf: rank(overrides.filter(({ action }) => action === 'up')),

@@ -1,0 +1,47 @@
+import { drainHeadline, type OverrideMadeBody, WEIGHT_WORDS } from '@windrose/api'
+import { print, printNote, progress } from '@windrose/terminal'
+import { printPercent, printPlainCount } from '@windrose/text'
+import type { ControlClient } from '../client/control-client.ts'
+
+const SERVICES_SHOWN = 3
+/** The server goes through all client networks for it, in a thread that yields to answering. */
+const PREVIEW_TIMEOUT_MS = 120_000
+
+/** The preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
+export async function printMoves(client: ControlClient, made: OverrideMadeBody): Promise<void> {
+  const { action, kind, target, share = 1, startsAt, createdAt } = made.override
+  const { services } = made.affected
+  if (action !== 'drain' || kind !== 'site' || services.length === 0) return
+  const [site, percent] = [target.slice('site:'.length), Math.round(share * 100)]
+  if (made.replaced?.some((one) => one.share === undefined))
+    return print(`${100 - percent} % of the clients of ${site} would return to it`)
+  const drain = percent < 100 ? `${site}=${percent}%` : site
+  const query = {
+    service: services[0]!,
+    drain,
+    services: 'all',
+    ...(startsAt !== createdAt && { from: startsAt }),
+  } as const
+  progress('computing which clients would move')
+  // A busy server may refuse: the dry run is complete without the moves.
+  const clients = await client
+    .call('GET /api/v1/clients', query, { timeoutMs: PREVIEW_TIMEOUT_MS })
+    .catch((error: Error) => printNote(`no preview of the moves: ${error.message}`))
+  if (clients === undefined) return
+  // During an upgrade, the server may be one that sends no detours.
+  if (made.detours !== undefined) {
+    const { heading, lead } = drainHeadline({ site, sites: [], preview: made, clients, percent })
+    print(`${heading} ${lead}`.trim())
+  }
+  if (clients.isInForce) return
+  const shown = services.slice(0, SERVICES_SHOWN)
+  for (const { service, weighted } of clients.services?.filter((one) => shown.includes(one.service)) ?? []) {
+    const targets = weighted.moves.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
+    print(
+      `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
+    )
+  }
+  const leftOut = services.length - SERVICES_SHOWN
+  if (leftOut > 0)
+    print(`and ${printPlainCount(leftOut, 'more service')}: "windrose simulate --drain ${drain}" shows all`)
+}

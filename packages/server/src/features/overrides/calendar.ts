@@ -1,0 +1,53 @@
+import { teamsIn } from '@windrose/config'
+import { isInForceAt, matchOverrides, type Override, printOverrideTarget } from '@windrose/health'
+import type { DrainedTarget } from './obstacles/drained-target.ts'
+
+/** An override that is asked for. Its times are in epoch milliseconds. Without them it begins now, and has no end. */
+export interface Booking extends Pick<Override, 'target' | 'action'> {
+  readonly startsAt?: number | undefined
+  readonly expiresAt?: number | undefined
+}
+
+/** A time in which the same other overrides are in force. */
+export interface Period {
+  /** Epoch milliseconds. */
+  readonly fromMs: number
+  readonly overrides: readonly Override[]
+  /** Those of `overrides` that are not in force yet. */
+  readonly booked: readonly Override[]
+}
+
+/**
+ * Divides the time of an override by the starts and ends of the others that concern its services. A period like an earlier one is
+ * left out, as in weekly maintenance. The drains of its own target are left out too, so a drain in force has the same preview as
+ * before it began.
+ */
+export function listPeriods(
+  { inForce, planned }: { readonly inForce: readonly Override[]; readonly planned: readonly Override[] },
+  { target, action, startsAt, expiresAt = Number.POSITIVE_INFINITY }: Booking,
+  { index, nearby }: DrainedTarget,
+  nowMs: number,
+): readonly Period[] {
+  const isOwn = (one: Override): boolean =>
+    action === 'drain' && one.action === action && printOverrideTarget(one.target) === printOverrideTarget(target)
+  const matching = matchOverrides(
+    [...inForce, ...planned].filter((one) => !isOwn(one)),
+    teamsIn(index.configuration),
+  )
+  const others = [...new Set([...nearby].flatMap((row) => matching(index.endpoints[row]!.id)))]
+  const future = new Set(planned)
+  const changes = others
+    .flatMap((one) => [future.has(one) ? one.startsAt : undefined, one.expiresAt])
+    .filter((time): time is number => time !== undefined && time > (startsAt ?? nowMs) && time < expiresAt)
+  const periods = new Map<string, Period>()
+  for (const time of [startsAt, ...new Set(changes.sort((a, b) => a - b))]) {
+    const overrides = others.filter((one) => (time === undefined ? !future.has(one) : isInForceAt(one, time)))
+    const key = overrides
+      .map((one) => `${printOverrideTarget(one.target)} ${one.action} ${one.percent}`)
+      .sort()
+      .join()
+    if (!periods.has(key))
+      periods.set(key, { fromMs: time ?? nowMs, overrides, booked: overrides.filter((one) => future.has(one)) })
+  }
+  return [...periods.values()]
+}
