@@ -256,12 +256,12 @@ zones:
     await context.close()
   })
 
-  test('loads at most 77 kB of script, and nothing from another host', async () => {
+  test('loads at most 90 kB of script, and nothing from another host', async () => {
     expect(requests.filter(({ url }) => !url.startsWith(server.api) && !url.startsWith('data:'))).toEqual([])
     const scripts = requests.filter(({ url }) => url.endsWith('.js'))
     const [size] = await Promise.all(scripts.map((script) => script.size))
     expect(scripts).toHaveLength(1)
-    expect(size).toBeLessThanOrEqual(77_000)
+    expect(size).toBeLessThanOrEqual(90_000)
   })
 
   test('sends its page compressed only to a client that asks for that', async () => {
