@@ -122,6 +122,8 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   expect(refusal(await apply({ '../x': '' }))).toMatch(/^400 invalid path/)
   expect(refusal(await apply({ 'windrose.yaml': 'nonsense: 1' }))).toMatch(/^422 .*nothing has changed/)
   expect(refusal(await apply({ 'windrose.yaml': randomBytes(5 << 20).toString('base64') }))).toMatch(/^413/)
+  const tooLarge = { revision: { files: { 'windrose.yaml': randomBytes(5 << 20).toString('base64') } } }
+  expect(refusal(await api.post('/api/v1/plan', tooLarge))).toMatch(/^413/)
   expect(refusal(await apply(filesOf(61), 'other'))).toMatch(/^409 the fleet has changed/)
   expect(refusal(await rollBack())).toMatch(/^409 nothing to roll back/)
   expect(refusal(await rollBack({ to: 'other' }))).toMatch(/^404 no rollout "other"/)

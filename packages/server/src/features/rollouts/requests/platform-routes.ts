@@ -25,7 +25,12 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
   const { host, routes, served } = server
   const { reloader } = server.loader
 
-  addPlanRoute(server, makePlan, (since) => findLatestChange(server, rollouts, { since }))
+  // A plan must refuse what its apply would, and before the work.
+  const planIfItFits: Planner = async (candidate, ...rest) => {
+    if (candidate.files.revision !== undefined) await compress(host, candidate.files.revision)
+    return makePlan(candidate, ...rest)
+  }
+  addPlanRoute(server, planIfItFits, (since) => findLatestChange(server, rollouts, { since }))
 
   routes.add('POST /api/v1/rollouts', async (input, call) => {
     const { caller, reply } = call

@@ -171,7 +171,7 @@ export async function compress({ compression }: Host, revision: RevisionFiles): 
   const packed = await compressRevision(compression, revision)
   if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
   const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
-  throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)
+  throw new ApiError(413, `the revision has ${sizes}: transfer some of its zones from a primary`)
 }
 
 export function bodyOf(rollouts: RolloutDriver, id: string): BegunBody {
