@@ -17,6 +17,7 @@ export {
   type Transport,
 } from './client.ts'
 export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'
+export { fitsLimit } from './fits-limit.ts'
 export { composeOpenApi } from './openapi.ts'
 export {
   isKind,
@@ -130,8 +131,10 @@ export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from
 export { availabilityWords, estimateWords, figuresWords, secondsWords } from './texts/availability-words.ts'
 export { clock, hourMinute } from './texts/clock.ts'
 export { connectedClientsIn, connectedClientsWords } from './texts/connected-clients.ts'
+export { nameCountry } from './texts/countries.ts'
 export { departuresOf } from './texts/departures.ts'
 export { type DrainOutlook, drainedName, drainHeadline, findOverfilled } from './texts/drain-headline.ts'
+export { answersOf, explainHeadline, lastDecided, sitesOf, stateOf } from './texts/explain-headline.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
 export {
   extentWords,
@@ -145,6 +148,7 @@ export {
 } from './texts/incident-extent.ts'
 export { incidentEnd, incidentText, largestMove, ongoingServices } from './texts/incident-text.ts'
 export { learntText, routeText, splitLinks } from './texts/map-words.ts'
+export { isClientCode, withCountry } from './texts/read-client.ts'
 export { reportSummary } from './texts/report-summary.ts'
 export { type ReportTable, reportTables } from './texts/report-tables.ts'
 export {

@@ -18,6 +18,7 @@ import {
   printRcode,
   printRr,
   printRtype,
+  Rtype,
 } from '@windrose/dns'
 import {
   type AreaTable,
@@ -44,12 +45,15 @@ import type { Geography } from '@windrose/snapshot'
 import {
   allSteps,
   answerLength,
+  BUCKETS,
   type ClientClass,
   type Decision,
+  type Family,
   type Service,
   type Step,
   wholeAnswer,
 } from '@windrose/steering'
+import { explainHealth } from './explain-health.ts'
 
 /** A question with its client and resolver. */
 export interface ClientQuestion {
@@ -101,7 +105,13 @@ export function explainQuestion(
       scope: scopeOf(response),
     },
     names: names.map((name) =>
-      explainedName(name, question, { ...state.configuration, databases, nowMs, remarksOn: state.remarksOn }),
+      explainedName(name, question, {
+        ...state.configuration,
+        databases,
+        nowMs,
+        remarksOn: state.remarksOn,
+        snapshot: state.snapshot,
+      }),
     ),
   }
 }
@@ -152,7 +162,7 @@ function scopeOf({ edns }: Message): number | null {
   return option === undefined ? null : (parseClientSubnet(option.data)?.scopeLength ?? null)
 }
 
-interface ExplainedWith extends Pick<ExplainedState, 'remarksOn'>, Pick<Configuration, 'sites' | 'geo'> {
+interface ExplainedWith extends Pick<ExplainedState, 'remarksOn' | 'snapshot'>, Pick<Configuration, 'sites' | 'geo'> {
   readonly databases: readonly Database[]
   readonly nowMs: number
 }
@@ -165,7 +175,11 @@ function explainedName(name: ExplainedName, question: ClientQuestion, known: Exp
     ...(zone === undefined ? {} : { zone: printName(zone) }),
     ...(service === undefined || decision === undefined
       ? {}
-      : explainedDecision({ ...name, service, decision }, question, known)),
+      : explainedDecision(
+          { ...name, service, decision, family: question.qtype === Rtype.AAAA ? 'ipv6' : 'ipv4' },
+          question,
+          known,
+        )),
     ...(hints === undefined
       ? {}
       : {
@@ -179,11 +193,11 @@ function explainedName(name: ExplainedName, question: ClientQuestion, known: Exp
 }
 
 function explainedDecision(
-  decided: ExplainedDecision,
+  decided: ExplainedDecision & { readonly family: Family },
   question: ClientQuestion,
   known: ExplainedWith,
 ): ExplainedDecisionBody {
-  const { service, clientClass, classOf, scope, decision, variant, picked } = decided
+  const { service, clientClass, classOf, scope, decision, cohort, variant, picked } = decided
   const explained =
     clientClass === undefined || classOf === undefined
       ? undefined
@@ -195,6 +209,8 @@ function explainedDecision(
     ...(explained && { clientClass: explained }),
     ...(scope === undefined ? {} : { scope }),
     decision: { ...printDecision(decision), trace: [...remarks, ...network, ...decision.trace] },
+    ...(cohort && { cohort: { first: cohort.start, share: (cohort.end - cohort.start) / BUCKETS } }),
+    ...explainHealth(decided, known.snapshot),
     ...(variant === undefined ? {} : { variant }),
     ...(picked === undefined ? {} : { picked: printPick(picked, decision) }),
   }

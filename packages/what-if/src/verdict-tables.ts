@@ -24,7 +24,7 @@ export interface CheckedEndpoints {
   readonly health: HealthTable
 }
 
-const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
+export const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
 
 /** All endpoints are up. */
 export function allUp(configuration: VerdictTable): CheckedEndpoints {

@@ -123,6 +123,18 @@ export const ExplainedDecisionBody = named('ExplainedDecisionBody', () =>
       .exactOptional(),
     scope: z.number().exactOptional().describe('length of the prefix for which the decision is valid'),
     decision: DecisionBody(),
+    cohort: z
+      .object({ first: z.number(), share })
+      .exactOptional()
+      .describe('under a partial drain: the first bucket and the share of the clients that get this decision'),
+    usualSites: z
+      .array(z.string())
+      .exactOptional()
+      .describe('the sites of its class while all is up and nothing is drained'),
+    down: z
+      .array(z.string())
+      .exactOptional()
+      .describe('the endpoints of the decision that fail their checks, also if they are answered'),
     variant: z.number().exactOptional().describe('the variant in this response; a random one may differ next time'),
     picked: PickBody().exactOptional().describe('how the variant was chosen, if it depends on the client'),
   }),
@@ -182,6 +194,11 @@ export const AreaExplanationBody = named('AreaExplanationBody', () =>
       )
       .describe('clients that get the same decisions, largest class first'),
     classesLeftOut: z.number(),
+    parts: z
+      .array(z.object({ share, sites: z.array(z.string()), example: z.string() }))
+      .describe(
+        'all classes by the sites that they get, largest first, as shares of /24s, or for AAAA of /48s; empty if the name is not steered',
+      ),
   }),
 )
 

@@ -17,6 +17,11 @@ export const SessionBody = named('SessionBody', () =>
       .array(z.string())
       .optional()
       .describe('the teams whose services the caller may drain; absent if it may drain those of all owners, or none'),
+    sites: z
+      .array(z.string())
+      .optional()
+      .describe('the patterns of the sites that the token is limited to; absent if it is not'),
+    services: z.array(z.string()).optional().describe('the same for services'),
     by: z.enum(['token', 'session', 'proxy']).nullable().describe('how the caller was authenticated'),
   }),
 )

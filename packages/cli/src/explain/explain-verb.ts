@@ -7,7 +7,7 @@ import type {
   PickBody,
   UnitsBody,
 } from '@windrose/api'
-import { learntText, routeText } from '@windrose/api'
+import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/api'
 import { paint, print, printJson } from '@windrose/terminal'
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -30,19 +30,12 @@ export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
   else print(explanationText(explanation))
 }
 
-/** Whether the text has the form of a code for the support ticket. No name in a zone looks like it, because it has no dot. */
-function isClientCode(text: string): boolean {
-  return /^(?:[\da-z]{12}|[\da-z]{19})$/i.test(text.replace(/[\s-]/g, ''))
-}
-
-/** `DE` is short for `country:DE`, as in the dashboard. */
-function withCountry(client: string): string {
-  return /^[a-z]{2}$/i.test(client) ? `country:${client.toUpperCase()}` : client
-}
-
 /** Prints the decision and the trace of each name; for an area, those of each client class. */
 function explanationText(explanation: ExplanationBody | AreaExplanationBody): string {
-  return 'classes' in explanation ? areaExplanationText(explanation) : clientText(explanation)
+  if (!('classes' in explanation)) return `${clientText(explanation)}\n\n${explainHeadline(explanation).heading}`
+  // During an upgrade, the server may be one that sends no parts.
+  const summary = explanation.parts?.length ? `\n\n${explainHeadline(explanation).heading}` : ''
+  return areaExplanationText(explanation) + summary
 }
 
 function areaExplanationText({ question, units, classes, classesLeftOut }: AreaExplanationBody): string {

@@ -1,9 +1,9 @@
 import type { ClientsBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api'
+import { nameCountry, WEIGHT_HEADINGS } from '@windrose/api'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { movedCountries, nameCountry, newSitesOf } from '../map/countries.ts'
+import { movedCountries, newSitesOf } from '../map/countries.ts'
 import { Chip } from '../now/site-table.tsx'
 
 interface CountryTableProps {

@@ -34,16 +34,18 @@ interface DrainViewProps {
 
 /** Shows the effect of draining a site, or one service at a site, with the button that does exactly that. */
 export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
-  const { sites, services } = status
-  const site = asked.get('site') ?? sites[0]?.name ?? ''
-  const { teams, mayOverride } = useRights(status)
-  const groups = teams?.map((team) => ({ name: `team:${team}`, title: `All services of ${team}` })) ?? [
-    { name: '', title: 'All services' },
-  ]
+  const { services } = status
+  const { teams, mayDrainAt, mayDrainAll, mayOverride } = useRights(status)
+  const sites = status.sites.filter(({ name }) => mayDrainAt(name))
+  const linkedSite = asked.get('site')
+  const site = linkedSite !== null && mayDrainAt(linkedSite) ? linkedSite : (sites[0]?.name ?? '')
+  const all = mayDrainAll ? [{ name: '', title: 'All services' }] : []
+  const groups = teams?.map((team) => ({ name: `team:${team}`, title: `All services of ${team}` })) ?? all
   const own = services.filter(({ name }) => mayOverride(name))
   const wanted = asked.get('service') ?? ''
   /** Empty for all services, and `team:NAME` for those of a team. */
-  const service = mayOverride(wanted) || groups.some(({ name }) => name === wanted) ? wanted : groups[0]!.name
+  const service =
+    mayOverride(wanted) || groups.some(({ name }) => name === wanted) ? wanted : ([...groups, ...own][0]?.name ?? '')
   const linked = asked.get('share') ?? ''
   // The preview and its button follow each key. The address follows only when the field is left.
   const [typed, type] = useState<string>()

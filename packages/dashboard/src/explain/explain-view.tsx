@@ -1,20 +1,27 @@
-import type { ExplanationBody, Input, SiteBody, StatusBody } from '@windrose/api'
-import { learntText, routeText, titlesOf } from '@windrose/api'
+import type { ExplainedDecisionBody, ExplanationBody, Input, SiteBody, StatusBody } from '@windrose/api'
+import {
+  answersOf,
+  explainHeadline,
+  isClientCode,
+  learntText,
+  nameCountry,
+  routeText,
+  sitesOf,
+  titlesOf,
+  withCountry,
+} from '@windrose/api'
 import { printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
-import { areaHeadline } from '../map/area-headline.ts'
-import { AreaParts } from '../map/area-parts.tsx'
 import { ClientMap } from '../map/client-map.tsx'
-import { nameCountry } from '../map/countries.ts'
 import { MapNote } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
-import { explanationHeadline, sitesOf } from './headline.ts'
+import { AreaParts } from './area-parts.tsx'
 
 interface ExplainViewProps {
   readonly status: StatusBody
@@ -23,14 +30,13 @@ interface ExplainViewProps {
 
 /** Explains why a client gets its answer, or why it got one earlier. */
 export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
-  const question = asked.size > 0 ? questionOf(asked) : undefined
+  const question = questionOf(asked)
   const { body, error, isOld } = useResponse('GET /api/v1/explain', question, markOf(status))
   const { body: known } = useResponse('GET /api/v1/services', question === undefined ? {} : undefined)
   const name = asked.get('name') ?? body?.question.name ?? known?.services.flatMap(({ names }) => names)[0] ?? ''
   const area = body && 'classes' in body ? body : undefined
   const explanation = body && 'classes' in body ? body.classes[0]?.explanation : body
-  const titleOf = titlesOf(status.sites)
-  const headline = area ? areaHeadline(area, titleOf) : explanation && explanationHeadline(explanation, titleOf)
+  const headline = body && explainHeadline(body, titlesOf(status.sites))
   const waiting =
     question === undefined ? 'Enter a name, and the address, network or country of a client.' : 'Loading …'
   return (
@@ -49,12 +55,16 @@ export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
   )
 }
 
-/** The question for the server. `DE` is a country. A code from a support ticket stands for the client and the time. */
-function questionOf(asked: URLSearchParams): Input<'GET /api/v1/explain'> {
-  const { client: text = '', ...question } = Object.fromEntries(asked)
-  const client = /^[a-z]{2}$/i.test(text) ? `country:${text.toUpperCase()}` : text
-  const kind = /[.:]/.test(client) ? 'client' : 'code'
-  return client === '' ? question : { ...question, [kind]: client }
+/** The address also has parameters of the whole page, such as the team. */
+const ASKED = ['name', 'type', 'client', 'resolver', 'classes', 'at', 'code']
+
+/** The question for the server, if the address has one. A code from a support ticket stands for the client and the time. */
+function questionOf(asked: URLSearchParams): Input<'GET /api/v1/explain'> | undefined {
+  const given = [...asked].filter(([key]) => ASKED.includes(key))
+  if (given.length === 0) return undefined
+  const { client: text = '', ...question } = Object.fromEntries(given)
+  const client = withCountry(text)
+  return client === '' ? question : { ...question, [isClientCode(client) ? 'code' : 'client']: client }
 }
 
 interface QuestionFormProps {
@@ -104,24 +114,22 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
   const { sites, listen } = status
   const { rcode, answers } = body.response
   const { place, past } = body
-  const steered = body.names.flatMap(({ decision, clientClass }) =>
-    decision === undefined ? [] : { decision, clientClass },
-  )
+  const steered = body.names.filter((name) => name.decision !== undefined) as ExplainedDecisionBody[]
   const last = steered.at(-1)
-  const answered = last === undefined ? [] : sitesOf(last.decision)
+  const answered = last === undefined ? [] : sitesOf(last)
   const near = [...answered, ...(last?.clientClass?.sites ?? [])]
   return (
     <div class="wide cols">
       <div class="stack">
-        {steered.map(({ decision, clientClass }, i) => (
-          <EndpointTable key={i} decision={decision} clientClass={clientClass} sites={sites} />
+        {steered.map((decided, i) => (
+          <EndpointTable key={i} decided={decided} sites={sites} />
         ))}
         {place?.latitude !== undefined && answered.length > 0 && (
           <section>
             <ClientMap
               place={place}
               sites={sites.filter(({ name }) => near.includes(name))}
-              decision={last!.decision}
+              decided={last!}
               colours={colourSites(sites)}
             />
             <MapNote status={status}>
@@ -155,7 +163,7 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
   )
 }
 
-type Decision = NonNullable<ExplanationBody['names'][number]['decision']>
+type Decision = ExplainedDecisionBody['decision']
 
 function Steps({ trace }: Pick<Decision, 'trace'>): JSX.Element {
   const [shown, more] = useFirstRows(trace, 20, 'steps')
@@ -176,18 +184,18 @@ function Steps({ trace }: Pick<Decision, 'trace'>): JSX.Element {
 }
 
 interface EndpointTableProps {
-  readonly decision: Decision
-  readonly clientClass: ExplanationBody['names'][number]['clientClass']
+  readonly decided: ExplainedDecisionBody
   readonly sites: readonly SiteBody[]
 }
 
 /** A service may have thousands of endpoints. */
 const SHOWN = 30
 
-function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JSX.Element {
+function EndpointTable({ decided, sites }: EndpointTableProps): JSX.Element {
+  const { decision, clientClass, down = [] } = decided
   const colours = colourSites(sites)
   const rows = [
-    ...[...sharesOf(decision)].map(([id, share]) => ({ id, share, reason: '' })),
+    ...[...sharesOf(answersOf(decided))].map(([id, share]) => ({ id, share, reason: '' })),
     ...worstFirst(decision.leftOut, ({ state }) => state === 'down' || state === 'forced-down').map(
       ({ endpoint, reason }) => ({
         id: endpoint,
@@ -213,14 +221,16 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
         <tbody>
           {shown.map(({ id, share, reason }) => {
             const [, site = '', ...target] = id.split('/')
+            const isDown = down.includes(id)
             return (
               <tr key={id}>
                 <td>
-                  <Chip colour={reason === 'down' ? undefined : colours.get(site)} />
+                  <Chip colour={isDown ? undefined : colours.get(site)} />
                   <b>{site}</b> <span class="mono">{target.join('/')}</span>
                 </td>
                 <td data-label="Distance">{routes.get(site)}</td>
-                <td data-label="Outcome" class={reason === 'down' ? 'harm' : ''}>
+                <td data-label="Outcome" class={isDown ? 'harm' : ''}>
+                  {isDown && reason !== 'down' && (share > 0 ? 'down, but ' : 'down; ')}
                   {share > 0 && <b>answered</b>}
                   {share > 0 && share < 0.9995 && ` in ${printPercent(share)} of the answers`}
                   {reason}
@@ -237,7 +247,7 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
 }
 
 /** The share of answers that contain an endpoint, by its id. */
-function sharesOf({ variants }: Decision): ReadonlyMap<string, number> {
+function sharesOf(variants: Decision['variants']): ReadonlyMap<string, number> {
   const shares = new Map<string, number>()
   for (const { share, endpoints } of variants) {
     for (const id of endpoints) shares.set(id, (shares.get(id) ?? 0) + share)

@@ -1,7 +1,6 @@
-import type { DecisionBody, PlaceBody, SiteBody } from '@windrose/api'
+import { type ExplainedDecisionBody, type PlaceBody, type SiteBody, sitesOf, stateOf } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
 import type { JSX } from 'preact'
-import { sitesOf, stateOf } from '../explain/headline.ts'
 import { PlainLand, SiteSpot, spotOf, WIDTH } from './world-map.tsx'
 
 interface ClientMapProps {
@@ -9,17 +8,17 @@ interface ClientMapProps {
   readonly place: PlaceBody
   readonly sites: readonly SiteBody[]
   /** The decision for the client, perhaps of an earlier time: the sites are shown as they were then. */
-  readonly decision: DecisionBody
+  readonly decided: ExplainedDecisionBody
   readonly colours: ReadonlyMap<string, string>
 }
 
 /** A map with a client, its possible sites, and the sites that it gets. */
-export function ClientMap({ place, sites, decision, colours }: ClientMapProps): JSX.Element {
-  const answered = sitesOf(decision)
+export function ClientMap({ place, sites, decided, colours }: ClientMapProps): JSX.Element {
+  const answered = sitesOf(decided)
   const [x, y] = equalEarth(place.latitude ?? 0, place.longitude ?? 0, WIDTH)
   const spots = sites.flatMap((site) => {
     const spot = spotOf(site)
-    const state = stateOf(decision, site.name)
+    const state = stateOf(decided, site.name)
     return 'name' in spot ? { site, state, spot: { ...spot, name: `${site.name} ${state}`.trim() } } : []
   })
   const [xs, ys] = [

@@ -19,10 +19,3 @@ export function newSitesOf({ before, after, regions }: Country): readonly (strin
   const parts = regions.length > 0 ? regions : [{ before: before[0]?.site ?? null, after: after[0]?.site ?? null }]
   return [...new Set(parts.filter((part) => part.before !== part.after).map((part) => part.after))]
 }
-
-/** The name of a country by its ISO 3166-1 code. */
-export function nameCountry(code: string): string {
-  return /^[A-Z]{2}$/.test(code) ? (NAMES.of(code) ?? code) : 'no country'
-}
-
-const NAMES = new Intl.DisplayNames(['en'], { type: 'region' })

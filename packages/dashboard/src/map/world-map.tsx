@@ -1,11 +1,11 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
-import { isDown } from '@windrose/api'
+import { isDown, nameCountry } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import { printPercent } from '@windrose/text'
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'
 import { worstFirst } from '../common/first-rows.tsx'
-import { movedCountries, nameCountry } from './countries.ts'
+import { movedCountries } from './countries.ts'
 import { findCrowd, type LabelSide, type MapSpot, placeLabels } from './place-labels.ts'
 
 interface WorldMapProps {

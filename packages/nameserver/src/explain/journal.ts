@@ -1,6 +1,6 @@
 import type { Name } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
-import type { ClientClass, Decision, Family, Service } from '@windrose/steering'
+import type { ClientClass, Cohort, Decision, Family, Service } from '@windrose/steering'
 import { APEX, Found, type Lookup, nodeName } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from '../records/built-in-services.ts'
@@ -30,6 +30,8 @@ export interface ExplainedDecision {
   /** The ECS scope of this decision alone, if the query had a client subnet. */
   readonly scope?: number
   readonly decision: Decision
+  /** Under a partial drain, the buckets of the clients that get this decision. */
+  readonly cohort?: Pick<Cohort, 'start' | 'end'>
   /** Index of the answered variant in the decision's variants; undefined if there is none. */
   readonly variant?: number
   /** How the client's bucket was found, if variants are picked by client. */
@@ -76,7 +78,7 @@ export class Journal {
   /** The target of the record whose address hints are being made. */
   hinted: Name | undefined
   /** By entry of the answer cache. */
-  readonly #remembered: Map<number, Decision> = new Map()
+  readonly #remembered: Map<number, Pick<ExplainedDecision, 'decision' | 'cohort'>> = new Map()
 
   /** Clears the entries of the last question. */
   clear(): void {
@@ -93,8 +95,8 @@ export class Journal {
     this.hinted = undefined
   }
 
-  remember(entry: number, decision: Decision): void {
-    this.#remembered.set(entry, decision)
+  remember(entry: number, decision: Decision, cohort?: Cohort): void {
+    this.#remembered.set(entry, cohort === undefined ? { decision } : { decision, cohort })
   }
 
   decide(
@@ -103,7 +105,7 @@ export class Journal {
     steered: Steered,
   ): void {
     const { service, isIpv6, clientClass, scope, entry, variant, choices } = steered
-    const whole = this.#remembered.get(entry)!
+    const { decision: whole, cohort } = this.#remembered.get(entry)!
     const decision =
       choices === undefined
         ? whole
@@ -116,6 +118,7 @@ export class Journal {
     const explained: ExplainedDecision = {
       service,
       decision,
+      ...(cohort && { cohort }),
       ...(exchange.query.subnetLength === 0 ? {} : { scope }),
       ...(classOf === undefined ? {} : { clientClass, classOf }),
       ...(position === undefined ? {} : { variant: position }),

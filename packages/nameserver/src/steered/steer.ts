@@ -71,7 +71,7 @@ function decideAndRemember(
   const cohort = whole.cohorts && cohortOf(whole.cohorts, clientBucket(exchange, COHORT_SEED))
   const decision = cohort?.decision ?? whole
   const entry = cache.put(key, decision, cohort)
-  journal?.remember(entry, decision)
+  journal?.remember(entry, decision, cohort)
   return entry
 }
 

@@ -92,6 +92,12 @@ describe('the trace shows', () => {
     expect(linesOf(dead, 'answers')).toEqual(['none: the answer is SERVFAIL'])
   })
 
+  test('the trace does not call the location unknown if the policy has no use for it', () => {
+    const placed = fixture({ fra: ['U'], iad: ['U'] })
+    const [, line] = linesOf({ ...placed, service: { ...placed.service, clientMap: -1 } }, 'client', UNPLACED)
+    expect(line).toBe("the policy does not use the location; sites: the configuration's order")
+  })
+
   test.each([
     ['a rule', { rule: 3, view: 0, sites: [], areas: [] }, "listed in geo.networks; sites: the configuration's order"],
     ['the database', placedAt(1, 8), "located by the geo database; sites: iad, site 8, then the configuration's order"],

@@ -97,7 +97,8 @@ function traceClient({ service, client, health }: SteeringQuestion, { plan }: Fi
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
   const rest = client.others === undefined ? "the configuration's order" : 'the others by their distance from the first'
   const order = sites.length === 0 ? rest : `${listTexts(sites)}, then ${rest}`
-  const unordered = plan.areas.length > 0 ? 'no order of its own' : 'location unknown: area default'
+  const unlocated = service.clientMap < 0 ? 'the policy does not use the location' : 'location unknown: area default'
+  const unordered = plan.areas.length > 0 ? 'no order of its own' : unlocated
   const area =
     client.rule >= 0 ? 'listed in geo.networks' : sites.length > 0 ? 'located by the geo database' : unordered
   const areas = plan.areas.map(

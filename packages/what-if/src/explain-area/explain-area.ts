@@ -1,11 +1,12 @@
-import type { AreaExplanationBody, ExplanationBody } from '@windrose/api'
-import { printName, printRtype } from '@windrose/dns'
+import { type AreaExplanationBody, type ExplanationBody, lastDecided, sitesOf } from '@windrose/api'
+import { printName, printRtype, Rtype } from '@windrose/dns'
 import { type AreaMatcher, printMatcher } from '@windrose/geo'
-import { printAddress } from '@windrose/ip'
+import { type Prefix, printAddress } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import { type ClientQuestion, DatabaseReaders, type ExplainedState, explainQuestion } from '../explain.ts'
 import type { AreaMembers } from './area-members.ts'
-import { type ClientGroup, groupClients } from './group-clients.ts'
+import { groupClients } from './group-clients.ts'
+import { type Portion, splitGroup } from './split-group.ts'
 
 /** A question, and the area whose clients ask it. */
 export interface AreaQuestion extends Omit<ClientQuestion, 'client'> {
@@ -16,8 +17,7 @@ export interface AreaQuestion extends Omit<ClientQuestion, 'client'> {
 
 /**
  * Explains the answers to the clients of an area by client class, the largest class first. A class contains the clients that all
- * involved services treat alike, so one network of the class is explained for all of them. Exception: if an answer is picked by
- * client, the picked one is valid for that network alone.
+ * involved services send to the same sites, so one network of the class is explained for all of them.
  *
  * Undefined if the question does not fit into a message.
  */
@@ -28,22 +28,26 @@ export function explainArea(
 ): AreaExplanationBody | undefined {
   const readers = new DatabaseReaders()
   let maps: readonly ClientMap[] = []
-  let groups: readonly ClientGroup[] = []
-  let explanations: readonly (ExplanationBody | undefined)[] = []
+  let portions: readonly Portion[] = []
+  const explainFor = (client: Prefix): ExplanationBody | undefined =>
+    explainQuestion({ ...question, client }, state, readers)
   // An answer may lead to further services with other classes, so repeat this until no new service appears.
   for (let known = -1; known < maps.length;) {
     known = maps.length
-    groups = groupClients(clients, maps)
-    explanations = groups.map(({ example }) => explainQuestion({ ...question, client: example }, state, readers))
-    maps = mapsOf(explanations, state)
+    const split = groupClients(clients, maps).map((group) => splitGroup(group, explainFor))
+    if (split.includes(undefined)) return undefined
+    portions = split.flatMap((some) => some!).sort((a, b) => b.units.ipv4 - a.units.ipv4 || b.units.ipv6 - a.units.ipv6)
+    maps = mapsOf(
+      portions.map(({ explanation }) => explanation),
+      state,
+    )
   }
-  const all = { ipv4: sum(groups, 'ipv4'), ipv6: sum(groups, 'ipv6') }
-  const explained = groups.slice(0, classes).map((group, i) => ({
-    units: group.units,
-    shares: { ipv4: shareOf(group.units.ipv4, all.ipv4), ipv6: shareOf(group.units.ipv6, all.ipv6) },
-    explanation: explanations[i],
+  const all = { ipv4: sum(portions, 'ipv4'), ipv6: sum(portions, 'ipv6') }
+  const explained = portions.map(({ units, explanation }) => ({
+    units,
+    shares: { ipv4: shareOf(units.ipv4, all.ipv4), ipv6: shareOf(units.ipv6, all.ipv6) },
+    explanation,
   }))
-  if (explanations.includes(undefined)) return undefined
   return {
     question: {
       name: printName(question.qname),
@@ -52,18 +56,27 @@ export function explainArea(
       resolver: printAddress(question.resolver),
     },
     units: all,
-    classes: explained.map((group) => ({ ...group, explanation: group.explanation! })),
-    classesLeftOut: groups.length - explained.length,
+    classes: explained.slice(0, classes),
+    classesLeftOut: Math.max(0, explained.length - classes),
+    parts: listParts(explained, all.ipv4 === 0 || (question.qtype === Rtype.AAAA && all.ipv6 > 0) ? 'ipv6' : 'ipv4'),
   }
 }
 
+function listParts(classes: AreaExplanationBody['classes'], family: 'ipv4' | 'ipv6'): AreaExplanationBody['parts'] {
+  const parts = classes.flatMap(({ shares, explanation }) => {
+    const last = lastDecided(explanation)
+    if (last === undefined || shares[family] === 0) return []
+    return { share: shares[family], sites: sitesOf(last).toSorted(), example: explanation.question.client! }
+  })
+  return [...Map.groupBy(parts, ({ sites }) => sites.join()).values()]
+    .map((alike) => ({ ...alike[0]!, share: alike.reduce((total, { share }) => total + share, 0) }))
+    .sort((a, b) => b.share - a.share)
+}
+
 /** The client maps of all services in the explanations. */
-function mapsOf(
-  explanations: readonly (ExplanationBody | undefined)[],
-  { snapshot }: ExplainedState,
-): readonly ClientMap[] {
+function mapsOf(explanations: readonly ExplanationBody[], { snapshot }: ExplainedState): readonly ClientMap[] {
   const decided = explanations.flatMap((explanation) =>
-    (explanation?.names ?? []).flatMap((name) => [name, ...(name.hints ?? [])]),
+    explanation.names.flatMap((name) => [name, ...(name.hints ?? [])]),
   )
   const services = new Set(decided.map(({ service }) => service))
   const maps = snapshot.services
@@ -72,7 +85,7 @@ function mapsOf(
   return [...new Set(maps)]
 }
 
-function sum(groups: readonly ClientGroup[], family: 'ipv4' | 'ipv6'): number {
+function sum(groups: readonly Portion[], family: 'ipv4' | 'ipv6'): number {
   return groups.reduce((total, { units }) => total + units[family], 0)
 }
 

@@ -10,6 +10,8 @@ export interface ClientGroup {
   readonly units: { readonly ipv4: number; readonly ipv6: number }
   /** The first network of their longest range of addresses, as resolvers would send it; IPv4 if there is any. */
   readonly example: Prefix
+  /** How many networks of that length the range has. */
+  readonly networks: number
 }
 
 /** Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. */
@@ -35,7 +37,11 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
     })
   }
   return [...groups.values()]
-    .map(({ units, longest }) => ({ units, example: networkOf((longest[4] ?? longest[6])!) }))
+    .map(({ units, longest }) => {
+      const range = (longest[4] ?? longest[6])!
+      const example = networkOf(range)
+      return { units, example, networks: 2 ** (example.length - range.length) }
+    })
     .sort((a, b) => b.units.ipv4 - a.units.ipv4 || b.units.ipv6 - a.units.ipv6)
 }
 

@@ -41,6 +41,8 @@ function describeCaller(caller: Caller): SessionBody {
     role: caller.role,
     ...(teams.length > 0 && { teams }),
     ...(operates.length > 0 && { operates }),
+    ...(caller.sites && { sites: caller.sites }),
+    ...(caller.services && { services: caller.services }),
     by: caller.by,
   }
 }

@@ -1,0 +1,44 @@
+import type { ExplainedDecisionBody } from '@windrose/api'
+import type { ExplainedDecision, Snapshot } from '@windrose/nameserver'
+import {
+  cellAt,
+  cellResult,
+  createSiteShares,
+  decide,
+  type Family,
+  FORCED,
+  type HealthTable,
+  isPassiveCell,
+  UNPLACED,
+  Verdict,
+  wholeAnswer,
+} from '@windrose/steering'
+import { UP } from './verdict-tables.ts'
+
+/**
+ * What a decision does not tell by itself. If all endpoints are down, it answers them like healthy ones. And a site that it leaves out
+ * as down is a reason only if the client would get that site otherwise.
+ */
+export function explainHealth(
+  { service, family, classOf = UNPLACED, decision }: ExplainedDecision & { readonly family: Family },
+  { health, shares }: Pick<Snapshot, 'health' | 'shares'>,
+): Pick<ExplainedDecisionBody, 'usualSites' | 'down'> {
+  const answered = decision.variants.flatMap((variant, i) =>
+    variant.turn === undefined || i === 0 ? wholeAnswer(variant) : [],
+  )
+  const down = [...new Set([...answered, ...decision.leftOut.map(({ endpoint }) => endpoint)])].filter(({ index }) => {
+    const cell = cellAt(health, classOf.view, index)
+    return cellResult(cell) === Verdict.down && (cell & FORCED) === 0 && !isPassiveCell(cell)
+  })
+  const usual = decide(service, family, classOf, allUpLike(health), createSiteShares(shares.keeps.length))
+  const usualSites = new Set(usual.variants.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!)))
+  return { usualSites: [...usualSites], ...(down.length > 0 && { down: down.map(({ id }) => id) }) }
+}
+
+/** An area has many networks to explain. */
+const ALL_UP = new WeakMap<HealthTable, HealthTable>()
+
+function allUpLike(health: HealthTable): HealthTable {
+  if (!ALL_UP.has(health)) ALL_UP.set(health, { ...health, cells: health.cells.slice().fill(UP) })
+  return ALL_UP.get(health)!
+}
