@@ -98,8 +98,11 @@ export class FileSource extends Value<Compiled> {
   }
 
   /** The hashes of files that may not be served. Undefined if they have changed, and do not compile. */
-  async hash(inputs: Inputs): Promise<OwnHashes | undefined> {
-    const found = await this.#options.compiler.hashes(this.#request(inputs, []), this.#ownHashes)
+  async hash(inputs: Inputs, { compilesAlways = false } = {}): Promise<OwnHashes | undefined> {
+    const found = await this.#options.compiler.hashes(
+      this.#request(inputs, []),
+      compilesAlways ? undefined : this.#ownHashes,
+    )
     this.#ownHashes = 'refusal' in found ? undefined : found
     return this.#ownHashes
   }

@@ -155,9 +155,10 @@ export class Reloader {
     }, options.isWayBack)
   }
 
-  /** Whether the server could start with its own file as it is on the disk. */
+  /** Whether the own file, as it is on the disk, has no errors. Like `windrose check`, it compiles no client maps. */
   isOwnFileValid(): Promise<boolean> {
-    return this.#context.queue.alone(async () => !('refusal' in (await this.#context.files.prepare(this.#ownInputs))))
+    const { files, queue } = this.#context
+    return queue.alone(async () => (await files.hash(this.#ownInputs, { compilesAlways: true })) !== undefined)
   }
 
   /** Hashes the own file as it is on the disk, and changes nothing. Undefined if it has changed, and does not compile. */
