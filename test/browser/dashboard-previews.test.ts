@@ -105,7 +105,9 @@ test('a booking and a forced up leave the button for a drain now, and the previe
     await page.getByRole('button', { name: /^Drain / }).waitFor()
   }
   await open('drain?site=fra', 'Draining fra sends')
-  await page.getByText(/api: nothing else is up for IPv4, from 2099-01-04T02:00.*booked drain site:iad: work/).waitFor()
+  await page
+    .getByText(/from 2099-01-04T02:00Z, this overlaps the booked drain site:iad: work .* Then api: nothing else is up/)
+    .waitFor()
   await look('drain-booked')
 })
 

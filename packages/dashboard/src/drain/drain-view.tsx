@@ -127,7 +127,10 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
   const isDrained = inForce === percent
   const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', markOf(status))
   const affected = preview?.affected.services ?? []
-  const stranded = preview?.stranded ?? []
+  // The tables show the present, and a booking may strand a service only later.
+  const stranded =
+    preview?.stranded.filter((name) => preview.detours.some((one) => one.service === name && one.from === undefined)) ??
+    []
   // The map has one service at a time: at first the largest one that the drain affects.
   const [chosen, choose] = useState<string>()
   const mapped = services.filter(({ name }) => (isOneService ? name === service : affected.includes(name)))

@@ -1,6 +1,6 @@
 import type { DetourBody, PreviewBody } from '@windrose/api'
 import { type Override, printOverrideTarget } from '@windrose/health'
-import { printFirst } from '@windrose/text'
+import { printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
@@ -47,10 +47,14 @@ export function preview(
       warnings: [...new Set([...effect.warnings, ...detours.filter(isNews).map(describeDetour)])],
     }
   })
-  const warnings = firstOfEach(
-    effects.flatMap(({ warnings }, i) => warnings.map((text) => ({ text, period: periods[i]!, isLater: i > 0 }))),
-    ({ text }) => text,
-  ).map(({ text, period, isLater }) => `${text}${describePeriod(period, isLater)}`)
+  const warnings = effects.flatMap((effect, i) => {
+    const earlier = new Set(effects.slice(0, i).flatMap((one) => one.warnings))
+    return inPeriod(
+      effect.warnings.filter((text) => !earlier.has(text)),
+      periods[i]!,
+      i > 0,
+    )
+  })
   const rest = periods[PERIODS_MAX]
   return {
     target,
@@ -66,7 +70,7 @@ export function preview(
         ...warnings,
         ...(rest
           ? [
-              `bookings from ${printTime(rest.fromMs)} on were not compared: give ${printOverrideTarget(target)} an earlier end`,
+              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${printOverrideTarget(target)} an earlier end`,
             ]
           : []),
       ],
@@ -82,9 +86,16 @@ function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
   return [...Map.groupBy(all, keyOf).values()].map(([first]) => first!)
 }
 
-/** The overrides in force are in the status for all to see, but nobody expects a booking. */
-function describePeriod({ fromMs, booked }: Period, isLater: boolean): string {
+/** Names the time and the bookings behind the warnings of a period. The overrides in force are in the status for all to see. */
+function inPeriod(warnings: readonly string[], { fromMs, booked }: Period, isLater: boolean): readonly string[] {
+  if (warnings.length === 0 || (!isLater && booked.length === 0)) return warnings
   const others = booked.map((one) => `${describeOverride(one)} (${one.author}, ${one.id})`)
-  const from = isLater ? `, from ${printTime(fromMs)}` : ''
-  return others.length === 0 ? from : `${from}, together with the booked ${printFirst(others, 3)}`
+  const cause = others.length === 0 ? 'another override has ended' : `this overlaps the booked ${printFirst(others, 3)}`
+  return [
+    `from ${printMinute(fromMs)}, ${cause}. Then ${warnings.slice(0, 5).join('; ')}${printMore(warnings.length - 5)}`,
+  ]
+}
+
+function printMinute(timeMs: number): string {
+  return `${printTime(timeMs).slice(0, 16)}Z`
 }
