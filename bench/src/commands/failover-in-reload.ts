@@ -1,4 +1,3 @@
-import { setTimeout as pause } from 'node:timers/promises'
 import { ZONE } from '../world/world.ts'
 import type { TimedFleet } from './timed-fleet.ts'
 import { addressOf } from './write-files.ts'
@@ -6,7 +5,7 @@ import { addressOf } from './write-files.ts'
 /** Each round has a service of its own, because an endpoint that fails twice is flapping. */
 const ROUNDS = 10
 
-/** The slowest failover of the first server while it reloads one change after the other, less the slowest at rest, in seconds. */
+/** The slowest failover of the first server while it reloads one change after the other, less the slowest at rest, in seconds. The fleet must not have started. */
 export async function delayOfFailover(fleet: TimedFleet, say: (line: string) => void): Promise<number> {
   const names = Array.from({ length: ROUNDS }, (_, i) => `trial${i}`)
   const primaryOf = (round: number): string => addressOf(0, 31_000 + round)
@@ -18,12 +17,8 @@ export async function delayOfFailover(fleet: TimedFleet, say: (line: string) => 
     .replace(/^services:\n/m, `$&${names.map(service).join('')}`)
     .replace('www: web, ', `$&${names.map((name) => `${name}: ${name}, `).join('')}`)
   fleet.setTtl(2)
-  for (const line of ['rollback --to files --yes --reason bench', 'reload']) {
-    const { status, stdout, stderr } = fleet.run(line)
-    if (status !== 0) throw new Error(`windrose ${line} said: ${stdout}${stderr}`)
-  }
-  process.kill(fleet.servers[1]!.pid, 'SIGHUP')
-  await pause(15_000)
+  await fleet.startServer()
+  await fleet.settle()
 
   const failOver = async (round: number): Promise<number> => {
     const name = `${names[round]}.${ZONE}`

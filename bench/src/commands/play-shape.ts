@@ -1,5 +1,4 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { sumMetric } from '../large-site/measure-watcher.ts'
 import { processSeconds } from '../measure/threads.ts'
 import { versionsOf } from '../peers/windrose.ts'
 import type { Bench } from '../suites/bench.ts'
@@ -37,7 +36,7 @@ export async function playShape(bench: Bench, shape: Shape): Promise<Played> {
   try {
     await play(OFFLINE_STEPS)
     note('serve, until it answers', await inAll(start))
-    await inAll(settle)
+    await inAll((fleet) => fleet.settle())
     note('at rest, 20 s', await inAll(rest))
     await play(HEALTHY_STEPS)
     note('GET events, 10 s', await inAll(followEvents))
@@ -48,29 +47,18 @@ export async function playShape(bench: Bench, shape: Shape): Promise<Played> {
     })
     await inAll((fleet) => fleet.untilServedBy(0))
     await play(RECOVERED_STEPS)
-    for (const other of fleets.splice(1)) await other.stop()
-    const costs = new Map([...runs].map(([name, all]) => [name, medianCosts(all)]))
-    return { costs, failoverDelayS: await delayOfFailover(own, bench.say) }
   } finally {
     await inAll((fleet) => fleet.stop())
   }
+  const costs = new Map([...runs].map(([name, all]) => [name, medianCosts(all)]))
+  // A server that has an applied revision reloads no edits of its files.
+  const fresh = new TimedFleet(bench, shape, own.version)
+  return { costs, failoverDelayS: await delayOfFailover(fresh, bench.say).finally(() => fresh.stop()) }
 }
 
 async function start(fleet: TimedFleet): Promise<Cost> {
   await fleet.startServer()
   return { seconds: processSeconds(fleet.servers[0]!.pid) }
-}
-
-/** Starts the second server, and waits until both vote and every endpoint has a verdict. */
-async function settle(fleet: TimedFleet): Promise<void> {
-  await fleet.startServer()
-  const count = (series: string): Promise<number> => sumMetric(fleet.api, series)
-  for (let seconds = 0; seconds < 180; seconds++) {
-    await pause(1000)
-    const unknown = await count('windrose_site_endpoints\\{site="\\w+",verdict="(?:unknown|down)"\\}')
-    if (unknown === 0 && (await count('windrose_witnesses\\{.*state="voting".*\\}')) > 0) return pause(5000)
-  }
-  throw new Error(`the endpoints of ${fleet.version.name} did not come up: ${fleet.servers[0]!.output()}`)
 }
 
 async function rest(fleet: TimedFleet): Promise<Cost> {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { RedisProcess } from '../health/redis-process.ts'
 import { Estate } from '../large-site/estate.ts'
+import { sumMetric } from '../large-site/measure-watcher.ts'
 import { fetchApi } from '../measure/fetch-api.ts'
 import { type TimedRun, timeCommand } from '../measure/processor-seconds.ts'
 import { processSeconds, threadTimes } from '../measure/threads.ts'
@@ -80,6 +81,18 @@ export class TimedFleet {
     const command = { program: process.execPath, args: [this.version.command, 'serve', '-c', `gslb/ns${n}.yaml`] }
     const peer = { ...windrose, prepare: () => command, isRight: () => true, startMs: START_MAX_MS }
     this.servers.push(await startPeer(peer, WORLD, { folder: this.folder, port, database: '' }, '0,1'))
+  }
+
+  /** Starts the second server, and waits until both vote and every endpoint has a verdict. */
+  async settle(): Promise<void> {
+    await this.startServer()
+    const count = (series: string): Promise<number> => sumMetric(this.api, series)
+    for (let seconds = 0; seconds < 180; seconds++) {
+      await pause(1000)
+      const unknown = await count('windrose_site_endpoints\\{site="\\w+",verdict="(?:unknown|down)"\\}')
+      if (unknown === 0 && (await count('windrose_witnesses\\{.*state="voting".*\\}')) > 0) return pause(5000)
+    }
+    throw new Error(`the endpoints of ${this.version.name} did not come up: ${this.servers[0]!.output()}`)
   }
 
   /** Runs a command in the fleet's folder. Its words are split at blanks. */
