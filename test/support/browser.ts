@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashToken } from '@windrose/config'
-import type { Locator, Page } from 'playwright-core'
+import type { Browser, Locator, Page } from 'playwright-core'
 import { ROOT } from '../source-files.ts'
 import type { TestServer } from './server.ts'
 
@@ -60,4 +60,27 @@ export async function findBarriers(page: Page): Promise<readonly string[]> {
   return page.evaluate(
     `axe.run({ resultTypes: ['violations'], selectors: false }).then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`,
   )
+}
+
+/** Presses Tab until the element has the focus. Fails if the keyboard cannot reach it. */
+export async function tabTo(element: Locator): Promise<void> {
+  await element.waitFor({ state: 'attached' })
+  for (let presses = 0; presses < 200; presses++) {
+    if (await element.evaluate((one) => one.matches(':focus'))) return
+    await element.page().keyboard.press('Tab')
+  }
+  throw new Error(`the key Tab does not reach ${element}`)
+}
+
+/** Opens a page with a clock that the test can move, and without the cookies of other pages. Closing the page closes its context. */
+export async function openPage(browser: Browser, timeMs: number = Date.now()): Promise<Page> {
+  const page = await browser.newPage({ ignoreHTTPSErrors: true })
+  page.setDefaultTimeout(120_000)
+  await page.clock.install({ time: timeMs })
+  return page
+}
+
+/** Stops the clock of the page, so that only the test moves it. */
+export async function stopClock(page: Page): Promise<void> {
+  await page.clock.pauseAt((await page.evaluate<number>('Date.now()')) + 60_000)
 }

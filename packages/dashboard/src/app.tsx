@@ -45,13 +45,15 @@ const VIEWS: Readonly<Record<string, View>> = {
 
 export function App(): JSX.Element {
   const session = useOwnSession()
-  const isStranger = session.known?.role === null
+  const isStranger = session.access === 'none'
+  const hasEnded = session.access === 'ended'
   const { view, asked } = useRoute()
   const { View, hasTeams = false } = VIEWS[view]?.View === undefined ? VIEWS['now']! : VIEWS[view]
   const team = (hasTeams && asked.get('team')) || undefined
-  const live = useLive(!isStranger, team, session.refresh)
+  const live = useLive(session, team)
   const { status } = live
-  const isUnknownTeam = useIsUnknown(isStranger || live.link === 'live' ? undefined : team) && live.link !== 'live'
+  const isUnknownTeam =
+    useIsUnknown(session.access !== 'open' || live.link === 'live' ? undefined : team) && live.link !== 'live'
   // The choice stays, and keeps the focus, while the status of another team loads.
   const teams = useRef(status?.teams)
   if (status !== undefined) teams.current = status.teams
@@ -91,7 +93,8 @@ export function App(): JSX.Element {
         {isStranger && <SignInView />}
         {!isStranger && hasTeams && teams.current && <TeamChoice teams={teams.current} view={view} asked={asked} />}
         {isUnknownTeam && <UnknownTeam team={team!} />}
-        {!isStranger && !isUnknownTeam && live.link === 'lost' && <Lost {...live} />}
+        {hasEnded && <Answer isHurt={false} heading="Status unknown: your session has ended." lead="Sign in again." />}
+        {session.access === 'open' && !isUnknownTeam && live.link === 'lost' && <Lost {...live} />}
         {isStranger || isUnknownTeam ? undefined : status === undefined ? (
           live.link === 'loading' && (
             <Answer isHurt={false} heading="Connecting …" lead="Waiting for the status of this server." />
@@ -117,7 +120,7 @@ export function App(): JSX.Element {
           <ThemeButton />
         </footer>
       )}
-      {session.waiting && <SignInDialog tokenFile={status?.tokenFile} />}
+      {(session.waiting || hasEnded) && <SignInDialog tokenFile={status?.tokenFile} />}
     </SessionContext>
   )
 }

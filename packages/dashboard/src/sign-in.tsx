@@ -20,15 +20,34 @@ export function SignInView(): JSX.Element {
   )
 }
 
-/** Asks for a sign-in before an action that the present user may not run. */
+/** Asks for a sign-in after the end of a session, and before an action that the present user may not run. */
 export function SignInDialog({ tokenFile }: TokenFileProps): JSX.Element {
-  const { known, cancel } = useSession()
+  const { known, ended, waiting, cancel } = useSession()
   const who = known?.user ? `${known.user} has read-only access.` : 'You have read-only access.'
   return (
-    <Dialog title="Sign in to make changes" onClose={cancel}>
-      <p>{who} Changes need a token with the role operate.</p>
-      <SignInForm needs="operate" onCancel={cancel} tokenFile={tokenFile} />
+    <Dialog title={ended === null ? 'Sign in to make changes' : 'Your session has ended'} onClose={cancel}>
+      {ended === null && <p>{who} Changes need a token with the role operate.</p>}
+      {ended === 'session' && <p>Sign in again to continue.{waiting && ' Nothing has been changed yet.'}</p>}
+      {ended === 'proxy' ? (
+        <ProxySignIn />
+      ) : (
+        <SignInForm needs={waiting ? 'operate' : 'read'} onCancel={cancel} tokenFile={tokenFile} />
+      )}
     </Dialog>
+  )
+}
+
+/** A proxy leads to its sign-in only when a whole page is loaded. */
+function ProxySignIn(): JSX.Element {
+  return (
+    <div class="form">
+      <p>The proxy in front of this server needs a new sign-in.</p>
+      <div class="actions">
+        <button type="button" class="main" onClick={() => location.reload()}>
+          Reload and sign in
+        </button>
+      </div>
+    </div>
   )
 }
 

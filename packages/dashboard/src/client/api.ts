@@ -18,17 +18,39 @@ interface PageCallOptions extends CallOptions {
 /** The control API of the server of this page. A call rejects with a Refused, even if the server does not answer. */
 export const api: ApiClient<PageCallOptions> = createClient<PageCallOptions>(send)
 
-async function send({ method, path, body }: ApiRequest, { signal, token }: PageCallOptions): Promise<unknown> {
+let askForSignIn = async (): Promise<boolean> => false
+
+/** Sets how the page asks for a sign-in when a change is refused for the lack of one. `ask` resolves with true after the sign-in. */
+export function onSignedOut(ask: () => Promise<boolean>): void {
+  askForSignIn = ask
+}
+
+async function send(request: ApiRequest, options: PageCallOptions): Promise<unknown> {
+  const response = await fetchResponse(request, options)
+  // The API has no redirects. A proxy sends one to lead to its own sign-in.
+  const status = response.type === 'opaqueredirect' ? 401 : response.status
+  if (status === 401 && request.method !== 'GET' && options.token === undefined) {
+    // The change was refused before it began, so it is safe to send it again.
+    if (await askForSignIn()) return send(request, options)
+    throw new Refused(status, 'you are not signed in')
+  }
+  if (status === 204) return undefined
+  if (response.ok) return response.json().catch(failSilent)
+  const { detail }: Partial<ErrorBody> = await response.json().catch(() => ({}))
+  throw new Refused(status, detail ?? `the server returned status ${status}`)
+}
+
+function fetchResponse({ method, path, body }: ApiRequest, { signal, token }: PageCallOptions): Promise<Response> {
+  // The browser refuses to send such a header, with the same error as for a lost connection.
+  if (/[^ -~]/.test(token ?? '')) throw new Refused(401, 'a token has only ASCII characters; copy it again')
   const headers = {
     ...(body && { 'content-type': 'application/json' }),
     ...(token && { authorization: `Bearer ${token}` }),
   }
   const request = { method, headers, signal: signal ?? null, body: body ? JSON.stringify(body) : null }
-  const response = await fetch(path, request).catch(() => {
-    throw new Refused(0, 'the server is not responding')
-  })
-  if (response.status === 204) return undefined
-  const parsed: Partial<ErrorBody> = await response.json().catch(() => ({}))
-  if (!response.ok) throw new Refused(response.status, parsed.detail ?? `the server returned status ${response.status}`)
-  return parsed
+  return fetch(path, { ...request, redirect: 'manual' }).catch(failSilent)
+}
+
+function failSilent(): never {
+  throw new Refused(0, 'the server is not responding')
 }

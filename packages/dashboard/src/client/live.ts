@@ -1,5 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { useEffect, useState } from 'preact/hooks'
+import { followStatus } from './follow-status.ts'
+import type { Session } from './session.ts'
 
 /** The last status from the server. */
 export interface Live {
@@ -15,68 +17,53 @@ export interface Live {
 const STALE_MS = 5000
 const LOST_MS = 10_000
 
-/** Receives the status while that is allowed, and reconnects as long as the page is open. With a team, it is that team's. */
-export function useLive(isAllowed: boolean, team: string | undefined, onFailure: () => void): Live {
+/** Receives the status while the user may read it. With a team, it is that team's. After a session has ended, its last status stays. */
+export function useLive({ access, refresh }: Session, team: string | undefined): Live {
   const [received, setStatus] = useState<StatusBody>()
-  const [receivedAt, setReceivedAt] = useState(Date.now)
-  const [now, setNow] = useState(Date.now)
+  const [receivedAt, setReceivedAt] = useState(readClocks)
+  const [, setTicks] = useState(0)
   const [gaps, setGaps] = useState(0)
   useEffect(() => {
-    if (!isAllowed) return setStatus(undefined)
-    return follow(
+    if (access === 'none') setStatus(undefined)
+    if (access !== 'open') return undefined
+    let last = readClocks()
+    return followStatus(
       team,
-      (next, isAfterGap) => {
+      (next, isFirst) => {
+        if (isFirst || msSince(last) > STALE_MS) setGaps((count) => count + 1)
+        last = readClocks()
         setStatus(next)
-        setReceivedAt(Date.now())
-        setNow(Date.now())
-        if (isAfterGap) setGaps((count) => count + 1)
+        setReceivedAt(last)
       },
-      onFailure,
+      refresh,
     )
-  }, [isAllowed, team])
+  }, [access, team])
   useEffect(() => {
     const timer = setInterval(() => {
-      setNow(Date.now())
+      setTicks((count) => count + 1)
       // The connection is not lost while the sign-in is shown.
-      if (!isAllowed) setReceivedAt(Date.now())
+      if (access === 'none') setReceivedAt(readClocks())
     }, 1000)
     return () => clearInterval(timer)
-  }, [isAllowed])
+  }, [access])
   // The status of the previous choice must not pass for that of the new one.
-  const status = received?.team === team ? received : undefined
-  const ageMs = Math.max(0, now - receivedAt)
-  const link = ageMs >= LOST_MS ? 'lost' : status === undefined ? 'loading' : ageMs >= STALE_MS ? 'stale' : 'live'
+  const status = received?.team === team && access !== 'none' ? received : undefined
+  const ageMs = msSince(receivedAt)
+  const isLost = ageMs >= LOST_MS || access === 'ended'
+  const link = isLost ? 'lost' : status === undefined ? 'loading' : ageMs >= STALE_MS ? 'stale' : 'live'
   return { status, ageMs, link, gaps }
 }
 
-/** Every event contains the whole present status. Reconnects after 1, 2, 4 ... 30 s. */
-function follow(
-  team: string | undefined,
-  onStatus: (status: StatusBody, isAfterGap: boolean) => void,
-  onFailure: () => void,
-): () => void {
-  let source: EventSource
-  let timer: ReturnType<typeof setTimeout>
-  let waitMs = 1000
-  let lastAt: number
-  const connect = (): void => {
-    lastAt = 0
-    source = new EventSource(`/api/v1/events${team === undefined ? '' : `?${new URLSearchParams({ team })}`}`)
-    source.addEventListener('status', ({ data }: MessageEvent<string>) => {
-      waitMs = 1000
-      onStatus(JSON.parse(data) as StatusBody, Date.now() - lastAt > STALE_MS)
-      lastAt = Date.now()
-    })
-    source.onerror = () => {
-      source.close()
-      onFailure()
-      timer = setTimeout(connect, waitMs)
-      waitMs = Math.min(2 * waitMs, 30_000)
-    }
-  }
-  connect()
-  return () => {
-    clearTimeout(timer)
-    source.close()
-  }
+interface Clocks {
+  readonly wallMs: number
+  readonly monotonicMs: number
+}
+
+function readClocks(): Clocks {
+  return { wallMs: Date.now(), monotonicMs: performance.now() }
+}
+
+/** Either clock alone could make old data look new: the wall clock can be set back, and the other one stops while a laptop sleeps. */
+function msSince({ wallMs, monotonicMs }: Clocks): number {
+  return Math.max(Date.now() - wallMs, performance.now() - monotonicMs)
 }

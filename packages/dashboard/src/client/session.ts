@@ -1,12 +1,16 @@
 import type { SessionBody } from '@windrose/api'
 import { type Context, createContext } from 'preact'
-import { useCallback, useContext, useEffect, useMemo, useState } from 'preact/hooks'
-import { api } from './api.ts'
+import { useCallback, useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { api, onSignedOut, Refused } from './api.ts'
 
 /** The user of the page, and what they may do. */
 export interface Session {
   /** Undefined until the server has answered. */
   readonly known: SessionBody | undefined
+  /** How the user was signed in, if that has ended without a click on "Sign out". */
+  readonly ended: SessionBody['by']
+  /** Whether the user may read. With `ended` the page keeps its view, so that a form is still filled in after the new sign-in. */
+  readonly access: 'open' | 'ended' | 'none'
   /** Asks the server again, because sessions end and tokens are revoked. */
   readonly refresh: () => void
   /** Throws a Refused if the token is wrong. */
@@ -15,37 +19,84 @@ export interface Session {
   /** Runs an action that needs the role `operate`. A user without it has to sign in first. */
   readonly operate: (act: () => void) => void
   /** The action that waits for the sign-in. */
-  readonly waiting: { readonly act: () => void } | undefined
+  readonly waiting: { readonly act: () => void; readonly onCancel?: () => void } | undefined
+  /** The user does not want to sign in. */
   readonly cancel: () => void
 }
 
+/** Where everybody may read, the stream of events outlasts a session. So the page has to ask. */
+const REFRESH_MS = 5000
+const NOBODY: SessionBody = { user: null, role: null, by: null }
+
 /** Used once, for the whole page; components use `useSession`. */
 export function useOwnSession(): Session {
-  const [known, setKnown] = useState<SessionBody>()
+  const [{ known, ended }, setUser] = useState<Pick<Session, 'known' | 'ended'>>({ known: undefined, ended: null })
   const [waiting, setWaiting] = useState<Session['waiting']>()
-  const refresh = useCallback(() => void api.call('GET /api/v1/session').then(setKnown, () => {}), [])
-  useEffect(refresh, [])
+  const asking = useRef<AbortController | undefined>(undefined)
+  const refresh = useCallback(() => {
+    asking.current?.abort()
+    asking.current = new AbortController()
+    askWhoIsIt(asking.current.signal).then(
+      (next) => setUser((old) => ({ known: next, ended: next.by === null ? (old.known?.by ?? old.ended) : null })),
+      () => {},
+    )
+  }, [])
+  useEffect(() => {
+    refresh()
+    const timer = setInterval(refresh, REFRESH_MS)
+    onSignedOut(() => {
+      refresh()
+      return new Promise((resolve) => setWaiting({ act: () => resolve(true), onCancel: () => resolve(false) }))
+    })
+    return () => clearInterval(timer)
+  }, [])
+  const dropWaiting = (): void => {
+    waiting?.onCancel?.()
+    setWaiting(undefined)
+  }
+  // A sign-in in another tab must not run an action that was confirmed here long ago.
+  useEffect(() => {
+    if (mayOperate(known)) dropWaiting()
+  }, [mayOperate(known)])
   return useMemo(
     () => ({
       known,
+      ended,
+      access: known?.role !== null ? 'open' : ended === null ? 'none' : 'ended',
       refresh,
       signIn: async (token) => {
         const next = await api.call('POST /api/v1/session', {}, { token })
-        setKnown(next)
+        // A question that is on its way has the old cookie.
+        asking.current?.abort()
+        setUser({ known: next, ended: null })
         if (!mayOperate(next)) return
         setWaiting(undefined)
         waiting?.act()
       },
       signOut: async () => {
-        await api.call('DELETE /api/v1/session')
-        refresh()
+        // The server may end the stream before it responds, and that must not look like a session that has run out.
+        setUser({ known: known && { ...known, by: null }, ended: null })
+        await api.call('DELETE /api/v1/session').finally(refresh)
       },
       operate: (act) => (mayOperate(known) ? act() : setWaiting({ act })),
       waiting,
-      cancel: () => setWaiting(undefined),
+      cancel: () => {
+        dropWaiting()
+        setUser({ known, ended: null })
+      },
     }),
-    [known, waiting],
+    [known, ended, waiting],
   )
+}
+
+/** The server answers this question for everybody, so a refusal comes from a proxy whose own session has ended. */
+async function askWhoIsIt(signal: AbortSignal): Promise<SessionBody> {
+  try {
+    return await api.call('GET /api/v1/session', {}, { signal })
+  } catch (error) {
+    if (error instanceof Refused && (error.status === 401 || error.status === 403)) return NOBODY
+    throw error
+  }
 }
 
 export const SessionContext: Context<Session | undefined> = createContext<Session | undefined>(undefined)

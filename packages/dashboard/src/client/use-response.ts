@@ -18,7 +18,7 @@ export const GapsContext: Context<number> = createContext(0)
 /**
  * Sends a request when its input changes, and again when `mark` changes or events were missed. The old response stays until the new
  * one arrives, unless it belongs to another input. Without an input nothing is requested. A request is cancelled when its input
- * changes or its component is removed.
+ * changes or its component is removed. Missed events cancel it too, because its connection may be as dead as their stream.
  */
 export function useResponse<Key extends CallableKey & `GET ${string}`>(
   key: Key,
@@ -44,7 +44,7 @@ export function useResponse<Key extends CallableKey & `GET ${string}`>(
       },
     )
     return poller.current.stop
-  }, [request])
+  }, [request, gaps])
   useEffect(() => poller.current?.poll(), [request, mark, gaps])
   const { body, error, mark: keptMark } = kept.request === request ? kept : NONE
   return { body, error, isOld: body !== undefined && keptMark !== wanted.current }

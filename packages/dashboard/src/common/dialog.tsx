@@ -7,11 +7,16 @@ interface DialogProps {
   readonly children: ComponentChildren
 }
 
-/** A modal dialog; Escape closes it. */
+/** A modal dialog; Escape closes it. The focus then returns to where it was. */
 export function Dialog({ title, onClose, children }: DialogProps): JSX.Element {
   const element = useRef<HTMLDialogElement>(null)
   const id = useId()
-  useEffect(() => element.current?.showModal(), [])
+  useEffect(() => {
+    const opener = document.activeElement as HTMLElement | null
+    element.current?.showModal()
+    // The browser does this only for a dialog that is closed, not for one that is removed.
+    return () => queueMicrotask(() => opener?.focus())
+  }, [])
   return (
     <dialog ref={element} onClose={onClose} aria-labelledby={id}>
       <h2 id={id}>{title}</h2>
