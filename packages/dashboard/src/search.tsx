@@ -1,61 +1,82 @@
-import type { FoundBody } from '@windrose/api'
-import type { JSX } from 'preact'
+import type { JSX, TargetedKeyboardEvent } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useResponse } from './client/use-response.ts'
-import { linkTo } from './route.ts'
-
-/** A search result. */
-interface Hit {
-  readonly kind: string
-  readonly text: string
-  readonly link: string
-}
+import { listHits } from './search-hits.ts'
 
 /**
- * Finds sites, services, names and endpoints while the user types. For an address it also offers to explain its answer. The key
- * `/` moves the focus here.
+ * Lists results while the user types. The key `/` moves the focus here, the arrow keys move it through the results, and Enter opens
+ * the first one. The style sheet hides the results while the focus is elsewhere.
  */
 export function Search(): JSX.Element {
   const input = useRef<HTMLInputElement>(null)
-  const [typed, setText] = useState('')
+  const [typed, setTyped] = useState('')
+  const [isSubmitted, setSubmitted] = useState(false)
   const text = typed.trim()
   const { body, error } = useResponse('GET /api/v1/find', text === '' ? undefined : { text })
+  const hits = text === '' ? [] : listHits(text, body)
+  const type = (next: string): void => {
+    setTyped(next)
+    setSubmitted(false)
+  }
+  const go = (link: string): void => {
+    location.hash = link
+    type('')
+    document.querySelector('main')?.focus({ preventScroll: true })
+  }
   useEffect(() => {
     const focus = (event: KeyboardEvent): void => {
       if (event.key !== '/' || event.ctrlKey || event.metaKey || isTyping(event.target)) return
       event.preventDefault()
       input.current?.focus()
+      input.current?.select()
     }
+    const close = (): void => input.current?.blur()
     addEventListener('keydown', focus)
-    return () => removeEventListener('keydown', focus)
+    addEventListener('popstate', close)
+    return () => {
+      removeEventListener('keydown', focus)
+      removeEventListener('popstate', close)
+    }
   }, [])
-  const hits = text === '' ? [] : listHits(text, body)
-  const go = (link: string): void => {
-    location.hash = link
-    setText('')
-    input.current?.blur()
+  // Enter may come before the results.
+  useEffect(() => {
+    if (isSubmitted && (body ?? error) !== undefined && hits[0] !== undefined) go(hits[0].link)
+  }, [isSubmitted, body, error])
+  const onKeyDown = (event: TargetedKeyboardEvent<HTMLFormElement>): void => {
+    if (event.key === 'Escape') {
+      type('')
+      input.current?.focus()
+    }
+    const step = STEPS[event.key]
+    if (step === undefined) return
+    event.preventDefault()
+    const stops = [...event.currentTarget.querySelectorAll<HTMLElement>('input, a')]
+    stops.at((stops.indexOf(event.target as HTMLElement) + step) % stops.length)?.focus()
   }
+  const empty = error === undefined ? (body === undefined ? 'Searching …' : 'No matches.') : `Search failed: ${error}.`
   return (
     <search class="find">
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          if (hits[0] !== undefined) go(hits[0].link)
+          setSubmitted(true)
         }}
-        onKeyDown={({ key }) => key === 'Escape' && setText('')}
+        onKeyDown={onKeyDown}
       >
         <input
           ref={input}
           type="search"
           placeholder="Search"
-          aria-label="Find a site, a service, a name or an address"
+          aria-label="Find a site, a service, a name, an address, a country or an incident"
           aria-keyshortcuts="/"
           maxLength={253}
           value={typed}
-          onInput={(event) => setText(event.currentTarget.value)}
+          onInput={(event) => type(event.currentTarget.value)}
+          onBlur={() => setSubmitted(false)}
         />
         {text !== '' && (
-          <ul aria-label="Results">
+          // Safari gives no focus to a link that is clicked, so the list would be hidden before the click ends.
+          <ul aria-label="Results" onMouseDown={(event) => event.preventDefault()}>
             {hits.map(({ kind, text: shown, link }) => (
               <li key={link}>
                 <a href={link} onClick={() => go(link)}>
@@ -64,15 +85,7 @@ export function Search(): JSX.Element {
                 </a>
               </li>
             ))}
-            {hits.length === 0 && (
-              <li class="faint">
-                {error === undefined
-                  ? body === undefined
-                    ? 'Searching …'
-                    : 'No matches.'
-                  : `Search failed: ${error}.`}
-              </li>
-            )}
+            {(hits.length === 0 || error !== undefined) && <li class="faint">{empty}</li>}
           </ul>
         )}
       </form>
@@ -80,34 +93,8 @@ export function Search(): JSX.Element {
   )
 }
 
+const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 }
+
 function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && /^(?:INPUT|SELECT|TEXTAREA)$/.test(target.tagName)
-}
-
-function listHits(text: string, found: FoundBody | undefined): readonly Hit[] {
-  const isAddress = /^(?:\d+(?:\.\d+){3}|[\da-f]*:[\da-f:.]+)(?:\/\d+)?$/i.test(text)
-  const isCode = /^[\da-z]{4}(?:-[\da-z]{3,4}){2,4}$/i.test(text)
-  return [
-    ...(isAddress || isCode
-      ? [
-          {
-            kind: isCode ? 'code' : 'client',
-            text: `Explain the answer for ${isCode ? text.toUpperCase() : text}`,
-            link: linkTo('explain', { client: text }),
-          },
-        ]
-      : []),
-    ...(found?.sites ?? []).map((site) => ({ kind: 'site', text: site, link: linkTo('drain', { site }) })),
-    ...(found?.services ?? []).map((one) => ({ kind: 'service', text: one, link: linkTo('service', { name: one }) })),
-    ...(found?.names ?? []).map((one) => ({
-      kind: 'name',
-      text: one.name.replace(/\.$/, ''),
-      link: linkTo('explain', { name: one.name }),
-    })),
-    ...(found?.endpoints ?? []).map(({ id, verdict, isDown, isPassive }) => ({
-      kind: 'endpoint',
-      text: `${id}, ${isPassive ? 'passive' : isDown ? 'down' : verdict}`,
-      link: linkTo('service', { name: id.split('/')[0]!, endpoint: id }),
-    })),
-  ]
 }

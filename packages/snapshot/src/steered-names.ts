@@ -1,6 +1,15 @@
 import { nameLength, printName } from '@windrose/dns'
 import { ACME_SERVICE } from '@windrose/nameserver'
-import { findName, nodeCount, nodeOwner, nodeService, openZones, type ZoneImage, type ZoneSet } from '@windrose/zone'
+import {
+  findName,
+  nodeCount,
+  nodeOwner,
+  nodeRrsetCount,
+  nodeService,
+  openZones,
+  type ZoneImage,
+  type ZoneSet,
+} from '@windrose/zone'
 
 /** The steered names of all zones, in the order of the zones. `service` is an index. */
 export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string; readonly service: number }> {
@@ -8,6 +17,16 @@ export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string
     for (let node = 0; node < nodeCount(image); node++) {
       const service = nodeService(image, node)
       if (service >= 0) yield { name: nameAt(image, node), service }
+    }
+  }
+}
+
+/** The same with the names that only have records. Their `service` is -1. */
+export function* zoneNames(zones: ZoneSet): ReturnType<typeof steeredNames> {
+  for (const image of openZones(zones)) {
+    for (let node = 0; node < nodeCount(image); node++) {
+      const service = nodeService(image, node)
+      if (service >= 0 || nodeRrsetCount(image, node) > 0) yield { name: nameAt(image, node), service }
     }
   }
 }

@@ -106,6 +106,7 @@ export const FoundBody = named('FoundBody', () =>
       sites: z.array(z.string()),
       services: z.array(z.string()),
       names: z.array(z.object({ name: z.string(), service: z.string() })).describe('steered names'),
+      otherNames: z.array(z.string()).describe('names of the zones that belong to no service'),
       endpoints: z.array(
         z.object({
           id: z.string(),
@@ -121,7 +122,7 @@ export const FoundBody = named('FoundBody', () =>
 /** Routes for the services, and for the search. */
 export const SERVICE_ROUTES = {
   'GET /api/v1/find': {
-    summary: 'Search sites, services, steered names and endpoints',
+    summary: 'Search sites, services, names and endpoints',
     role: 'read',
     input: z.strictObject({ text: z.string().min(1).max(253).describe('a text of 1 to 253 characters') }),
     output: FoundBody,

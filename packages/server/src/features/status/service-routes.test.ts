@@ -71,16 +71,30 @@ test.each([
   ['singapore', { sites: ['sin'], services: [], names: [], endpoints: [] }],
   ['web', { sites: [], services: ['web'], names: [], endpoints: [] }],
   ['www', { names: [{ name: 'www.gslb.example.com.', service: 'web' }] }],
+  ['ns1', { names: [], otherNames: ['ns1.gslb.example.com.'] }],
+  ['nothing.gslb.example.com', { names: [], otherNames: [] }],
+  ['a..b', { names: [], otherNames: [] }],
   ['192.0.2.2', { endpoints: [{ id: 'web/iad/192.0.2.2', verdict: 'down' }] }],
 ])('finds what contains "%s"', async (text, found) => {
   expect((await api.get(`/api/v1/find?text=${text}`)).json()).toMatchObject(found)
 })
 
-test('the search skips whoami and ACME names, which belong to no service', async () => {
+test('the search gives no service to whoami and ACME names', async () => {
   server.writeConfig(`${CONFIG.replace('www: web', 'www: web, whoami: whoami')}    acme: [www]\n`)
   expect((await api.post('/api/v1/reload')).statusCode).toBe(200)
   const { names } = (await api.get('/api/v1/find?text=w')).json()
   expect(names).toEqual([{ name: 'www.gslb.example.com.', service: 'web' }])
+})
+
+test('the search finds a name that a wildcard steers, and lists the typed name first', async () => {
+  server.writeConfig(CONFIG.replace('www: web', 'www: web, "*.app": web, a.www: web'))
+  expect((await api.post('/api/v1/reload')).statusCode).toBe(200)
+  const find = async (text: string) => (await api.get(`/api/v1/find?text=${text}`)).json().names
+  expect(await find('Shop.app.gslb.example.com')).toEqual([{ name: 'shop.app.gslb.example.com.', service: 'web' }])
+  expect(await find('www.gslb.example.com')).toMatchObject([
+    { name: 'www.gslb.example.com.' },
+    { name: 'a.www.gslb.example.com.' },
+  ])
 })
 
 test('a service without a healthy endpoint is listed before one that has lost more endpoints', async () => {

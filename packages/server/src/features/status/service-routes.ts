@@ -1,11 +1,11 @@
-import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
+import type { ServiceBody, ServicesBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { isHealthy } from '@windrose/guarantees'
 import { BEAT_MS } from '@windrose/health'
-import { namesByService, steeredNames } from '@windrose/snapshot'
-import { cellVerdict, isDeadCell, isPassiveCell } from '@windrose/steering'
-import { LastResult, TimeSlice } from '@windrose/system'
+import { namesByService } from '@windrose/snapshot'
+import { isDeadCell, isPassiveCell } from '@windrose/steering'
+import { LastResult } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import { countedLoad } from '../../core/query-rates.ts'
@@ -15,6 +15,7 @@ import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
 import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpoints } from './endpoints.ts'
+import { find } from './find.ts'
 import { ProbeLatencies } from './probe-latencies.ts'
 
 /** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
@@ -179,41 +180,4 @@ function checksOf(
     ...{ name, type, fall, rise },
     intervalSeconds: intervalMs / 1000,
   }))
-}
-
-const FOUND_SHOWN = 10
-
-/** Finds names that contain the text, which is in lower case. */
-async function find({ host, served, fleet }: Server, text: string, signal: AbortSignal): Promise<FoundBody> {
-  const slice = new TimeSlice(host.clock, signal)
-  const { configuration, zones } = served.current.compiled
-  const { sites, services, endpoints } = configuration
-  const { cells } = fleet.endpointIndex.table.health
-  const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
-  // Built-in names, such as whoami and ACME challenges, belong to no configured service.
-  const names = await take(slice, steeredNames(zones), (one) => one.service < services.length && fits(one))
-  return {
-    sites: (await take(slice, sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(
-      ({ name }) => name,
-    ),
-    services: (await take(slice, services, fits)).map(({ name }) => name),
-    names: names.map(({ name, service }) => ({ name, service: services[service]!.name })),
-    endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
-      id: endpoint.id,
-      verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
-      isDown: isDeadCell(cells[endpoint.index]!),
-      ...(isPassiveCell(cells[endpoint.index]!) && { isPassive: true }),
-    })),
-  }
-}
-
-/** The first matches. There may be a hundred thousand candidates, so other work can run in between. */
-async function take<T>(slice: TimeSlice, all: Iterable<T>, fits: (one: T) => boolean): Promise<readonly T[]> {
-  const found: T[] = []
-  for (const one of all) {
-    if (fits(one)) found.push(one)
-    if (found.length === FOUND_SHOWN) break
-    if (slice.isOver) await slice.next()
-  }
-  return found
 }
