@@ -29,3 +29,15 @@ test('a server that is silent is named beside one that differs, and only working
     'c/ns1 is out of sync: endpoint health differs. 2 of 2 stores up, 1 of 2 agents reporting.',
   )
 })
+
+test('without any store, the headline names that cause, and blames no other server', () => {
+  const servers = [
+    { vantage: 'fra', name: 'ns1', answersAlike: true },
+    { vantage: 'iad', name: 'ns2', answersAlike: null },
+  ]
+  expect(fleetHeadline({ servers, agents: [], stores: [{ up: false }] } as unknown as StatusBody)).toEqual({
+    heading: 'This server cannot reach any store.',
+    lead: 'It cannot see whether iad/ns2 is up. 0 of 1 store up.',
+    isHealthy: false,
+  })
+})

@@ -13,15 +13,19 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
   const isConfigured = servers.some(
     ({ answersAlike, revision }) => answersAlike === false && revision !== servers[0]!.revision,
   )
+  const storesUp = stores.filter(({ up }) => up).length
+  // Servers hear of each other only through the stores.
+  const isBlind = stores.length > 0 && storesUp === 0
+  const silence = isBlind ? `It cannot see whether ${subject(silent)} up.` : `${subject(silent)} unreachable.`
   const faults = [
-    ...(silent.length > 0 ? [`${subject(silent)} unreachable.`] : []),
+    ...(isBlind ? ['This server cannot reach any store.'] : []),
+    ...(silent.length > 0 ? [silence] : []),
     ...(different.length > 0
       ? [`${subject(different)} out of sync: ${isConfigured ? 'the configuration' : 'endpoint health'} differs.`]
       : []),
   ]
   const inSync = `${servers.length === 2 ? 'Both' : `All ${servers.length}`} servers are in sync.`
   const [heading = servers.length === 1 ? 'This is the only server.' : inSync, ...others] = faults
-  const storesUp = stores.filter(({ up }) => up).length
   const agentsUp = agents.filter(({ state }) => state !== 'silent').length
   const shared = [
     `${storesUp} of ${printCount(stores.length, 'store')} up`,

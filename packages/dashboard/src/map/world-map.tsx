@@ -6,6 +6,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'
 import { worstFirst } from '../common/first-rows.tsx'
 import { movedCountries } from './countries.ts'
+import { explainGrey } from './map-colours.ts'
 import { findCrowd, type LabelSide, type MapSpot, placeLabels } from './place-labels.ts'
 
 interface WorldMapProps {
@@ -16,6 +17,8 @@ interface WorldMapProps {
   readonly moment: 'before' | 'after'
   /** The site whose clients are highlighted; by default those of all sites. */
   readonly only?: string | undefined
+  /** The sites that are down for the service. Clients that still get one of them are hatched. */
+  readonly dead?: readonly string[]
   /** Clients that stay are pale even if none move. */
   readonly showsMoves?: boolean
 }
@@ -44,9 +47,11 @@ const REACH = 90
 export function WorldMap(props: WorldMapProps): JSX.Element {
   const spots = props.sites.flatMap(spotOf)
   const crowd = findCrowd(spots, WIDTH / pixels(), REACH)
+  const whyGrey = props.clients && explainGrey(props.clients, props.moment)
   return (
     <>
       <MapPicture {...props} frame={WORLD} spots={spots} />
+      {whyGrey && <p>{whyGrey}</p>}
       {crowd && (
         <>
           <h3>Close-up</h3>
@@ -82,13 +87,15 @@ interface MapPictureProps extends WorldMapProps {
   readonly spots: readonly SpotOfSite[]
 }
 
-function MapPicture({ colours, clients, moment, only, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
+function MapPicture({ colours, clients, moment, only, dead, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
+  const hatching = useId()
   const hasMoved = showsMoves || movedCountries(clients).length > 0
   const styleOfPart = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
     const site = part[moment]
     if (site === null) return { class: 'none' }
     const stays = hasMoved && part.before === part.after
     const isOff = only !== undefined && only !== site
+    if (dead?.includes(site)) return { class: `dead ${isOff ? 'off' : ''}`, fill: `url(#${hatching})` }
     return { class: `${stays ? 'stays' : ''} ${isOff ? 'off' : ''}`, fill: colours.get(site) ?? '' }
   }
   const styleOf = (code: string): ReturnType<typeof styleOfPart> => {
@@ -98,6 +105,7 @@ function MapPicture({ colours, clients, moment, only, showsMoves, frame, spots }
   const small = Object.keys(clients?.countries ?? {}).filter((code) => !(code in WORLD_SHAPES))
   const { left, top, width, height } = frame
   const inside = spots.filter(({ x, y }) => x > left && x < left + width && y > top && y < top + height)
+  const stripe = (6 * (width / pixels()) * WORLD_WIDTH) / WIDTH
   const sides = placeLabels(inside, width / pixels())
   return (
     <svg
@@ -107,6 +115,10 @@ function MapPicture({ colours, clients, moment, only, showsMoves, frame, spots }
       role="img"
       aria-label={describe(clients, moment)}
     >
+      <pattern id={hatching} width={stripe} height={stripe} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width={stripe} height={stripe} />
+        <rect width={stripe / 3} height={stripe} />
+      </pattern>
       <path class="sea" d={OUTLINE} />
       <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
         {Object.entries(WORLD_SHAPES).map(([code, path]) => {

@@ -1,4 +1,4 @@
-import type { ClientsBody, StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import { connectedClientsIn, stagesOf, statusHeadline } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -10,6 +10,7 @@ import { OverrideList } from '../drain/override-list.tsx'
 import { fleetHeadline } from '../fleet/headline.ts'
 import { movedCountries } from '../map/countries.ts'
 import { MapNote, MapTitle } from '../map/map-captions.tsx'
+import { describeColours, findDeadSites } from '../map/map-colours.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
@@ -18,7 +19,8 @@ import { listChanges } from './changes.ts'
 import { foldChanges } from './fold-changes.ts'
 import { limitEvents } from './limit-events.ts'
 import { Outage } from './outage.tsx'
-import { NextLoss, ProblemList } from './problem-list.tsx'
+import { ProblemList } from './problem-list.tsx'
+import { Redundancy } from './redundancy.tsx'
 import { ServiceTable } from './service-table.tsx'
 import { SiteTable } from './site-table.tsx'
 
@@ -59,6 +61,8 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const colours = colourSites(sites)
   const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
+  const shownMoment = hasMoved ? moment : 'after'
+  const dead = shownMoment === 'after' ? findDeadSites(status, clients) : []
   const forced = [...overrides, ...status.planned]
   const hasProblems = problems.length + status.notes.length > 0 || status.config.lastError !== undefined
   const headline = statusHeadline(status)
@@ -91,8 +95,8 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
                 <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
               </span>
             </div>
-            <WorldMap {...{ sites, colours, clients, only }} moment={hasMoved ? moment : 'after'} />
-            <MapNote status={status}>{error ?? describeMap(clients, hasMoved)}</MapNote>
+            <WorldMap {...{ sites, colours, clients, only, dead }} moment={shownMoment} />
+            <MapNote status={status}>{error ?? describeColours(clients, shownMoment, dead)}</MapNote>
           </section>
         </div>
         <div class="stack">
@@ -117,7 +121,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
           )}
           <section class="last">
             <h2>Redundancy</h2>
-            <NextLoss status={status} />
+            <Redundancy status={status} />
           </section>
         </div>
       </div>
@@ -126,13 +130,6 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
 }
 
 const MOMENTS = { before: 'Normal', after: 'Now' } as const
-
-function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
-  if (clients === undefined) return 'Loading the map …'
-  return hasMoved
-    ? 'Strong colours: rerouted clients. Pale: unchanged.'
-    : 'Each country or region has the colour of the site that serves it.'
-}
 
 function RecentEvents({ status, mark }: { readonly status: StatusBody; readonly mark: string }): JSX.Element {
   const { incidents, team } = status

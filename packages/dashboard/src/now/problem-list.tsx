@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, listLosses, nextLosses } from '@windrose/api'
+import { clock } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -40,28 +40,5 @@ function Lines({ lines, now }: { readonly lines: readonly ProblemLine[]; readonl
       </ul>
       {more}
     </>
-  )
-}
-
-/** What users would miss if one more thing failed. */
-export function NextLoss({ status }: { readonly status: StatusBody }): JSX.Element {
-  const losses = nextLosses(status)
-  const impact = new Map<string, string[]>()
-  for (const { of, missing, unknown } of losses) {
-    const why = unknown ? `unknown: ${unknown}` : missing.join('; ')
-    if (why !== '') impact.set(why, [...(impact.get(why) ?? []), of])
-  }
-  if (impact.size === 0 && losses.length < status.losses.length)
-    return <p>The loss of one more site would stop no further service.</p>
-  if (impact.size === 0) return <p>All services survive the loss of any one site.</p>
-  return (
-    <ul class="problems">
-      {[...impact].map(([why, lost]) => (
-        <li key={why}>
-          If you lose <b>{listLosses(lost)}</b>
-          <small>{why}</small>
-        </li>
-      ))}
-    </ul>
   )
 }

@@ -1,0 +1,177 @@
+import { join } from 'node:path'
+import type { IncidentsBody } from '@windrose/api'
+import { realClock, realDisk } from '@windrose/system'
+import type { Browser, Page } from 'playwright-core'
+import { openBrowser } from '../../bench/src/measure/open-browser.ts'
+import { DayFiles } from '../../packages/server/src/features/availability/day-files.ts'
+import { DAY_MS, newTally, startOfDay } from '../../packages/server/src/features/availability/tally.ts'
+
+import { realCompression } from '../../packages/server/src/host/real-host.ts'
+
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { findBarriers, keepPicture, openPage, openView, signIn, textOf, untilHeading } from '../support/browser.ts'
+import { dig } from '../support/dig.ts'
+import { TestFleet } from '../support/fleet.ts'
+import { Origin } from '../support/origins.ts'
+import { startServer, type TestServer } from '../support/server.ts'
+import { COUNTRIES, ZONE } from '../support/zone.ts'
+
+const [FRA, IAD] = ['127.0.15.10', '127.0.15.20']
+const HOUR_MS = 3_600_000
+
+let fleet: TestFleet
+let origins: readonly [Origin, Origin]
+/** The servers stand outside the sites, so that they outlast them. */
+let one: TestServer
+let two: TestServer
+let browser: Browser
+let page: Page
+
+beforeAll(async () => {
+  fleet = await TestFleet.start({ servers: ['one', 'two'] })
+  const port = await freePort(FRA)
+  origins = [Origin.http(FRA, port), Origin.http(IAD, port)]
+  for (const origin of origins) await origin.open()
+  const start = (vantage: string): Promise<TestServer> => {
+    const settings = `${COUNTRIES}
+sites: { fra: { at: [50.11, 8.68], country: DE }, iad: { at: [38.95, -77.45], country: US } }
+checks: { app: { type: http, port: ${port}, interval: 2s, fast_interval: 200ms, timeout: 1900ms } }
+services:
+  web: { policy: nearest, ttl: 2s, checks: [app], pools: { fra: [${FRA}], iad: [${IAD}] } }
+  admin: { policy: failover, ttl: 2s, checks: [app], pools: { fra: [${FRA}] } }
+zones: { gslb.example: { records: zone, steer: { www: web, admin: admin } } }
+${fleet.health(vantage)}
+`
+    const control = (own: string): string => `listen: ${own}, url: "http://${own}"`
+    return startServer({ 'windrose.yaml': settings, zone: ZONE }, { control })
+  }
+  ;[one, two, browser] = await Promise.all([start('one'), start('two'), openBrowser()])
+  page = await openPage(browser)
+  await signIn(page, one)
+})
+
+afterAll(async () => {
+  await browser.close()
+  for (const server of [one, two]) await server.stop()
+  await fleet.stop()
+  for (const origin of origins) await origin.close()
+})
+
+const section = (title: string) => page.locator('section', { has: page.locator('h2', { hasText: title }) })
+const read = async <Body>(path: string): Promise<Body> => (await page.request.get(`${one.api}/api/v1/${path}`)).json()
+
+async function ask(server: TestServer, name: string, times: number): Promise<void> {
+  for (let i = 0; i < times; i++) await dig('127.0.0.1', server.port, `${name}.gslb.example`)
+}
+
+test('Fleet links to the other server, which asks for its own sign-in and leaves the first one signed in', async () => {
+  await page.goto(`${one.api}/#fleet`)
+  await untilHeading(page, 'Both servers are in sync.')
+  await page.locator('tr', { hasText: 'two' }).getByRole('link', { name: 'ns1' }).click()
+  await page.waitForURL(`${two.api}/#fleet`)
+  await page.getByLabel('Token').fill(two.read('state/token').trim())
+  await page.getByLabel('Token').press('Enter')
+  await page.getByText('Served by two/ns1').waitFor()
+  await page
+    .locator('tr', { hasText: /ns1\s*one/ })
+    .getByRole('link', { name: 'ns1' })
+    .click()
+  await page.getByText('Served by one/ns1').waitFor()
+})
+
+test('Traffic shows the sum of both servers on each of them', async () => {
+  await ask(one, 'www', 5)
+  await ask(two, 'www', 7)
+  for (const server of [one, two]) {
+    await page.goto(`${server.api}/#traffic`)
+    await untilHeading(page, '12 queries in the last hour, on 2 servers.')
+  }
+})
+
+test('the strip has a bar for each day in its place, also for days that only the other server has counted', async () => {
+  await two.halt()
+  const files = new DayFiles(
+    { clock: realClock, disk: realDisk, compression: realCompression },
+    join(two.folder, 'state'),
+  )
+  const today = startOfDay(Date.now())
+  const days = [
+    { day: today - 5 * DAY_MS, hours: 24, lostMs: 0, grade: 'good' },
+    { day: today - 4 * DAY_MS, hours: 24, lostMs: 5 * 60_000, grade: 'fair' },
+    { day: today - 2 * DAY_MS, hours: 12, lostMs: HOUR_MS, grade: 'poor' },
+  ]
+  for (const { day, hours, lostMs } of days) {
+    const tally = { ...newTally(), measuredMs: hours * HOUR_MS, lostMs }
+    await files.write(day, [{ service: 'web', team: null, blocks: [{ from: 0, to: hours * HOUR_MS, tally }] }])
+  }
+  await two.start()
+  await page.goto(`${one.api}/#now`)
+  const strip = page.locator('.strips li', { hasText: 'web' })
+  const bar = (day: number) => strip.locator(`.day[title^="${new Date(day).toISOString().slice(0, 10)}"]`)
+  for (const { day, hours, grade } of days) {
+    await bar(day)
+      .and(page.locator(`.${grade}`))
+      .waitFor()
+    expect(await bar(day).evaluate((day) => day.style.getPropertyValue('--v'))).toBe(String(hours / 24))
+  }
+  expect(await bar(today - 3 * DAY_MS).getAttribute('class')).toBe('day none')
+  // 65 minutes of 60 hours were lost.
+  expect(await textOf(strip)).toMatch(/^web\s+98\.\d+ %/)
+  await keepPicture(page, 'days')
+})
+
+test('the IPv6 map of a service without IPv6 says why it is grey', async () => {
+  await openView(page, `${one.api}/#now`)
+  const map = section('Client map')
+  await map.getByText('the colour of the site that serves it').waitFor()
+  await map.getByText('IPv6', { exact: true }).click()
+  await map.getByText('The map is grey because no client gets an IPv6 address of web.').waitFor()
+  expect(await textOf(map)).not.toContain('colour')
+  await keepPicture(page, 'grey-map')
+  await map.getByText('IPv4', { exact: true }).click()
+})
+
+test('the map and Redundancy show a service whose only site is down, while another has a site left', async () => {
+  await origins[0].close()
+  await section('Redundancy').getByText('No healthy site is left for admin.').waitFor()
+  const map = section('Client map')
+  await map.getByText(/^Strong colours/).waitFor()
+  expect(await map.locator('.dead').count()).toBe(0)
+  await map.getByRole('combobox').selectOption('admin')
+  await map.getByText('Hatched: clients get fra, where admin is down.').waitFor()
+  await map.getByRole('combobox').selectOption('web')
+})
+
+test('a report adds up the answers of both servers, and reads the same on each', async () => {
+  const { incidents } = await read<IncidentsBody>('incidents')
+  await ask(one, 'admin', 3)
+  await ask(two, 'admin', 4)
+  for (const server of [one, two]) {
+    await page.goto(`${server.api}/#incident?id=${incidents[0]!.id}`)
+    await untilHeading(page, 'Site fra')
+    await page.getByText(/^Answers that named the failed site: about 7\b/).waitFor()
+  }
+})
+
+test('with all sites down, no country has the colour of a site, and Redundancy says that nothing is left', async () => {
+  await origins[1].close()
+  await page.goto(`${one.api}/#now`)
+  await section('Redundancy').getByText('No redundancy is left: no service has a healthy site.').waitFor()
+  const map = section('Client map')
+  await map.getByText(/^Hatched: clients get (fra and iad|iad and fra), where web is down\./).waitFor()
+  expect(await textOf(map)).not.toContain('colour')
+  expect(await map.locator('svg g:not(.site) > path[fill]:not(.dead, [fill=transparent])').count()).toBe(0)
+  expect(await findBarriers(page)).toEqual([])
+  await keepPicture(page, 'all-down')
+  await page.setViewportSize({ width: 390, height: 844 })
+  await keepPicture(page, 'all-down-phone')
+  for (const origin of origins) await origin.open()
+})
+
+test('without its store, Fleet names the store, and does not call the other server unreachable', async () => {
+  await page.goto(`${one.api}/#fleet`)
+  await fleet.stores[0]!.stop()
+  await untilHeading(page, 'This server cannot reach any store.')
+  await page.getByText('It cannot see whether two/ns1 is up.').waitFor()
+  await keepPicture(page, 'no-store')
+})
