@@ -78,7 +78,7 @@ export type {
 export { ExplainRequest } from './routes/explanation.ts'
 export type { Weight } from './routes/fields.ts'
 export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody, TransitionBody } from './routes/history.ts'
-export type { BoundsBody, IncidentReportBody } from './routes/incident-report.ts'
+export type { BoundsBody, DestinationsBody, IncidentReportBody } from './routes/incident-report.ts'
 export type { IncidentBody } from './routes/incidents.ts'
 export type {
   DetourBody,
@@ -129,13 +129,14 @@ export type { TrafficBody } from './routes/traffic.ts'
 export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { availabilityWords, estimateWords, figuresWords, secondsWords } from './texts/availability-words.ts'
-export { clock, hourMinute } from './texts/clock.ts'
+export { clock, hourMinute, rangeWords } from './texts/clock.ts'
 export { connectedClientsIn, connectedClientsWords } from './texts/connected-clients.ts'
 export { nameCountry } from './texts/countries.ts'
 export { departuresOf } from './texts/departures.ts'
 export { type DrainOutlook, drainedName, drainHeadline, findOverfilled } from './texts/drain-headline.ts'
 export { answersOf, explainHeadline, lastDecided, sitesOf, stateOf } from './texts/explain-headline.ts'
 export { type Headline, statusHeadline, strandedBy } from './texts/headline.ts'
+export { errorsOf, outagesOf, reroutedWords } from './texts/incident-course.ts'
 export {
   extentWords,
   isDown,
@@ -160,15 +161,18 @@ export {
   nextLosses,
   passiveWords,
   repeatsIncident,
+  resolvedWords,
   rolloutOutcome,
   shownCounts,
   shownNotes,
   shownVerdict,
   targetName,
   titlesOf,
+  UNCONFIRMED,
 } from './texts/status-words.ts'
 export {
   queryRate,
+  trafficGaps,
   trafficWords,
   WEIGHT_HEADINGS,
   WEIGHT_NOTES,

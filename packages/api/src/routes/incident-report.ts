@@ -12,6 +12,21 @@ export const weighted = () =>
     moved: moved(),
   })
 
+export type DestinationsBody = BodyOf<typeof DestinationsBody>
+export const DestinationsBody = named('DestinationsBody', () =>
+  weighted()
+    .extend({
+      from: time,
+      to: time.nullable().describe('null while it lasts'),
+      moved: z.array(
+        moved().element.extend({
+          isDown: z.literal(true).exactOptional().describe('present if that site was down too'),
+        }),
+      ),
+    })
+    .describe('Where the clients of a failed site made new connections in one period, an estimate.'),
+)
+
 export const endedAs = () => z.enum(['removed', 'emptied', 'forced'])
 
 export type BoundsBody = BodyOf<typeof BoundsBody>
@@ -35,7 +50,9 @@ const outage = () =>
       .describe(
         'when the first and the last server took the site out of the answers, for all clients that had a better one; null if none had',
       ),
-    cachesExpireAt: time.nullable().describe('the last of those times plus the longest TTL'),
+    cachesExpireAt: time
+      .nullable()
+      .describe('the last of those times plus the longest TTL of the answers; null if no client had the site'),
   })
 
 const service = () =>
@@ -46,12 +63,23 @@ const service = () =>
       .array(outage())
       .describe('the failures of its pool, oldest first; empty if the records do not list them'),
     unserved: z
-      .array(period().extend({ clients: z.string().describe('such as "web", or "web over IPv6 in country:DE"') }))
+      .array(
+        period().extend({
+          clients: z.string().describe('such as "web", or "web over IPv6 in country:DE"'),
+          cachesExpireAt: time
+            .exactOptional()
+            .describe('present if another site recovered first: when the last answer with this one expires'),
+        }),
+      )
       .describe('the times in which some clients had no healthy address at any site, oldest first'),
     periodsLeftOut: count.describe('short outages and times without an address that are not listed'),
+    destinations: z
+      .array(DestinationsBody())
+      .exactOptional()
+      .describe('oldest first; of more than 20 periods the longest; empty if the records do not list them'),
     moved: weighted()
       .nullable()
-      .describe('where the clients of the site made new connections, an estimate; null if not computed'),
+      .describe('where the clients of the site went in the longest of those periods; null if not computed'),
     answers: count
       .nullable()
       .describe('about how many answers named the failed site, from the servers with a record; null if none counted'),

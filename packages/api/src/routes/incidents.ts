@@ -2,7 +2,10 @@ import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { limit, moment, time } from './fields.ts'
-import { endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
+import { DestinationsBody, endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
+
+const periods = () =>
+  z.array(z.object({ from: time, to: time.nullable().describe('null while no end is known') })).exactOptional()
 
 export type IncidentBody = BodyOf<typeof IncidentBody>
 export const IncidentBody = named('IncidentBody', () =>
@@ -18,6 +21,7 @@ export const IncidentBody = named('IncidentBody', () =>
             .nullable()
             .describe("rerouted clients, as shares of the service's IPv4 networks; null until computed"),
           weighted: weighted().optional().describe('rerouted clients, as weighted shares; absent until computed'),
+          movedAt: time.exactOptional().describe('present if those clients went elsewhere before: when that changed'),
           joinedAt: time.exactOptional().describe('present if the service failed over a minute after the first'),
           partialUntil: time
             .nullable()
@@ -67,6 +71,18 @@ export const IncidentBody = named('IncidentBody', () =>
         }),
       ),
       cachesExpireAt: time.describe('when the last cached answer that points to the site expires'),
+      outages: periods().describe(
+        'the last 50 periods in which the site failed for some service, by the verdicts; absent in a notice, and if the record does not say',
+      ),
+      errors: periods().describe(
+        'the same for the periods in which new connections could fail; the last one may end in the future',
+      ),
+      rerouted: z
+        .object({ service: z.string(), periods: z.array(DestinationsBody()) })
+        .exactOptional()
+        .describe(
+          'where the clients went of the service that lost most, oldest first; absent if none are known to have moved',
+        ),
       full: z
         .array(z.object({ site: z.string(), since: time, until: time.nullable() }))
         .describe('sites that were over capacity during the incident'),

@@ -16,6 +16,10 @@ export const TrafficBody = named('TrafficBody', () =>
       span: z.enum(['hour', 'day', 'week']),
       servers: z.array(z.string()).describe('the servers whose queries are included, as vantage/name'),
       queries: count.describe('number of answered queries behind the lists'),
+      crashes: z
+        .array(z.object({ server: z.string(), restartedAt: time }))
+        .exactOptional()
+        .describe('present if servers have crashed in the span; the queries of their last minute may be missing'),
       series: z.object({
         from: time.describe('start of the first step'),
         stepSeconds: z.number(),

@@ -7,6 +7,11 @@ export function clock(time: string | number, now: number = Date.now()): string {
   return `${day}${text.slice(11, 19)}`
 }
 
+/** `06:00 to 11:37`; with both dates if they differ. Times are in epoch milliseconds. */
+export function rangeWords(from: number, to: number): string {
+  return `${clock(from, to).slice(0, -3)} to ${clock(to, from).slice(0, -3)}`
+}
+
 /** `11:12`; with seconds if steps are shorter than a minute, with the date if they are longer than an hour. */
 export function hourMinute(time: number, stepMs: number): string {
   const text = new Date(time).toISOString()

@@ -313,3 +313,29 @@ test.each([
     })
   },
 )
+
+test('a server that is stopping says so, and does not hide an outage', () => {
+  const stopping = { ready: false, waitingFor: ['stopping'] }
+  expect(answer({ sites, ...stopping }).heading).toBe('This server is stopping.')
+  expect(answer({ sites, ready: false, waitingFor: ['the first verdicts', 'stopping'] }).heading).toBe(
+    'This server is stopping.',
+  )
+  expect(answer({ sites: lost, incidents, ...stopping })).toMatchObject({
+    isHurt: true,
+    heading: expect.stringMatching(/^fra is down: /),
+    lead: expect.stringMatching(/ This server is stopping\.$/),
+  })
+})
+
+test('the headline does not say that connections may fail at a site that works again', () => {
+  const services = [{ service: 'web', moved: null, isFlapping: true as const }]
+  const errors = [{ from: second(4), to: second(25) }]
+  const { heading, lead } = answer({ sites, incidents: [incidentAt('fra', { services, errors })] })
+  expect(heading).toBe('fra is flapping for web: new connections go to other sites.')
+  expect(lead).not.toMatch(/have expired/)
+})
+
+test('the lead does not say that all endpoints are up while some fail their probes', () => {
+  const notes = [{ kind: 'failing_addresses', message: 'service web answers with addresses that fail their probes' }]
+  expect(answer({ sites, notes }).lead).toBe('Service web answers with addresses that fail their probes.')
+})

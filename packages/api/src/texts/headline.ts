@@ -3,6 +3,7 @@ import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { clock } from './clock.ts'
+import { errorsOf } from './incident-course.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
 import { largestMove, ongoingServices } from './incident-text.ts'
 import { countAlive, drainedWords, failingNotes, shownCounts, titlesOf } from './status-words.ts'
@@ -27,6 +28,16 @@ type Summary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
  * dashboard begins with it, and the messages of `notify` end with it.
  */
 export function statusHeadline(status: Summary): Headline {
+  const { ready, waitingFor } = status
+  if (ready || !waitingFor.includes('stopping')) return judgeStatus(status)
+  const stopping = 'This server is stopping.'
+  // It still answers, and knows as much as before. If it was never ready, it knows nothing.
+  if (waitingFor.length > 1) return calm(stopping, 'It had not finished its start.')
+  const { isHurt, heading, lead } = judgeStatus({ ...status, ready: true })
+  return isHurt ? hurt(heading, `${lead} ${stopping}`) : calm(stopping, `${heading} ${lead}`)
+}
+
+function judgeStatus(status: Summary): Headline {
   const { problems, sites, incidents, causes } = status
   const titleOf = titlesOf(sites)
   if (sites.length === 0) {
@@ -145,9 +156,14 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
           others.flatMap(([word, count]) => (count === 0 ? [] : `${printNumber(count)} ${word}`)),
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
-  const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
+  const drained = drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))
+  const lead = [state, ...drained].join(' ')
   const [failing] = failingNotes({ notes })
-  if (failing !== undefined) return calm(failingHeading(failing), `${describeProblem(failing)} ${lead}`)
+  if (failing !== undefined) {
+    // A verdict follows the probes by some seconds. Until then, "all are up" would contradict the note.
+    const counts = total.up === total.total ? [] : [state]
+    return calm(failingHeading(failing), [describeProblem(failing), ...counts, ...drained].join(' '))
+  }
   // Clients may still be connected to an endpoint that is down, and DNS cannot see them (A4).
   const isAnyDown = total.down > 0
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
@@ -193,15 +209,18 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   const { what, began, moves } = describeOutage(status)
   const felt = incidents.filter((incident) => ongoingServices(incident).some(({ isIdle }) => !isIdle))
   if (felt.length === 0) return hurt(`${what}: no users were sent there${andFull}.`, began.trim())
-  const expireAt = Math.max(...felt.map(({ cachesExpireAt }) => Date.parse(cachesExpireAt)))
-  if (now < expireAt) {
+  const failUntil = Math.max(...incidents.flatMap(errorsOf).map(({ to }) => to))
+  // The problem of such clients is raised a moment later.
+  if (failUntil === Infinity) return hurt(`${what}: some users reach no healthy site.`, `${began}${moves}`.trim())
+  if (now < failUntil) {
     return hurt(
-      `${what}: new connections may fail until ${clock(expireAt, now)} UTC.`,
+      `${what}: new connections may fail until ${clock(failUntil, now)} UTC.`,
       `${began}${moves}Resolvers may cache the old addresses until then.`,
     )
   }
   const move = largestMove(...incidents)
-  const lead = `${began}${moves}Cached answers have expired.`
+  const haveExpired = felt.every(({ cachesExpireAt }) => Date.parse(cachesExpireAt) <= now)
+  const lead = `${began}${moves}${haveExpired ? 'Cached answers have expired.' : ''}`.trim()
   if (move?.share === 0) return hurt(`${what}: no ${WEIGHT_WORDS[move.by]} go to other sites${andFull}.`, lead)
   // The share is that of one service.
   const isOneOfMany = new Set(incidents.flatMap(ongoingServices).map(({ service }) => service)).size > 1

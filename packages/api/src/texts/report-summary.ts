@@ -1,6 +1,6 @@
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { IncidentReportBody } from '../routes/incident-report.ts'
-import { type Lasted, lastedWords, timeBetween } from './bounds.ts'
+import { failoverTime, type Lasted, lastedWords, timeBetween } from './bounds.ts'
 import { clock } from './clock.ts'
 
 /** The answer to "who was affected, and for how long?", in sentences whose number does not grow with the services. */
@@ -21,7 +21,7 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
   return {
     heading: `Site ${title} failed for ${nameServices(services)}, detected on ${downAt.slice(0, 10)} at ${downAt.slice(11, 19)} UTC.`,
     effects: [...unserved(report), ...rerouted(report), ...answered(report), `First error: ${reason}. ${end}`],
-    gaps: [...missingRecords(report), ...report.notes],
+    gaps: [...missingRecords(report), ...missingLoss(report), ...report.notes],
   }
 }
 
@@ -74,8 +74,8 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
   const moved = used.filter(({ outages }) => outages.some(({ left }) => left !== null))
   const failovers = moved
     .flatMap(({ service, outages }) =>
-      outages.flatMap(({ began, cachesExpireAt }) =>
-        cachesExpireAt === null ? [] : { service, ...timeBetween(began, cachesExpireAt) },
+      outages.flatMap((outage) =>
+        outage.cachesExpireAt === null ? [] : { service, ...failoverTime(outage, outage.cachesExpireAt) },
       ),
     )
     .sort(longestFirst)
@@ -97,8 +97,16 @@ function answered({ services, servers }: IncidentReportBody): readonly string[] 
   if (counts.length === 0) return []
   const knowsStarts = services.every(({ outages }) => outages.every(({ began }) => began.earliest !== null))
   const isWhole = knowsStarts && counts.length === services.length && servers.every(({ record }) => record === 'whole')
-  const total = roughCount(counts.reduce((sum, count) => sum + count, 0))
-  return [`Answers that named the failed site: about ${total}${isWhole ? '' : ', but some counts are missing'}.`]
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  return [
+    `Answers that named the failed site: ${total === 0 ? 'none' : `about ${roughCount(total)}`}${isWhole ? '' : ', but some counts are missing'}.`,
+  ]
+}
+
+function missingLoss({ services, servers, estimatedBy }: IncidentReportBody): readonly string[] {
+  const isWhole = servers.some(({ server, record }) => server === estimatedBy && record === 'whole')
+  if (estimatedBy === undefined || isWhole || services.every(({ lostSeconds }) => lostSeconds === null)) return []
+  return [`The time lost may be too small, because ${estimatedBy} has missed a part of the incident.`]
 }
 
 function missingRecords({ servers }: IncidentReportBody): readonly string[] {

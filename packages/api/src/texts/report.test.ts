@@ -99,5 +99,36 @@ test('the time lost names its server, and says what that server has not measured
     linesOf('Availability', { services, estimatedBy: 'ns1', servers: [{ server: 'ns1', record }] })
   expect(lines('whole').slice(0, 2)).toEqual(['s1 | 1 min 15 s', 's0 | no data'])
   expect(lines('whole').at(-1)).toContain('Estimated for new connections from probes by ns1')
-  expect(lines('partial').at(-1)).toContain('the loss may be larger')
+  const { gaps } = reportSummary(
+    reportWith({ services, estimatedBy: 'ns1', servers: [{ server: 'ns1', record: 'partial' }] }),
+  )
+  expect(gaps).toContain('The time lost may be too small, because ns1 has missed a part of the incident.')
+})
+
+test('the failures of an outage that is shorter than the TTL end with its recovery', () => {
+  const [outage] = reroutedAt('web').outages
+  const services = [reroutedAt('web', 14, { outages: [{ ...outage, ended: within(9, 11) }] })]
+  expect(effectsOf({ services })[1]).toMatch(/could fail for 5 s to 11 s\.$/)
+  expect(linesOf('Services', { services })[0]).toContain('| 5 s to 11 s |')
+})
+
+test('a report lists where clients went in each period, and marks a site that was down too', () => {
+  const destinations = [
+    { from: second(14), to: second(24), by: 'queries', moved: [{ to: 'iad', share: 0.4, isDown: true }] },
+    { from: second(24), to: null, by: 'queries', moved: [{ to: 'sin', share: 0.4 }] },
+  ]
+  const services = [reroutedAt('web', 14, { destinations })]
+  expect(linesOf('Services', { services })[0]).toMatch(/changed: see below$/)
+  expect(linesOf('Where clients went', { services })).toEqual([
+    'web | 11:12:14 | 11:12:24 | iad (down) ~40 % of queries',
+    'web | 11:12:24 | now | sin ~40 % of queries',
+  ])
+})
+
+test('no answers and a tiny share are not marked as estimates', () => {
+  const services = [
+    reroutedAt('web', 14, { answers: 0, moved: { by: 'queries', moved: [{ to: 'sin', share: 1e-4 }] } }),
+  ]
+  expect(effectsOf({ services, servers: [] })).toContain('Answers that named the failed site: none.')
+  expect(linesOf('Services', { services })[0]).toMatch(/\| 0 \| sin < 0.1 % of queries$/)
 })

@@ -75,6 +75,14 @@ export function nextLosses({ losses, sites, causes }: StatusBody): StatusBody['l
   return losses.filter(({ of }) => !lost.has(of))
 }
 
+/** The end of an alarm's message while its clients no longer fail, but have not been well for long enough. */
+export const UNCONFIRMED = ', and their recovery is not confirmed yet'
+
+/** The last message of a problem, for the event of its end. */
+export function resolvedWords(message: string): string {
+  return message.replace(UNCONFIRMED, '')
+}
+
 type Notes = StatusBody['notes']
 
 /** The notes on failing or unreliable addresses in the answers. While there is any, nothing says "all healthy" (A8). */

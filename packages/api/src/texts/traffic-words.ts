@@ -14,6 +14,14 @@ export function trafficWords({ queries, span, servers }: TrafficBody): string {
   return `${printNumber(queries)} ${words} in the last ${span}, on ${printCount(servers.length, 'server')}`
 }
 
+/** Sentences on the queries that are missing. */
+export function trafficGaps({ crashes = [] }: TrafficBody): readonly string[] {
+  return crashes.map(
+    ({ server, restartedAt }) =>
+      `Server ${server} started after a crash at ${restartedAt.slice(5, 10)} ${restartedAt.slice(11, 19)} UTC, so about a minute of its queries may be missing.`,
+  )
+}
+
 /** What a share is a share of, for sentences such as `a third of recent queries`. */
 export const WEIGHT_WORDS: Readonly<Record<Weight, string>> = {
   queries: 'recent queries',

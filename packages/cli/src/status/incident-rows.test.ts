@@ -42,3 +42,15 @@ test('a site leaves the answers of each service at its own time, and never those
   ])
   expect(rowsOf([tax])).toEqual([])
 })
+
+test('clients that were rerouted twice have a row for each time, and the start names no later destination', () => {
+  const period = (at, to) => ({ from: second(at), by: 'networks', moved: [{ to, share: 0.25 }] })
+  const rerouted = { service: 'web', periods: [period(14, 'ams'), period(35, 'iad')] }
+  const services = [{ ...incidentAt().services[0], movedAt: second(35) }]
+  const rows = incidentRows(incidentAt('fra', { services, rerouted, servers: [] }))
+  expect(rows.slice(0, 3).map(([at, text]) => [at, text])).toEqual([
+    [second(14), 'site fra is down for web: no answer in 2 s'],
+    [second(14), 'site fra: 25 % of client networks of web rerouted, mostly to ams'],
+    [second(35), 'site fra: 25 % of client networks of web rerouted, mostly to iad'],
+  ])
+})

@@ -1,5 +1,14 @@
 import type { IncidentBody } from '@windrose/api'
-import { departuresOf, extentWords, incidentText, largestMove, stagesOf, WEIGHT_WORDS } from '@windrose/api'
+import {
+  departuresOf,
+  extentWords,
+  incidentText,
+  largestMove,
+  outagesOf,
+  reroutedWords,
+  stagesOf,
+  WEIGHT_WORDS,
+} from '@windrose/api'
 import { paint } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
 
@@ -29,12 +38,20 @@ export function reportHint({ id }: IncidentBody): string {
 export function incidentRows(
   incident: IncidentBody,
 ): readonly (readonly [at: string, text: string, ...below: string[]])[] {
-  const { site, servers, downAt, cachesExpireAt, full, upAt } = incident
+  const { site, servers, downAt, cachesExpireAt, full, upAt, rerouted } = incident
   const isOver = upAt !== null
   const [first, ...later] = stagesOf(incident)
-  const services = incident.services.flatMap(({ now: _, isFlapping: __, joinedAt, partialUntil, ...service }) =>
-    joinedAt === undefined ? { ...service, ...(partialUntil !== undefined && { partialUntil: null }) } : [],
+  const services = incident.services.flatMap(
+    ({ now: _, isFlapping: __, joinedAt, partialUntil, weighted, ...service }) => {
+      // A later move must not stand beside the time of the start.
+      const move = service.movedAt === undefined && weighted !== undefined && { weighted }
+      return joinedAt === undefined
+        ? { ...service, ...move, ...(partialUntil !== undefined && { partialUntil: null }) }
+        : []
+    },
   )
+  const moves = rerouted === undefined || rerouted.periods.length < 2 ? [] : rerouted.periods
+  const recoveredAt = outagesOf(incident).at(-1)?.to ?? Infinity
   const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
   const but = unserved.length === 0 ? '' : `; clients of ${printFirst(unserved, 5)} had no healthy address`
@@ -51,7 +68,8 @@ export function incidentRows(
     ...departuresOf(incident).map(
       ({ at, services: left }) => [at, `${failed} left the answers of ${printFirst(left, 5)}`] as const,
     ),
-    ...(hasStayed || (isOver && upAt < cachesExpireAt)
+    ...moves.map((one) => [one.from, `site ${site}: ${reroutedWords(rerouted!.service, one)}`] as const),
+    ...(hasStayed || recoveredAt < Date.parse(cachesExpireAt)
       ? []
       : [[cachesExpireAt, `last cached answers with ${failed} expire${but}`] as const]),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [

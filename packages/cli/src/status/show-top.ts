@@ -1,5 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryRate, trafficWords } from '@windrose/api'
+import { queryRate, trafficGaps, trafficWords } from '@windrose/api'
 import { numberTable, print, printJson, table } from '@windrose/terminal'
 import { printNumber, printPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -27,7 +27,8 @@ const LISTS = [
 ] as const
 
 function topText(traffic: TrafficBody): string {
-  if (traffic.queries === 0) return trafficWords(traffic)
+  const summary = [trafficWords(traffic), ...trafficGaps(traffic)].join('\n')
+  if (traffic.queries === 0) return summary
   const width = `~${printNumber(traffic.queries)}`.length + 1
   const numbers = (queries: string, share: string): string => queries.padStart(Math.max(7, width)) + share.padStart(10)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
@@ -40,7 +41,7 @@ function topText(traffic: TrafficBody): string {
       ]),
     ),
   )
-  return [trafficWords(traffic), seriesTable(traffic), ...lists, '~ estimated from a random sample'].join('\n\n')
+  return [summary, seriesTable(traffic), ...lists, '~ estimated from a random sample'].join('\n\n')
 }
 
 type Rates = TrafficBody['series']['queries']

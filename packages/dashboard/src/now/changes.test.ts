@@ -7,8 +7,10 @@ function transition(sequence: number, endpoint: string, to: 'up' | 'down', at: n
   return { sequence, endpoint, from: to === 'up' ? 'down' : 'up', to, at: second(at), reason: 'refused' }
 }
 
+const NOW = Date.parse(second(3000))
+
 const linesOf = (...[happened]: Parameters<typeof listChanges>): readonly string[] =>
-  listChanges(happened).map(({ subject, text }) => `${subject} ${text}`)
+  listChanges(happened, NOW).map(({ subject, text }) => `${subject} ${text}`)
 
 test('endpoints of a site that change together are one line, and a later change is another', () => {
   const transitions = [
@@ -68,16 +70,35 @@ test('a second outage of a site does not list its endpoints again', () => {
   expect(linesOf({ transitions, actions: [], incidents }).filter((line) => line.startsWith('web/fra/1'))).toEqual([])
 })
 
-test('the share of rerouted clients names the service that it is true of', () => {
-  const details = listChanges({ transitions: [], actions: [], incidents: [incidentAt()] }).map(({ detail }) => detail)
-  expect(details).toContain('25.3 % of client networks of web rerouted, mostly to iad')
+test('each destination of rerouted clients stands at its own time, and names the service that it is true of', () => {
+  const period = (at, to) => ({ from: second(at), by: 'networks', moved: [{ to, share: 0.25 }] })
+  const rerouted = { service: 'web', periods: [period(14, 'iad'), period(35, 'sin')] }
+  const changes = listChanges({ transitions: [], actions: [], incidents: [incidentAt('fra', { rerouted })] }, NOW)
+  expect(changes.slice(1, 3)).toMatchObject([
+    { at: Date.parse(second(35)), text: '25 % of client networks of web rerouted, mostly to sin' },
+    { at: Date.parse(second(14)), detail: '25 % of client networks of web rerouted, mostly to iad' },
+  ])
+})
+
+test('a site that flaps has one line for each failure and recovery, and none when its endpoints are called down later', () => {
+  const outages = [
+    { from: second(14), to: second(40) },
+    { from: second(100), to: null },
+  ]
+  const transitions = [{ ...transition(1, 'web/fra/1', 'down', 130), from: 'flapping' as const }]
+  expect(linesOf({ transitions, actions: [], incidents: [incidentAt('fra', { outages })] })).toEqual([
+    'fra failed again',
+    'fra passes its checks again',
+    'fra is down for web: no answer in 2 s',
+    'fra first failed a check',
+  ])
 })
 
 test('a run of similar events is one line, which a pause ends, and which hides no drain of a site', () => {
   const times = [...Array.from({ length: 40 }, (_, i) => 20 + 30 * i), 2000]
   const transitions = times.map((at, i) => transition(i, `s${i}/fra/1`, 'down', at))
   const actions = ['a/fra', 'b/fra', 'site:iad'].map((target) => made(target, 'bob'))
-  const lines = foldChanges(listChanges({ transitions, actions, incidents: [] }))
+  const lines = foldChanges(listChanges({ transitions, actions, incidents: [] }, NOW))
   expect(lines.map(({ subject, similar }) => `${subject} +${similar.length}`)).toEqual([
     's40/fra/1 +0',
     's39/fra/1 +39',

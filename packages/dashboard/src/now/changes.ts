@@ -5,12 +5,12 @@ import {
   drainedWords,
   extentWords,
   incidentEnd,
-  largestMove,
+  outagesOf,
+  reroutedWords,
   stagesOf,
   targetName,
-  WEIGHT_WORDS,
 } from '@windrose/api'
-import { printCount, printList, printPercent } from '@windrose/text'
+import { printCount, printList } from '@windrose/text'
 import { mergeLoads } from '../timeline/merge-loads.ts'
 
 /** One line in the list of events. */
@@ -45,19 +45,37 @@ const FAILBACK_AUTHOR = 'windrose'
 
 /**
  * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
- * event.
+ * event. `now` is the time of the server, in epoch milliseconds.
  */
-export function listChanges({ transitions, actions, sources = [], incidents }: Happened): readonly Change[] {
+export function listChanges(
+  { transitions, actions, sources = [], incidents }: Happened,
+  now: number,
+): readonly Change[] {
   const isOutage = ({ site, to, at }: Group): boolean =>
-    to === 'down' && incidents.some((one) => one.site === site && Math.abs(at - Date.parse(one.downAt)) <= TOGETHER_MS)
-  const groups = groupTransitions(transitions).filter((group) => !isOutage(group))
+    to === 'down' &&
+    incidents.some((one) => one.site === site && outagesOf(one).some(({ from }) => Math.abs(at - from) <= TOGETHER_MS))
+  const groups = groupTransitions(transitions.filter((one) => !confirmsOutage(one, incidents))).filter(
+    (group) => !isOutage(group),
+  )
   const changes = [
     ...groups.map(describeGroup),
     ...mergeLoads(actions).map(describeAction),
     ...sources.map(describeSourceChange),
-    ...incidents.flatMap((one) => describeIncident(one, actions)),
+    ...incidents.flatMap((one) => describeIncident(one, actions, now)),
   ]
   return changes.sort((a, b) => b.at - a.at)
+}
+
+/** An endpoint that fails for the second time is flapping, and is called down only later. Its incident has told of that failure. */
+function confirmsOutage({ endpoint, from, to, at }: TransitionBody, incidents: readonly IncidentBody[]): boolean {
+  if (from !== 'flapping' || to !== 'down') return false
+  const [[name, site], time] = [endpoint.split('/'), Date.parse(at)]
+  return incidents.some(
+    (one) =>
+      one.site === site &&
+      one.services.some(({ service }) => service === name) &&
+      outagesOf(one).some((outage) => outage.from <= time && time <= outage.to),
+  )
 }
 
 interface Group {
@@ -92,11 +110,11 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
 }
 
 /** The events of one outage: its start, its effects and its end. */
-function describeIncident(incident: IncidentBody, actions: Happened['actions']): readonly Change[] {
-  const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
+function describeIncident(incident: IncidentBody, actions: Happened['actions'], now: number): readonly Change[] {
+  const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved, rerouted } = incident
   const names = incident.services.map(({ service }) => service)
-  const change = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
-    ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text, names },
+  const change = (at: string | number, subject: string, text: string, isHarm = false, detail?: string): Change => ({
+    ...{ at: new Date(at).getTime(), kind: 'health', isHarm, subject, text, names },
     ...(detail === undefined ? {} : { detail }),
   })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
@@ -107,22 +125,38 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
   })
   const [first, ...later] = stagesOf(incident)
   const down = [...new Set([...first.down, ...drained.filter((service) => !first.partial.includes(service))])]
-  const move = largestMove(incident)
-  const moved = move?.moved[0]
-  const detail =
-    move === undefined || moved === undefined
-      ? undefined
-      : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service} rerouted, mostly to ${moved.to ?? 'nowhere'}`
+  const moves = (rerouted?.periods ?? []).map((one) => ({
+    at: Date.parse(one.from),
+    text: reroutedWords(rerouted!.service, one),
+  }))
+  const firstMove = moves.slice(0, 1).find(({ at }) => at - Date.parse(downAt) < TOGETHER_MS)
+  const outages = outagesOf(incident)
+  const extent = outages.length === 0 ? { down: [], partial: [], flapping: names } : { ...first, down }
+  const endedAt = upAt === null ? Infinity : Date.parse(upAt)
+  const expiry = Date.parse(cachesExpireAt)
+  // After a recovery, cached answers do no harm.
+  const mattered = outages.some(({ from, to }) => from < expiry && expiry < to)
   return [
     change(firstFailureAt, site, 'first failed a check'),
-    change(downAt, site, `${extentWords({ ...first, down })}: ${reason}`, true, detail),
+    change(downAt, site, `${extentWords(extent)}: ${reason}`, true, firstMove?.text),
+    ...moves
+      .filter((one) => one !== firstMove)
+      .map(({ at, text }) => ({ ...change(at, `Clients of ${site}:`, text), series: `${incident.id} moves` })),
+    ...outages.flatMap(({ from, to }) => [
+      ...(from > Date.parse(downAt)
+        ? [{ ...change(from, site, 'failed again', true), series: `${incident.id} down` }]
+        : []),
+      ...(to < endedAt - TOGETHER_MS
+        ? [{ ...change(to, site, 'passes its checks again'), series: `${incident.id} up` }]
+        : []),
+    ]),
     ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
     ...departuresOf(incident).map(({ at, services }) => ({
       ...change(at, site, `left the answers of ${printList(services)}`),
       names: services,
       series: incident.id,
     })),
-    ...(Date.parse(cachesExpireAt) < Date.now() && incident.services.some(({ leftAt }) => leftAt !== null)
+    ...(expiry < now && mattered && incident.services.some(({ leftAt }) => leftAt !== null)
       ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),
     // A site at its limit may be full many times in a minute.

@@ -144,6 +144,7 @@ function RecentEvents({ status, mark }: { readonly status: StatusBody; readonly 
       // Ongoing incidents come with the status, which is updated more often.
       incidents: [...incidents, ...(past.body?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
     }),
+    Date.parse(status.now),
   )
   return (
     <section class="last" aria-busy={isOld}>

@@ -46,7 +46,19 @@ test('the reaction of DNS has the time of the slowest service, and none if no cl
   expect(dns(null)).toBe('DNS: Not rerouted: no client has a better site')
 })
 
-test('the expiry of caches is not given as the end of errors for clients that had no healthy site', () => {
+test('errors that begin again get a bar of their own, and end when the clients have a healthy site', () => {
   const services = [{ service: 'tax', moved: null, unserved: ['tax'] }]
-  expect(rows(400, { services })[0]).toBe('Errors: Ended for new connections. Users of tax had no healthy site')
+  const until = (to) => ({
+    services,
+    errors: [
+      { from: second(4), to: second(44) },
+      { from: second(90), to },
+    ],
+  })
+  const status = { sites: [], problems: [], servers: [], now: second(100) }
+  const [{ bars, verdict }] = userImpact(incidentAt('fra', until(null)), status)
+  expect([bars.map(({ from, to }) => (to - from) / 1000), verdict]).toEqual([[40, 10], 'Ongoing for 10 s.'])
+  expect(rows(400, until(second(120)))[0]).toBe(
+    'Errors: Ended for new connections by 11:14:00. Users of tax had no healthy site',
+  )
 })

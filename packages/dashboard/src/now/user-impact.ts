@@ -1,5 +1,14 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { clock, departuresOf, largestMove, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import {
+  clock,
+  departuresOf,
+  errorsOf,
+  largestMove,
+  outagesOf,
+  strandedBy,
+  titlesOf,
+  WEIGHT_WORDS,
+} from '@windrose/api'
 import { printList, printNumber, printPercent, printRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */
@@ -20,8 +29,8 @@ export interface UserImpact {
 
 /**
  * Lists the effects of an incident on users, worst first, and then the reaction of DNS. New connections may fail until the last
- * cached answer has expired, and while a service has no other healthy site. Errors began some time before the first failed check,
- * so their duration is left to the report, which has its bounds.
+ * cached answer has expired or the site works again, and while a service has no other healthy site. Errors began some time before
+ * the first failed check, so their duration is left to the report, which has its bounds.
  */
 export function userImpact(
   incident: IncidentBody,
@@ -60,28 +69,39 @@ export function userImpact(
   )
   const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
   const stranded = strandedBy(incident, status).map(({ subject }) => subject)
-  const haveEnded = isOver && waiting === 0 && stranded.length === 0
+  const errors = errorsOf(incident).map(({ from, to }): Bar => ({ from, to: Math.min(to, now), kind: 'bad' }))
+  const latest = errors.at(-1)
+  // A server that has not reacted still answers with the site, and a stored record may lack the times without an address.
+  const isProlonged =
+    (waiting > 0 && outagesOf(incident).at(-1)?.to === Infinity) ||
+    (stranded.length > 0 && incident.errors === undefined)
+  const isOngoing = latest !== undefined && (latest.to === now || isProlonged)
+  const ended = latest === undefined ? 'None:' : `Ended for new connections by ${clock(latest.to, now)}.`
   const last = departuresOf(incident).at(-1)
   const left = last === undefined ? down : Date.parse(last.at)
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
-  const ended =
-    unserved.length === 0 ? `Ended for new connections by ${clock(expire, now)}.` : 'Ended for new connections.'
-  const earlier = unserved.length === 0 ? extent : `Users of ${printList(unserved, 3)} had no healthy site`
-  const rerouted: UserImpact = {
-    name: 'Rerouted',
-    bars: [{ from: down, to: now, kind: 'mild' }],
-    verdict: ongoing(down),
-    detail: part,
-  }
+  const felt = latest === undefined ? 'no client had this site' : extent
+  const earlier = unserved.length === 0 ? felt : `Users of ${printList(unserved, 3)} had no healthy site`
+  const isMoving = move?.share !== 0 && !hasStayed
+  const moves = listMoves(incident, now) ?? (isMoving ? [{ from: down, to: now, kind: 'mild' as const }] : [])
+  const rerouted = moves.slice(-1).map(
+    ({ from, to }): UserImpact => ({
+      name: 'Rerouted',
+      bars: moves,
+      verdict: to === now ? ongoing(from) : `Ended at ${clock(to, now)}.`,
+      detail: to === now ? part : '',
+    }),
+  )
+  const cachedUntil = Math.min(expire, errors.find(({ to }) => to >= left)?.to ?? left)
   return [
     {
       name: 'Errors',
-      bars: [{ from: failed, to: haveEnded ? expire : now, kind: 'bad' }],
-      verdict: haveEnded ? ended : ongoing(failed),
+      bars: isOngoing ? errors.with(-1, { ...latest, to: now }) : errors,
+      verdict: isOngoing ? ongoing(latest.from) : ended,
       detail: stranded.length > 0 ? `Users of ${printList(stranded, 3)}` : earlier,
     },
-    ...(move?.share === 0 || hasStayed ? [] : [rerouted]),
+    ...rerouted,
     ...full,
     hasStayed
       ? { name: 'DNS', bars: [], verdict: 'Not rerouted:', detail: 'no client has a better site' }
@@ -89,7 +109,7 @@ export function userImpact(
           name: 'DNS',
           bars: [
             { from: failed, to: left, kind: 'waits' },
-            { from: left, to: Math.min(expire, now), kind: 'cached' },
+            { from: left, to: cachedUntil, kind: 'cached' },
           ],
           verdict: `${last === undefined ? 'First' : 'Last'} failover at ${clock(left, now)},`,
           detail:
@@ -100,4 +120,15 @@ export function userImpact(
                 : `caches expire in ${printRoughDuration(expire - now)}`,
         },
   ]
+}
+
+/** The periods in which clients had other sites. Undefined if the incident lists none. */
+function listMoves({ rerouted }: IncidentBody, now: number): readonly Bar[] | undefined {
+  if (rerouted === undefined) return undefined
+  const bars: Bar[] = []
+  for (const period of rerouted.periods.filter(({ moved }) => moved.length > 0)) {
+    const [from, to] = [Date.parse(period.from), period.to === null ? now : Date.parse(period.to)]
+    bars.push({ from: bars.at(-1)?.to === from ? bars.pop()!.from : from, to, kind: 'mild' })
+  }
+  return bars
 }

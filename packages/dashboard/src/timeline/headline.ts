@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, SiteFacts, SourceChangeBody } from '@windrose/api'
-import { clock, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/api'
+import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import { isScheduled, recovery } from '../now/changes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
@@ -61,14 +61,24 @@ export function timelineHeadline(
     before === undefined
       ? `No related change was found in the ${span} before.`
       : `The last related change, ${printRoughDuration(down - Date.parse(before.at))} before, was ${describeAction(before)}.`
-  const end =
-    last.upAt === null
-      ? ''
-      : ` It ${last.isRemoved ? 'was removed' : recovery(last)} after ${printRoughDuration(Date.parse(last.upAt) - down)}.`
+  const end = describeEnd(last, titlesOf(status.sites)(last.site), down, now)
   return {
     heading: `${describe(last)}.`,
     lead: `${change}${end}${also.join('')}`,
   }
+}
+
+/** How the failure ended that began at `down`. An incident stays open for minutes after its site has stopped flapping. */
+function describeEnd(incident: IncidentBody, title: string, down: number, now: number): string {
+  const [first, ...later] = outagesOf(incident).filter(({ to }) => to >= down)
+  if (first === undefined || first.to === Infinity) return ''
+  const last = later.at(-1)
+  const how = last !== undefined ? 'recovered' : incident.isRemoved ? 'was removed' : recovery(incident)
+  const again =
+    last === undefined
+      ? ''
+      : `, and failed again${later.length > 1 ? ', most recently' : ''} at ${clock(last.from, now)}`
+  return ` ${title} ${how} after ${printRoughDuration(first.to - down)}${again}.`
 }
 
 /** Whether a change was to the site of an incident, or may have affected one of its services. */

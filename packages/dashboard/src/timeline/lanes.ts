@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
-import { stagesOf, targetName } from '@windrose/api'
+import { outagesOf, stagesOf, targetName } from '@windrose/api'
 import { printList } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
@@ -48,15 +48,19 @@ export function layLanes(
     add(endpoint.split('/')[1] ?? '', { from, to: to ?? (isDown(endpoint) ? end : from), kind: 'part' })
   }
   for (const incident of incidents) {
-    const { site, upAt, full } = incident
+    const { site, full } = incident
     const stages = stagesOf(incident).filter(({ down }) => down.length > 0)
     for (const [i, { at }] of stages.entries()) {
-      const until = stages[i + 1]?.at ?? upAt
+      const until = i + 1 < stages.length ? Date.parse(stages[i + 1]!.at) : end
       const text = `down for ${printList(
         stages.slice(0, i + 1).flatMap(({ down }) => down),
         2,
       )}`
-      add(site, { from: Date.parse(at), to: until === null ? end : Date.parse(until), kind: 'down', text })
+      // An incident stays open between the failures of a site that flaps.
+      for (const outage of outagesOf(incident)) {
+        const [from, to] = [Math.max(outage.from, Date.parse(at)), Math.min(outage.to, until)]
+        if (from <= to) add(site, { from, to, kind: 'down', text })
+      }
     }
     for (const one of full) {
       addFull(one.site, Date.parse(one.since), one.until === null ? end : Date.parse(one.until))

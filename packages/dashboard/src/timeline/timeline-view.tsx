@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, hourMinute } from '@windrose/api'
+import { clock, hourMinute, rangeWords } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { markOf, progressOf, useResponse } from '../client/use-response.ts'
@@ -64,7 +64,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
     problems: status.problems,
     isDown: downIn(failing.body!),
   }
-  const changes = listChanges(happened).filter(
+  const changes = listChanges(happened, now).filter(
     ({ kind, subject, text, detail, names = [] }) =>
       !off.includes(kind) && matches([subject, text, detail, ...names], filter),
   )
@@ -77,9 +77,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
       <div class="wide stack" aria-busy={isOld}>
         <section>
           <div class="head">
-            <h2>
-              {hourMinute(scale.start, scale.stepMs)} to {hourMinute(now, scale.stepMs)}
-            </h2>
+            <h2>{rangeWords(scale.start, now)}</h2>
             <Switch
               legend="Time range"
               choices={SPAN_WORDS}

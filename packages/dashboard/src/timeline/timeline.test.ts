@@ -168,3 +168,16 @@ test.each([
   const { lead } = timelineHeadline({ incidents: [incidentAt()], actions: [action] }, 'hour', end, NO_SITES)
   expect(lead.startsWith('The last related change')).toBe(isNamed)
 })
+
+test('the lead names the site that has recovered, and a site that flaps is down only during its failures', () => {
+  const outages = [
+    { from: second(14), to: second(30) },
+    { from: second(60), to: second(70) },
+  ]
+  const happened = { incidents: [incidentAt('fra', { outages })], actions: [], transitions: [], problems: [] }
+  expect(timelineHeadline(happened, 'hour', end, NO_SITES).lead).toBe(
+    'No related change was found in the hour before. fra recovered after 16 s, and failed again at 11:13:00.',
+  )
+  const marks = layLanes(happened, start, end).sites.get('fra')
+  expect(marks.map(({ from, to }) => (to - from) / 1000)).toEqual([16, 10])
+})

@@ -1,5 +1,5 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
-import { nameCountry, titlesOf, trafficWords } from '@windrose/api'
+import { nameCountry, titlesOf, trafficGaps, trafficWords } from '@windrose/api'
 import { printNumber, printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -91,7 +91,9 @@ function trafficHeadline(
   titleOf: (site: string) => string,
 ): { readonly heading: string; readonly lead: string } {
   const heading = `${trafficWords(traffic)}.`
-  if (traffic.queries === 0) return { heading, lead: 'Queries appear here within seconds, from every server.' }
+  const gaps = trafficGaps(traffic)
+  if (traffic.queries === 0)
+    return { heading, lead: ['Queries appear here within seconds, from every server.', ...gaps].join(' ') }
   const sites = traffic.series.sites
     .map(({ site, answers }) => ({ site, sum: answers.reduce<number>((sum, rate) => sum + (rate ?? 0), 0) }))
     .sort((a, b) => b.sum - a.sum)
@@ -104,7 +106,7 @@ function trafficHeadline(
       ? 'No query failed with SERVFAIL.'
       : `${printPercent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
   ]
-  return { heading, lead: sentences.join(' ') }
+  return { heading, lead: [...sentences, ...gaps].join(' ') }
 }
 
 interface TopTableProps {

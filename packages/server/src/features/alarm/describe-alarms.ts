@@ -1,3 +1,4 @@
+import { UNCONFIRMED } from '@windrose/api'
 import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import type { rankOverrides } from '@windrose/health'
 import { maxOf } from '@windrose/system'
@@ -64,7 +65,7 @@ export function nameClients(
 }
 
 function describeAnswers(state: GroupReading['state'], failing: string, { arePassive }: ServiceReading): string {
-  if (state === 'passing' || state === 'unknown') return 'got failing answers, and their recovery is not confirmed yet'
+  if (state === 'passing' || state === 'unknown') return `got failing answers${UNCONFIRMED}`
   if (state === 'removed' || failing === '') return 'get no address'
   if (arePassive) return `get no active endpoint, only passive ones: ${failing}`
   return `get addresses that fail their probes: ${failing}`

@@ -43,7 +43,7 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
     const isWanted = (name: string): boolean => (service === undefined || matchGlob(service, name)) && isOfTeam(name)
     const { from, to } = wholeDays(asked.from, asked.to, host.clock.wallMs())
     const aliases = await listAliases()
-    recorder.settle()
+    recorder.saveLosses()
     const question = { from, to, signal, present: listPresent(), isWanted, team, aliases }
     const { services, notes } = await sumServices(recorder.days, host.clock, question)
     if (service !== undefined && services.length === 0) throw unknownService(service, team)

@@ -49,6 +49,10 @@ export function startAvailability(server: Server, { shares, incidents, listAlias
     if (ownsState.current) recorder.step({ ...shares.current, elapsedMs })
   })
   clock.every(SAVE_MS, () => recorder.save())
+  clock.every(INCIDENT_SAVE_MS, () => {
+    const isRecent = incidents.all.some(({ upAt = Infinity }) => clock.wallMs() - upAt < SAVE_MS)
+    if (isRecent) recorder.saveLosses()
+  })
   lifecycle.onLeave(() => recorder.save())
   lifecycle.onStop(() => ownsState.current && recorder.save())
 
@@ -57,12 +61,14 @@ export function startAvailability(server: Server, { shares, incidents, listAlias
 
   addAvailabilityRoutes(server, { recorder, exchange, listAliases })
   costs.set((incident) => {
-    recorder.settle()
+    recorder.saveLosses()
     return sumIncident(days, incident)
   })
 }
 
 /** A process that is killed loses at most this time. */
 const SAVE_MS = 60_000
+/** During an incident it loses no more than the record of that incident does. */
+const INCIDENT_SAVE_MS = 10_000
 /** The probes of one step say nothing about a long pause before it. */
 const STEP_MAX_MS = 30_000

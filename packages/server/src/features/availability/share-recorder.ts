@@ -27,6 +27,7 @@ export class ShareRecorder {
   measuring = 0
   readonly #meter = new ShareMeter()
   readonly #around: Surroundings
+  #hasUnsavedLosses = false
 
   constructor(days: Days, around: Surroundings) {
     this.days = days
@@ -58,6 +59,7 @@ export class ShareRecorder {
     const at = this.#meter.steppedAt
     const spans = listSpans(incidents.all, at)
     for (const [service, tally] of this.#meter.take(services)) {
+      this.#hasUnsavedLosses ||= tally.losses.length > 0
       // A report must tell an incident that has cost nothing from one that this server has not measured.
       for (const { site, incident, from, to } of spans.get(service) ?? [])
         if (from <= at && to >= at - tally.measuredMs)
@@ -83,10 +85,21 @@ export class ShareRecorder {
     })
   }
 
+  /** Does what `settle` does, and begins to write if there are new losses. A crash then does not take back what somebody has read. */
+  saveLosses(): void {
+    this.settle()
+    if (this.#hasUnsavedLosses) void this.#write()
+  }
+
   /** Resolves when everything is written, or cannot be written. */
   save(): Promise<void> {
-    const now = this.#around.clock.wallMs()
     this.settle()
+    return this.#write()
+  }
+
+  #write(): Promise<void> {
+    const now = this.#around.clock.wallMs()
+    this.#hasUnsavedLosses = false
     this.minutes.prune(now)
     return this.days.save(now)
   }

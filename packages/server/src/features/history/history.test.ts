@@ -89,3 +89,13 @@ test('an override from a server whose clock is a year ahead is listed, and does 
   expect([...(await history.overrides()).made.keys()]).toEqual(['a'])
   expect(await history.files.newest('configuration', history.week, 1)).toMatchObject([{ by: 'start' }])
 })
+
+test('the end of a problem does not say that the recovery is unconfirmed', async () => {
+  const message = 'clients of web got failing answers, and their recovery is not confirmed yet'
+  const line = { kind: 'problem', action: 'ended', problem: 'answers_failing', level: 'error', subject: 'web', message }
+  const at = clock.wallMs() - 86_400_000
+  server.history.files.add({ ...line, at })
+  const range = [at - 1000, at + 1000].map((time) => new Date(time).toISOString())
+  const { actions } = (await api.get(`/api/v1/audit?from=${range[0]}&to=${range[1]}`)).json() as AuditBody
+  expect(actions).toMatchObject([{ message: 'clients of web got failing answers' }])
+})

@@ -1,4 +1,4 @@
-import type { ActionBody, SourceChangeBody, TransitionBody } from '@windrose/api'
+import { type ActionBody, resolvedWords, type SourceChangeBody, type TransitionBody } from '@windrose/api'
 import { type GrowingSet, isExpired, type Override } from '@windrose/health'
 import { upgradeProblemLine } from '@windrose/migrations'
 import { printList } from '@windrose/text'
@@ -39,7 +39,9 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
   routes.add('GET /api/v1/audit', async ({ limit, ...asked }, { signal }) => {
     const range = rangeOf(asked, signal)
     const configurations = await history.files.newest<ConfigurationLine>('configuration', range, limit)
-    const problems = (await history.files.newest<ProblemLine>('problem', range, limit)).map(upgradeProblemLine)
+    const problems = (await history.files.newest<ProblemLine>('problem', range, limit))
+      .map(upgradeProblemLine)
+      .map((line) => (line.action === 'ended' ? { ...line, message: resolvedWords(line.message) } : line))
     const overrides = listActions(await history.overrides(), host.clock.wallMs()).filter(
       ({ at }) => at >= range.from && at <= range.to,
     )

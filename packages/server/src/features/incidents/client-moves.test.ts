@@ -14,7 +14,7 @@ function open(takesMs = 100) {
     return { service, moves: [], ...(services && { services: NAMES.map((name) => ({ service: name })) }) }
   })
   const server = {
-    fleet: { endpointIndex: { configuration, table: { epochs } } },
+    fleet: { endpointIndex: { configuration, table: { epochs } }, clock: { timeMs: () => now } },
     host: { clock: { monotonicMs: () => now, sleep } },
     lifecycle: { stopping: {} },
   }

@@ -63,10 +63,12 @@ export class ClientMoves {
   async #computeTogether(names: readonly string[]): Promise<void> {
     for (const name of names) this.#computed.set(name, this.#wanted.get(name) ?? '')
     const asked = { service: names[0]!, type: 'A', ...(names.length > 1 && { services: 'all' as const }) } as const
+    const at = this.#server.fleet.clock.timeMs()
     const shares = await this.#shares.of(asked).catch(() => undefined)
     if (shares === undefined || !isComputed(shares)) return
     const wanted = new Set(names.filter((name) => this.#computed.has(name)))
-    for (const one of shares.services ?? [shares]) if (wanted.has(one.service)) this.known.set(one.service, one)
+    for (const one of shares.services ?? [shares])
+      if (wanted.has(one.service)) this.known.set(one.service, { ...one, at })
   }
 }
 

@@ -1,5 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '../../control/print-values.ts'
+import type { Destinations } from './destinations.ts'
 import { type Cause, isOngoing, type Periods } from './periods.ts'
 
 /**
@@ -46,6 +47,8 @@ export interface HurtService extends Periods {
   readonly moved: readonly MovedClients[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
   readonly weighted?: { readonly by: ClientWeight; readonly units: number; readonly moved: readonly MovedClients[] }
+  /** The same for each period, oldest first. A stored record may lack it. */
+  readonly destinations?: readonly Destinations[]
 }
 
 export type EndWithoutRecovery = NonNullable<IncidentBody['services'][number]['endedAs']>
@@ -73,7 +76,7 @@ export interface FullSite {
   readonly until: number | undefined
 }
 
-/** An incident as the control API and notices show it. */
+/** An incident as notices and the log show it. The control API adds its course: see `printWithCourse`. */
 export function printIncident(whole: Incident): IncidentBody {
   const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
@@ -109,11 +112,13 @@ function printService(hurt: HurtService): IncidentBody['services'][number] {
     unserved = [],
     periodsLeftOut: _,
     overAs: __,
+    destinations = [],
     ...service
   } = hurt
   return {
     ...service,
     moved,
+    ...(destinations.length > 1 && { movedAt: printTime(destinations.at(-1)!.from) }),
     ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
     ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
     ...(first !== undefined && { leftAt: printTimeOrNull(first.leftAt) }),

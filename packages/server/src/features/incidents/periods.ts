@@ -14,6 +14,8 @@ export interface Period {
   readonly began: Bounds
   /** Absent while it lasts. */
   readonly ended?: Bounds
+  /** Present if its server was stopped meanwhile: it surely lasted until this time. */
+  readonly lastedUntil?: number
 }
 
 /** Why something has failed. */
@@ -36,6 +38,7 @@ export interface Outage extends Period, Cause {
   readonly leftAt?: number
   /** No client would get the pool even if it were up, as with a standby. */
   readonly isIdle?: boolean
+  /** That of the pool when it left the answers. */
   readonly ttlMs: number
 }
 
@@ -47,6 +50,8 @@ export interface UnservedClients {
   readonly groups: readonly string[]
   /** They lost their last address at this site, and not by an override. Only then does this incident page for them. */
   readonly isCause: boolean
+  /** Present if another site has ended their period: when the last answer with this site expires. */
+  readonly cachedUntil?: number
 }
 
 export interface Periods {
@@ -73,7 +78,7 @@ export interface PoolHarm {
   readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
   /** An operator keeps all clients off the pool, or has announced the outage: that starts no incident or outage, and ends none. */
   readonly isKeptOut: boolean
-  /** The longest TTL of its service, in milliseconds. */
+  /** For how long caches may still have the site, in milliseconds. It is 0 only if none had it when it failed. */
   readonly ttlMs: number
 }
 
@@ -103,6 +108,18 @@ export function endUnseen({ outages = [], unserved = [] }: Periods, latest: numb
   return { outages: cut(outages), unserved: cut(unserved) }
 }
 
+/** Notes that the ongoing periods have lasted until a time. A score shows the repair of an unreliable pool only minutes later. */
+export function markLasted({ outages, unserved }: Periods, lastedUntil: number): Periods {
+  const mark = <One extends Period & Pick<Outage, 'isUnreliable'>>(one: One): One =>
+    isOngoing(one) && !one.isUnreliable && lastedUntil > (one.lastedUntil ?? one.seenAt) ? { ...one, lastedUntil } : one
+  return { ...(outages && { outages: outages.map(mark) }), ...(unserved && { unserved: unserved.map(mark) }) }
+}
+
+/** Whether some client may have had the pool of an outage when it failed. */
+export function wasCached({ isIdle, ttlMs }: Outage): boolean {
+  return !isIdle && ttlMs > 0
+}
+
 export function isOngoing({ ended }: Period): boolean {
   return ended === undefined
 }
@@ -121,7 +138,7 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   // The share of failed probes becomes more exact with time.
   const cause = (open?.awaitsReason || (open?.isPartial && pool.isUnreliable)) && pool.cause
-  const left = reach < outage.reach && { reach, leftAt: at }
+  const left = reach < outage.reach && { reach, leftAt: at, ttlMs: pool.ttlMs }
   return [
     ...earlier,
     {
@@ -155,7 +172,9 @@ function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs)
         one.groups.every((key) => groups.includes(key)) && (began.earliest ?? at) <= one.began.latest!,
     )
     if (isPart) return []
-    return one.groups.every((key) => lasting.has(key)) ? one : end(one, recoveryOf('service'))
+    if (one.groups.every((key) => lasting.has(key))) return one
+    const cached = pool?.failure === 'down' && pool.ttlMs > 0 && { cachedUntil: at + pool.ttlMs }
+    return end({ ...one, ...cached }, recoveryOf('service'))
   })
   return [...kept, ...fresh.map((one) => ({ ...one, seenAt: at }))]
 }
@@ -174,4 +193,4 @@ function dropShortest<One extends Period>(periods: readonly One[]): readonly One
   return periods.filter((one) => !dropped.has(one))
 }
 
-const PERIODS_MAX = 20
+export const PERIODS_MAX = 20

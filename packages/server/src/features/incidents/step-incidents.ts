@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { maxOf } from '@windrose/system'
+import { endDestinations, followDestinations } from './destinations.ts'
 import type {
   ChangedServer,
   ClientWeight,
@@ -40,6 +41,8 @@ export interface IncidentInputs {
 type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
 
 export interface ServiceMoves {
+  /** The time of the answers that they were computed from. */
+  readonly at: number
   /** As shares of networks. */
   readonly moves: Moves
   readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
@@ -131,12 +134,17 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     const late = worseAt !== incident.downAt && { joinedAt: worseAt }
     return { service, moved: undefined, ...late, ...(isPartial && { partialUntil: null }) }
   })
+  const dead = new Set(
+    inputs.moves.size === 0
+      ? []
+      : inputs.avoided.flatMap((one) => (one.failure === 'down' ? `${one.service}/${one.site}` : [])),
+  )
   const follow = (hurt: HurtService): HurtService => {
     const pool = poolOf.get(hurt.service)
     const next = followService(hurt, incident.site, pool, inputs)
     return pool === undefined
       ? next
-      : followMoves(followPool(next, pool, incident.downAt, worseAt), incident.site, inputs.moves)
+      : followMoves(followPool(next, pool, incident.downAt, worseAt), incident.site, inputs.moves, dead)
   }
   const services = [...incident.services, ...joined].map(follow)
   const outages = services.flatMap((hurt) => hurt.outages ?? [])
@@ -151,7 +159,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     cachesExpireAt: Math.max(
       incident.cachesExpireAt,
       maxOf(added.map((pool) => at + pool.ttlMs)),
-      maxOf(outages.map((one) => (one.leftAt ?? one.seenAt) + one.ttlMs)),
+      maxOf(outages.flatMap((one) => (one.ttlMs === 0 ? [] : (one.leftAt ?? one.seenAt) + one.ttlMs))),
       maxOf(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
     ),
     full: followFull(incident.full, inputs.full, at),
@@ -171,7 +179,7 @@ function followGaps(known: readonly Incident[], { at, hasMissed, findMissedEnd }
     if (upAt === undefined) return hasMissed ? { ...incident, resumedAt: at } : incident
     const services = incident.services
       .filter(({ joinedAt = 0 }) => joinedAt < upAt)
-      .map(({ now: _, ...hurt }) => ({ ...hurt, ...endUnseen(hurt, upAt) }))
+      .map(({ now: _, ...hurt }) => ({ ...endMoves(hurt, upAt), ...endUnseen(hurt, upAt) }))
     return { ...incident, services, upAt, full: followFull(incident.full, [], upAt) }
   })
   return next.every((incident, i) => incident === known[i]) ? known : next
@@ -192,7 +200,7 @@ function followService(
     inputs.recoveryOf(service, part === 'pool' ? site : undefined)
   const periods = followPeriods(hurt, { at: inputs.at, pool, isUnknown, recoveryOf })
   if (pool !== undefined || isUnknown) return { ...hurt, ...periods }
-  return { ...hurt, ...periods, now: 'over', ...(state !== 'up' && { overAs: state! }) }
+  return { ...endMoves(hurt, inputs.at), ...periods, now: 'over', ...(state !== 'up' && { overAs: state! }) }
 }
 
 /** A pool that recovers and then flaps as a whole is no longer partial, but it has not lost its last endpoint. */
@@ -229,17 +237,31 @@ function followServers({ servers, downAt }: Incident, present: readonly ChangedS
 /** Other servers may notice the failure sooner, and clocks differ a little. */
 const EARLIER_MS = 10_000
 
-function followMoves(known: HurtService, site: string, moves: IncidentInputs['moves']): HurtService {
+/** Ends the last period of a service's destinations. */
+export function endMoves(hurt: HurtService, at: number): HurtService {
+  return hurt.destinations === undefined ? hurt : { ...hurt, destinations: endDestinations(hurt.destinations, at) }
+}
+
+/** `dead` has the pools without an endpoint up, as `service/site`. */
+function followMoves(
+  known: HurtService,
+  site: string,
+  moves: IncidentInputs['moves'],
+  dead: ReadonlySet<string>,
+): HurtService {
   const present = moves.get(known.service)
   if (present === undefined) return known
   const leaving = (all: Moves): MovedClients[] =>
     all.flatMap(({ from, to, share }) => (from === site ? { to, share } : []))
-  const { weighted } = present
-  return {
-    ...known,
-    moved: leaving(present.moves),
-    weighted: { by: weighted.by, units: weighted.units, moved: leaving(weighted.moves) },
-  }
+  const { by, units } = present.weighted
+  const weighted = { by, units, moved: leaving(present.weighted.moves) }
+  const moved = weighted.moved.map((one) =>
+    dead.has(`${known.service}/${one.to}`) ? { ...one, isDown: true as const } : one,
+  )
+  // The first computation may have waited for those of other services.
+  const from = (known.moved === undefined && known.outages?.[0]?.seenAt) || present.at
+  const destinations = followDestinations(known.destinations ?? [], { from, by, units, moved })
+  return { ...known, moved: leaving(present.moves), weighted, destinations }
 }
 
 function followFull(known: readonly FullSite[], present: IncidentInputs['full'], at: number): readonly FullSite[] {

@@ -12,7 +12,8 @@ import { printTime, publicProblem } from '../../control/print-values.ts'
 import { countEndpoints } from '../../core/fleet-summary.ts'
 import { noteBody } from '../../core/notes.ts'
 import type { Server } from '../../core/server.ts'
-import { type Incident, printIncident } from '../incidents/incident.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { printWithCourse } from '../incidents/incident-course.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import type { Dashboards } from './dashboard-url.ts'
 import { serviceBodies } from './endpoints.ts'
@@ -38,7 +39,7 @@ export function buildSummary(
   const { running, results, skipped, checks } = fleet.prober.stats()
   const problems = fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
   const facts = {
-    incidents: incidents.map(printIncident),
+    incidents: incidents.map(printWithCourse),
     servers: serverBodies(server, dashboards),
     agents: agentBodies(server),
     sites: siteBodies(server),

@@ -5,7 +5,8 @@ import { compileTarget, type Override, splitEndpointId } from '@windrose/health'
 import { chooseServices, type ServiceChoice } from '../../core/choose-services.ts'
 import { countEndpointsBySite } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
-import { type Incident, printIncident } from '../incidents/incident.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { printWithCourse } from '../incidents/incident-course.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import { listGaps } from './fleet.ts'
@@ -49,7 +50,7 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
     ),
     problems,
     notes: whole.notes.filter((note) => concerns(share, note)),
-    incidents: incidents.map(printIncident),
+    incidents: incidents.map(printWithCourse),
     sites,
     losses: listLosses(server, share),
     overrides: fleet.overrides.inForce.filter((one) => covers(one, share)).map(printOverride),

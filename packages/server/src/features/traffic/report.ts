@@ -12,17 +12,25 @@ export interface Report {
     Record<Span, { readonly series: Steps; readonly since: number; readonly lists: SharedTally }>
   >
   readonly classes: readonly SharedClasses[]
+  /** When it last started after a crash, which lost the queries that it had not saved. */
+  readonly restartedAt?: number | undefined
 }
 
 /** Reads what another process or release wrote. Whatever is malformed or beyond a limit is left out. */
 export function readReport(body: unknown): Report | undefined {
-  const { at, firstAt, spans, classes } = fieldsOf(body)
+  const { at, firstAt, spans, classes, restartedAt } = fieldsOf(body)
   if (!isAmount(at) || !isAmount(firstAt)) return undefined
   const readSpan = (span: Span): Report['spans'][Span] => {
     const { series, since, lists } = fieldsOf(fieldsOf(spans)[span])
     return { series: readSteps(series, span), since: isAmount(since) ? since : at, lists: readTally(lists) }
   }
-  return { at, firstAt, spans: bySpan(readSpan), classes: readClasses(classes) }
+  return {
+    at,
+    firstAt,
+    spans: bySpan(readSpan),
+    classes: readClasses(classes),
+    ...(isAmount(restartedAt) && { restartedAt }),
+  }
 }
 
 export function readSeries(body: unknown): SavedSeries {

@@ -35,6 +35,9 @@ export function sumReports(
     servers.push(server)
     sum.add(report.spans[span].lists, LISTS, share)
   }
+  const crashes = [...reports].flatMap(([server, { restartedAt = 0 }]) =>
+    Math.abs(now - restartedAt) < SPANS[span].ms ? { server, restartedAt: printTime(restartedAt) } : [],
+  )
   const tally = sum.top(limit)
   const tops = TOPS.map((list) => {
     const rows = (tally[list] ?? []).map(([key, queries]) => ({ key, queries: Math.round(queries) }))
@@ -44,6 +47,7 @@ export function sumReports(
     span,
     servers: servers.sort(),
     queries: Math.round(queriesOf(tally)),
+    ...(crashes.length > 0 && { crashes }),
     series: sumSeries([...reports.values()], span, now, ownRateMax),
     ...(Object.fromEntries(tops) as Record<Top, (typeof tops)[number][1]>),
   }

@@ -25,6 +25,7 @@ export class Traffic {
   /** The queries that were drawn at the last reading. */
   readonly samples: Value<ReturnType<Counting['takeSamples']>> = new Value<ReturnType<Counting['takeSamples']>>([])
   readonly #server: Server
+  readonly #restartedAt: () => number | undefined
   readonly #file: TrafficFile
   readonly #part: SharedPart<Report | undefined>
   readonly #countries: Countries
@@ -45,10 +46,12 @@ export class Traffic {
   /** When the last queries were recorded. */
   #changedAt = 0
 
-  constructor(server: Server) {
+  /** `restartedAt` gives the time of the last start after a crash. */
+  constructor(server: Server, restartedAt: () => number | undefined = () => undefined) {
     const { host, served, fleet } = server
     const now = host.clock.wallMs()
     this.#server = server
+    this.#restartedAt = restartedAt
     this.#file = new TrafficFile(server)
     this.#countries = new Countries(host.disk, () => served.current.compiled.geography)
     this.#gatherer = new Gatherer((address) => this.#countries.of(address))
@@ -165,7 +168,13 @@ export class Traffic {
 
   #report(now: number): Report {
     const spans = bySpan((span) => this.#series.read(span, now))
-    return { at: now, firstAt: this.#firstAt ?? now, spans, classes: this.#classes.all }
+    return {
+      at: now,
+      firstAt: this.#firstAt ?? now,
+      spans,
+      classes: this.#classes.all,
+      restartedAt: this.#restartedAt(),
+    }
   }
 
   #save(now: number): Promise<void> {

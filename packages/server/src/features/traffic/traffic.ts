@@ -5,6 +5,7 @@ import { orThrow } from '../../control/or-throw.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { ClientShares, servicesBySize } from './client-shares.ts'
+import { watchCrashes } from './last-crash.ts'
 import { TRAFFIC_POLL_MS, Traffic } from './traffic-meter.ts'
 import { TRAFFIC_METRICS } from './traffic-metrics.ts'
 
@@ -14,7 +15,7 @@ import { TRAFFIC_METRICS } from './traffic-metrics.ts'
  */
 export function startTraffic(server: Server): { readonly traffic: Traffic; readonly clientShares: ClientShares } {
   const { host, lifecycle, routes, metrics, served, answering } = server
-  const traffic = new Traffic(server)
+  const traffic = new Traffic(server, watchCrashes(server))
   const clientShares = new ClientShares(server, traffic)
   host.clock.every(TRAFFIC_POLL_MS, () => traffic.poll())
   lifecycle.onStop(() => traffic.close())

@@ -1,3 +1,4 @@
+import { UNCONFIRMED } from '@windrose/api'
 import { poolOf } from '@windrose/fleet'
 import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
 import { clientsOf } from '../failing-clients.ts'
@@ -24,7 +25,7 @@ export function describeShares(
     const percent = Math.max(1, Math.round(100 * timer!.mean))
     const message =
       causes.length === 0
-        ? `${who} had failing requests, and their recovery is not confirmed yet`
+        ? `${who} had failing requests${UNCONFIRMED}`
         : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
     const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOf))]]
     return [

@@ -44,6 +44,8 @@ export interface Reading {
   /** The health table as it would be if no endpoint of a site had failed. */
   readonly repaired: (site: number) => HealthTable
   readonly causeOf: (endpoint: Endpoint) => Cause
+  /** When the answers with a site expire that a service has given until now. */
+  readonly cachedUntil: (service: Service, site: string) => number
 }
 
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
@@ -209,6 +211,7 @@ function describePool(
     ? 'partial'
     : 'down'
   const siteIndex = indexOfSite(site, reading)
+  const [began, cachedUntil] = [turns.failureOf(endpoints), reading.cachedUntil(service, site)]
   return {
     service: service.name,
     site,
@@ -216,7 +219,7 @@ function describePool(
     isPartial: isPartial(cells) || (failure === 'partial' && cells.some(isPassiveCell)),
     failure: hasFailed ? failure : undefined,
     firstFailureAt: first?.at ?? at,
-    began: turns.failureOf(endpoints),
+    began,
     // Computed only when needed, at the start of an outage.
     get cause() {
       const failed = first ?? failures.at(-1)
@@ -240,7 +243,7 @@ function describePool(
     },
     hasDead: failures.length > 0,
     unserved,
-    ttlMs: service.ttl.max * 1000,
+    ttlMs: cachedUntil <= (began.earliest ?? 0) ? 0 : Math.max(1, cachedUntil - at),
   }
 }
 

@@ -172,7 +172,8 @@ test('a failed pool has its reason, its TTL, and the time of its first failed pr
       failure: 'down',
       isPartial: false,
       cause: { reason: 'connection refused' },
-      ttlMs: 30_000,
+      // The answers of an earlier process may have had the longest TTL, 30 s, until the first poll.
+      ttlMs: 26_000,
       firstFailureAt: EPOCH + 10_000,
       reach: 0,
       usualReach: 1,

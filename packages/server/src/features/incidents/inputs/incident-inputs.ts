@@ -19,6 +19,7 @@ import type { ChangedServer } from '../incident.ts'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
 import { endpointsAt, findAvoided, isIll, isUndecidedAt, type Reading } from './avoided-pools.ts'
+import { type CacheTimes, cachedUntil, followCacheTimes } from './cache-times.ts'
 import { TurnTimes } from './turn-times.ts'
 
 interface ReadService {
@@ -28,6 +29,7 @@ interface ReadService {
   readonly unserved: unknown
   readonly overrides: unknown
   readonly avoided: readonly AvoidedPool[]
+  readonly caches: CacheTimes
 }
 
 /** Collects the data that incidents are derived from. There may be thousands of services, so it reads only those that have changed. */
@@ -62,7 +64,10 @@ export class IncidentInputsReader {
     this.#report = undefined
     const tables = tablesOf(fleet)
     const announced = fleet.outages.all
-    this.#readServices({ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf })
+    this.#readServices({
+      ...{ fleet, at, turns, announced, ...tables, causeOf: this.#causeOf },
+      cachedUntil: (service, site) => cachedUntil(this.#read.get(service.name)?.caches, service, site, at),
+    })
     const stateOf: IncidentInputs['stateOf'] = (service, site) => {
       const endpoints = this.#endpointsOf(service, site)
       if (endpoints === undefined) return 'removed'
@@ -106,7 +111,9 @@ export class IncidentInputsReader {
         fleet.unservedOf(service),
         fleet.overrides.inForce,
       ]
-      return { service, epoch, unserved, overrides, avoided: findAvoided(service, reading) }
+      const avoided = findAvoided(service, reading)
+      const caches = followCacheTimes(known?.caches, service, { avoided, health: table.health, at: reading.at })
+      return { service, epoch, unserved, overrides, avoided, caches }
     }
     // `web/fra` is a pool of `web` that another service uses.
     const services = configuration.services.filter(({ name }) => !name.includes('/'))

@@ -25,7 +25,11 @@ function turnsOf(endpoints, watchedMs = NOW) {
   )
   const all = endpoints.map((_, index) => ({ id: index, index }))
   const relative = ({ earliest, latest }) => [earliest === null ? null : earliest - NOW, latest - NOW]
-  return { failure: () => relative(turns.failureOf(all)), recovery: () => relative(turns.recoveryOf(all)) }
+  return {
+    failure: () => relative(turns.failureOf(all)),
+    recovery: () => relative(turns.recoveryOf(all)),
+    lastFailure: () => turns.lastFailureOf(all) - NOW,
+  }
 }
 
 const down = (times) => ({ verdict: 'down', ...times })
@@ -85,4 +89,10 @@ test.each([
 test('what a server learns just after its start may have happened at any time before', () => {
   expect(turnsOf([down({ failing: -2000 })], 8000 + SILENCE_MS + 2000).failure()).toEqual([null, -2000])
   expect(turnsOf([up()], 4000).recovery()).toEqual([null, 0])
+})
+
+test('a pool has surely failed until its last failed probe, which is at most an interval ago while none has passed since', () => {
+  expect(turnsOf([down({ passed: -90_000, failed: -80_000 }), up()]).lastFailure()).toBe(-6000)
+  expect(turnsOf([down({ passed: -4000, failed: -9000 })]).lastFailure()).toBe(-9000)
+  expect(turnsOf([down()], 4000).lastFailure()).toBe(-Infinity)
 })

@@ -44,15 +44,33 @@ export class TurnTimes {
     const failures = risen.map((endpoint) => {
       const targets = this.#targetsOf(endpoint)
       const own = maxOf(targets.map(({ passedAt, failedAt }) => (passedAt > failedAt ? failedAt : NEVER)))
-      const lag = maxOf([WRITE_MS, ...targets.map(({ check }) => voteLagMs(check, check.rise))])
-      return own > NEVER ? own : this.#ifWatched(this.#at - lag)
+      return own > NEVER ? own : this.#beforeRise(targets)
     })
     return risen.length === 0 ? this.#changeByCaller() : this.#between(minOf(failures), this.#at)
+  }
+
+  /** Until when all of these endpoints that are down have surely failed. It is minus infinity just after a start. */
+  lastFailureOf(endpoints: readonly Endpoint[]): number {
+    const down = endpoints.filter(({ id }) => this.#fleet.verdicts.memoryOf(id).verdict === TargetState.down)
+    const times = down.map((endpoint) => {
+      const targets = this.#targetsOf(endpoint)
+      // The time of a failure is not updated until a probe passes, so the timing of the check tells the latest one.
+      const own = targets.map(({ check, passedAt, failedAt }) =>
+        failedAt > passedAt ? Math.max(failedAt, this.#at - check.intervalMs - check.timeoutMs) : failedAt,
+      )
+      return maxOf([this.#beforeRise(targets), ...own])
+    })
+    return minOf([this.#beforeRise([]), ...times])
   }
 
   /** The first failed probe of an endpoint that is failing. */
   firstFailureOf(endpoint: Endpoint): number {
     return minOf([this.#at, ...this.#targetsOf(endpoint).flatMap(({ failingSince }) => failingSince ?? [])])
+  }
+
+  /** An earlier recovery would have changed the verdict by now. */
+  #beforeRise(targets: readonly ProbedTarget[]): number {
+    return this.#ifWatched(this.#at - maxOf([WRITE_MS, ...targets.map(({ check }) => voteLagMs(check, check.rise))]))
   }
 
   /** No verdict has changed, so a list, an override or a configuration has. */

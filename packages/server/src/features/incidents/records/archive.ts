@@ -158,7 +158,10 @@ export function keep(record: IncidentRecord): KeptRecord {
   const isInterrupted = incident.resumedAt !== undefined
   const json = JSON.stringify(record)
   const outages = incident.services.flatMap((one) => one.outages ?? [])
-  const lastSeenAt = outages.reduce((last, { seenAt, ended }) => Math.max(last, seenAt, ended?.earliest ?? 0), downAt)
+  const lastSeenAt = outages.reduce(
+    (last, { seenAt, lastedUntil = 0, ended }) => Math.max(last, seenAt, lastedUntil, ended?.earliest ?? 0),
+    downAt,
+  )
   return {
     key: keyOf(server, id),
     version: createHash('sha256').update(json).digest('base64url').slice(0, VERSION_LENGTH),

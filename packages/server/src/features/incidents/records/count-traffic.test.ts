@@ -23,13 +23,3 @@ test.each([
 ])('the answers with a failed pool count from its failure %s', (_, until, more, answers) => {
   expect(count(until, more)).toBe(answers)
 })
-
-test('the record keeps the largest move of a service', () => {
-  const counting = { pools: new PoolAnswers(), countedTo: new Map(), at: 0 }
-  const traffic = [0.2, 0.5, 0].reduce(
-    (known, share) =>
-      countTraffic(known, { services: [{ service: 'web', weighted: { moved: [{ share }] } }] }, counting),
-    [],
-  )
-  expect(traffic[0].moved).toEqual({ moved: [{ share: 0.5 }] })
-})

@@ -1,9 +1,9 @@
-import type { HurtService, Incident } from '../incident.ts'
+import type { Incident } from '../incident.ts'
 import type { PoolAnswers } from './pool-answers.ts'
 import type { ServiceTraffic } from './record.ts'
 
 /**
- * Adds the answers that have named the failed pools of an incident until `at`, and keeps the largest move of each service.
+ * Adds the answers that have named the failed pools of an incident until `at`.
  * `countedTo` has, by service, the time up to which that is done.
  */
 export function countTraffic(
@@ -16,7 +16,7 @@ export function countTraffic(
   }: { readonly pools: PoolAnswers; readonly countedTo: Map<string, number>; readonly at: number },
 ): readonly ServiceTraffic[] {
   const byService = new Map(known.map((one) => [one.service, one]))
-  return services.map(({ service, outages = [], weighted }) => {
+  return services.map(({ service, outages = [] }) => {
     const before = byService.get(service)
     let [answers, counted] = [before?.answers ?? 0, countedTo.get(service) ?? 0]
     for (const { began, seenAt, leftAt = seenAt, ended, isDown } of outages) {
@@ -27,15 +27,9 @@ export function countTraffic(
       counted = Math.max(counted, to)
     }
     countedTo.set(service, Math.max(counted, at - LATE_MS))
-    const moved = shareOf(weighted) >= shareOf(before?.moved) ? weighted : before?.moved
-    return { service, answers, ...(moved && { moved }) }
+    return { ...before, service, answers }
   })
 }
 
 /** A pool that loses its last endpoint within this time was dead already. */
 const LATE_MS = 60_000
-
-/** The share of the clients that have moved; -1 if it is not computed. */
-export function shareOf(weighted: HurtService['weighted']): number {
-  return weighted?.moved.reduce((sum, { share }) => sum + share, 0) ?? -1
-}

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isInMinority } from '@windrose/fleet'
+import { fieldsOf, isInMinority, lacksContact } from '@windrose/fleet'
+import { leafPools } from '@windrose/guarantees'
 import { type IncidentLine, recordOfIncidentLine } from '@windrose/migrations'
 import { minOf, type StateFile } from '@windrose/system'
 import { printableText } from '@windrose/text'
@@ -9,6 +10,9 @@ import type { History } from '../../history/recorder.ts'
 import { findEvidence } from '../evidence.ts'
 import type { Incident } from '../incident.ts'
 import { TRACKED } from '../incident-tracker.ts'
+import { TurnTimes } from '../inputs/turn-times.ts'
+import { markLasted } from '../periods.ts'
+import { endMoves } from '../step-incidents.ts'
 import { type Archive, type KeptRecord, keep, recordOf } from './archive.ts'
 import { countTraffic } from './count-traffic.ts'
 import { PoolAnswers } from './pool-answers.ts'
@@ -22,6 +26,8 @@ interface Draft {
   saved: IncidentRecord | undefined
   comparedAt: number
   readonly countedTo: Map<string, number>
+  /** Until when the ongoing periods of the saved record have surely lasted, in epoch milliseconds. */
+  lastedUntil?: number
 }
 
 /** Writes this server's record of each incident: at its beginning and its end, and a while after other changes. */
@@ -33,9 +39,12 @@ export class IncidentRecorder {
   readonly #pools = new PoolAnswers()
   /** By id. */
   #drafts = new Map<string, Draft>()
-  /** Lists the ids of the drafts, so that the next process can page before it has read the whole archive. */
+  /**
+   * Lists the ids of the drafts, so that the next process can page before it has read the whole archive. It also has their
+   * `lastedUntil`, which changes too often for a record that goes to all servers.
+   */
   readonly #tracked: StateFile
-  #savedIds: readonly string[] | undefined
+  #savedList: object | undefined
   #beats = 0
   /** The last beat at which this server was in the minority. */
   #isolatedAt = 0
@@ -51,9 +60,8 @@ export class IncidentRecorder {
   /** Returns the open and the latest incidents of the previous process, newest first. It may leave the other records unread. */
   async recall(): Promise<readonly Incident[]> {
     const { id: self, fleet, log } = this.#server
-    const ids = this.#tracked.load(log)?.['ids']
-    this.#savedIds = Array.isArray(ids) ? ids.map(String) : undefined
-    await (this.#savedIds === undefined ? this.#archive.load() : this.#archive.loadSome(self, this.#savedIds))
+    const { ids, lasted } = this.#tracked.load(log) ?? {}
+    await (Array.isArray(ids) ? this.#archive.loadSome(self, ids.map(String)) : this.#archive.load())
     for await (const line of this.#history.files.read<IncidentLine<Incident>>('incident', this.#history.week)) {
       // The line must not replace a later record that is still unread.
       if (!this.#archive.isLoaded) await this.#archive.loadSome(self, [line.incident.id])
@@ -68,9 +76,9 @@ export class IncidentRecorder {
       .map(recordOf)
       .map((record) => {
         const { incident, savedAt } = record
-        this.#drafts.set(incident.id, { record, saved: record, comparedAt: 0, countedTo: new Map() })
-        const wasAway = incident.upAt === undefined && fleet.clock.timeMs() - savedAt > RESTART_MS
-        return wasAway ? { ...incident, resumedAt: fleet.clock.timeMs() } : incident
+        const lastedUntil = Number(fieldsOf(lasted)[incident.id]) || 0
+        this.#drafts.set(incident.id, { record, saved: record, comparedAt: 0, countedTo: new Map(), lastedUntil })
+        return incident.upAt === undefined ? resume(incident, savedAt, lastedUntil, fleet.clock.timeMs()) : incident
       })
   }
 
@@ -115,7 +123,14 @@ export class IncidentRecorder {
       if (incident.upAt !== undefined) this.#countTraffic([draft])
       this.#save(draft, this.#complete(draft))
     }
-    this.#saveIds()
+    this.#saveList()
+  }
+
+  /** Saves an open incident whose figures somebody reads, so that a crash does not take them back. */
+  saveShown(id: string): void {
+    const draft = this.#open.find(({ record }) => record.incident.id === id)
+    const complete = draft && this.#complete(draft)
+    if (draft !== undefined && !isDeepStrictEqual(complete, draft.saved)) this.#save(draft, complete!)
   }
 
   /** Records an attempt to deliver a page. */
@@ -142,6 +157,7 @@ export class IncidentRecorder {
       if (isOld || !isDeepStrictEqual(complete, saved)) this.#save(draft, complete)
     }
     this.#addWatchers()
+    if (this.#beats % LASTED_BEATS === 0) this.#noteLasted()
     // By then a server knows whether its clock agrees with the others.
     if (++this.#beats % PRUNE_BEATS === 0) this.#archive.prune(this.#isClockWrong ? undefined : clock.timeMs())
   }
@@ -149,6 +165,7 @@ export class IncidentRecorder {
   /** Saves the open incidents, and waits for the disk. */
   async close(): Promise<void> {
     for (const draft of this.#open) this.#save(draft, this.#complete(draft))
+    this.#noteLasted()
     await Promise.all([this.#archive.flush(), this.#tracked.settled()])
   }
 
@@ -196,15 +213,35 @@ export class IncidentRecorder {
     }
   }
 
-  #saveIds(): void {
-    const ids = [...this.#drafts.keys()]
-    if (isDeepStrictEqual(ids, this.#savedIds) || !this.#server.lifecycle.ownsState.current) return
-    this.#savedIds = ids
+  #noteLasted(): void {
+    const { fleet } = this.#server
+    // A record that waits for its save may have periods that have ended since.
+    const drafts = this.#open.filter(({ record, saved }) => record.incident === saved?.incident)
+    if (drafts.length === 0 || lacksContact(fleet.contact)) return
+    const turns = new TurnTimes(fleet, fleet.clock.timeMs())
+    for (const draft of drafts) {
+      const names = new Set(draft.record.incident.services.map(({ service }) => service))
+      const pools = fleet.endpointIndex.configuration.services
+        .filter(({ name }) => names.has(name))
+        .flatMap((one) => leafPools(one))
+      const until = turns.lastFailureOf(pools.flatMap(({ endpoints }) => endpoints))
+      draft.lastedUntil = Math.round(Math.max(draft.lastedUntil ?? 0, until))
+    }
+    this.#saveList()
+  }
+
+  #saveList(): void {
+    const lasted = Object.fromEntries(
+      this.#open.map(({ record, lastedUntil = 0 }) => [record.incident.id, lastedUntil]),
+    )
+    const list = { ids: [...this.#drafts.keys()], lasted }
+    if (isDeepStrictEqual(list, this.#savedList) || !this.#server.lifecycle.ownsState.current) return
+    this.#savedList = list
     // A state directory that cannot be written is a problem of its own. The next beat tries again.
     this.#tracked
-      .save(() => ({ ids }))
+      .save(() => list)
       .catch(() => {
-        this.#savedIds = undefined
+        this.#savedList = undefined
       })
   }
 
@@ -217,6 +254,17 @@ export class IncidentRecorder {
   }
 }
 
+/** An open incident of the previous process. Nobody knows where its clients went while this server was away. */
+function resume(incident: Incident, savedAt: number, lastedUntil: number, at: number): Incident {
+  const services = incident.services.map((hurt) => ({ ...hurt, ...markLasted(hurt, lastedUntil) }))
+  if (at - savedAt <= RESTART_MS) return { ...incident, services }
+  return {
+    ...incident,
+    services: services.map((hurt) => endMoves(hurt, Math.max(savedAt, lastedUntil))),
+    resumedAt: at,
+  }
+}
+
 /** With thousands of services a record is long, and each copy goes to all servers. */
 const CHANGES_MS = 10_000
 const COUNTS_MS = 60_000
@@ -226,4 +274,5 @@ const REFRESH_MS = 3_600_000
 const RESTART_MS = 15_000
 /** After a repair, the other servers are heard one after the other. */
 const REJOIN_BEATS = 4
+const LASTED_BEATS = 5
 const PRUNE_BEATS = 30

@@ -28,7 +28,7 @@ export interface ServiceTraffic {
   readonly service: string
   /** How many answers of this server named the failed site. */
   readonly answers: number
-  /** The largest move of its clients. The incident has the latest, which shrinks as the site recovers. */
+  /** The largest move of its clients. Only a stored record without `destinations` needs it. */
   readonly moved?: HurtService['weighted']
 }
 
@@ -60,9 +60,15 @@ const texts = z.array(text)
 /** A TTL can be added to these. */
 const time = TIME.min(0).max(8e15)
 const bounds = z.object({ earliest: time.nullable(), latest: time })
-const period = z.object({ seenAt: time, began: bounds, ended: bounds.optional() })
+const period = z.object({ seenAt: time, began: bounds, ended: bounds.optional(), lastedUntil: time.optional() })
 const moved = z.array(z.object({ to: text.nullable(), share: z.number() }))
-const weighted = z.object({ by: z.enum(['queries', 'population', 'networks']), units: z.number(), moved }).optional()
+const shares = z.object({ by: z.enum(['queries', 'population', 'networks']), units: z.number(), moved })
+const weighted = shares.optional()
+const destinations = shares.extend({
+  from: time,
+  to: time.optional(),
+  moved: z.array(moved.element.extend({ isDown: z.literal(true).optional() })),
+})
 const outage = period.extend({
   reason: text,
   awaitsReason: z.boolean().optional(),
@@ -83,8 +89,11 @@ const service = z.object({
   endedAs: z.enum(['removed', 'emptied', 'forced']).optional(),
   moved: moved.optional(),
   weighted,
+  destinations: z.array(destinations).optional(),
   outages: z.array(outage).optional(),
-  unserved: z.array(period.extend({ clients: text, groups: texts, isCause: z.boolean() })).optional(),
+  unserved: z
+    .array(period.extend({ clients: text, groups: texts, isCause: z.boolean(), cachedUntil: time.optional() }))
+    .optional(),
   periodsLeftOut: z.number().optional(),
 })
 

@@ -149,6 +149,7 @@ test('services come by their time without an address, then by their answers, the
     unserved: [],
     periodsLeftOut: 0,
     moved: null,
+    destinations: [],
     answers: null,
   })
 })
@@ -258,4 +259,35 @@ test('servers that find a pool unreliable some seconds apart report one outage',
     isUnreliable: true,
   }))
   expect(joinPeriods(seen)).toHaveLength(1)
+})
+
+test('a report takes the destinations from a whole record, or else from each record in turn', () => {
+  const wentTo = (record, ...periods) => {
+    record.incident.services[0].destinations = periods.map(([from, to, site]) => {
+      return { from: at(from), to: at(to), by: 'networks', units: 1, moved: [{ to: site, share: 1 }] }
+    })
+    return record
+  }
+  const lost = wentTo(recordAt('ns1', { saved: 40 }), [4, undefined, 'iad'])
+  const late = wentTo(
+    recordAt('ns2', { began: [null, 30], left: 30, ended: [100, 104] }),
+    [30, 50, 'iad'],
+    [50, 104, 'sin'],
+  )
+  const whole = wentTo(recordAt('ns3', { ended: [100, 104] }), [5, 90, 'iad'], [90, 104, 'sin'])
+  const read = (...records) => {
+    const [{ destinations, moved }] = reportOf(...records).services
+    return [
+      ...destinations.map((one) => `${seconds(one.from)}-${seconds(one.to)} ${one.moved[0].to}`),
+      moved.moved[0].to,
+    ]
+  }
+  expect(read(lost, late)).toEqual(['4-50 iad', '50-104 sin', 'sin'])
+  expect(read(lost, late, whole)).toEqual(['5-90 iad', '90-104 sin', 'iad'])
+})
+
+test('a stored record without periods still has its largest move', () => {
+  const moved = { by: 'queries', units: 9, moved: [{ to: 'iad', share: 0.5 }] }
+  const [service] = reportOf({ ...WITNESS, traffic: [{ service: 'web', answers: 1, moved }] }).services
+  expect(service).toMatchObject({ moved, destinations: [] })
 })

@@ -2,10 +2,10 @@ import type { BoundsBody, IncidentReportBody } from '@windrose/api'
 import { maxOf, minOf } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { printTime, printTimeOrNull } from '../../../control/print-values.ts'
+import { appendDestinations, type Destinations, endDestinations, lengthOf, printDestinations } from '../destinations.ts'
 import type { HurtService } from '../incident.ts'
-import type { Bounds, Period } from '../periods.ts'
+import { type Bounds, type Period, wasCached } from '../periods.ts'
 import { type KeptRecord, recordOf } from '../records/archive.ts'
-import { shareOf } from '../records/count-traffic.ts'
 import { joinActions } from '../records/recent-actions.ts'
 import { EVENTS_MAX, type IncidentRecord, type ServiceTraffic } from '../records/record.ts'
 import { type JoinedPeriod, joinPeriods, leftOf, type Witness } from './join-periods.ts'
@@ -25,6 +25,7 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
       hurt,
       traffic: counted.get(hurt.service),
       witness: { server, recordedUntil, awayUntil },
+      isWhole: isWhole(group[i]!),
     }))
   })
   const services = [...Map.groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) =>
@@ -43,8 +44,7 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
     services: worstFirst(services, now),
     servers: [...new Set(records.flatMap(({ server, fleet }) => [server, ...fleet]))].sort().map((server) => {
       const own = group.filter((one) => one.server === server)
-      const isWhole = own.every((one) => one.isWhole && (one.isLive || one.upAt !== undefined))
-      return { server, record: own.length === 0 ? 'none' : isWhole ? 'whole' : 'partial' }
+      return { server, record: own.length === 0 ? 'none' : own.every(isWhole) ? 'whole' : 'partial' }
     }),
     actions: joinActions(
       records.map(({ actions }) => actions),
@@ -56,6 +56,10 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
       ...listNotes(records, upAt === undefined && !group.some(({ isLive }) => isLive)),
     ],
   }
+}
+
+function isWhole(one: Testimony): boolean {
+  return one.isWhole && (one.isLive || one.upAt !== undefined)
 }
 
 /** Whether only isolated servers have seen an incident, although others were watching (A6). */
@@ -78,6 +82,7 @@ interface Account {
   readonly hurt: HurtService
   readonly traffic: ServiceTraffic | undefined
   readonly witness: Witness
+  readonly isWhole: boolean
 }
 
 type ServiceReport = IncidentReportBody['services'][number]
@@ -86,9 +91,7 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
   const outages = accounts.flatMap(({ hurt, witness }) => hurt.outages?.map((one) => ({ ...one, ...witness })) ?? [])
   const unserved = accounts.flatMap(({ hurt, witness }) => hurt.unserved?.map((one) => ({ ...one, ...witness })) ?? [])
   const counts = accounts.flatMap(({ traffic }) => traffic?.answers ?? [])
-  const [moved] = accounts
-    .flatMap(({ hurt, traffic }) => traffic?.moved ?? hurt.weighted ?? [])
-    .sort((a, b) => shareOf(b) - shareOf(a))
+  const destinations = joinDestinations(accounts)
   const { service, endedAs } = accounts[0]!.hurt
   const reasons = new Set(accounts[0]!.hurt.outages?.map(({ reason }) => reason))
   return {
@@ -101,21 +104,50 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
         ...printPeriod(period),
         isPartial: seen.every(({ isPartial }) => isPartial),
         left: left && printBounds(left),
-        cachesExpireAt: left && printTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))),
+        cachesExpireAt:
+          left && seen.some(wasCached) ? printTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
       }
     }),
     unserved: [...Map.groupBy(unserved, ({ clients }) => clients).values()]
       .flatMap(joinPeriods)
       .sort((a, b) => a.began.latest! - b.began.latest!)
-      .map((period) => ({ clients: period.seen[0]!.clients, ...printPeriod(period) })),
+      .map((period) => {
+        const cachedUntil = maxOf(period.seen.flatMap((one) => one.cachedUntil ?? []))
+        const cached = period.ended !== null && cachedUntil > 0 && { cachesExpireAt: printTime(cachedUntil) }
+        return { clients: period.seen[0]!.clients, ...printPeriod(period), ...cached }
+      }),
     periodsLeftOut: maxOf(accounts.map(({ hurt }) => hurt.periodsLeftOut ?? 0)),
-    moved: moved ?? null,
+    moved: mainMove(destinations, accounts),
+    destinations: destinations.map(printDestinations),
     answers: counts.length === 0 ? null : Math.round(counts.reduce((sum, count) => sum + count, 0)),
     ...(endedAs && { endedAs }),
   }
 }
 
 const REASONS_MAX = 3
+
+/** Servers give the same answers, so the first whole record stands for all. Without one, each record adds what follows the others. */
+function joinDestinations(accounts: readonly Account[]): readonly Destinations[] {
+  const whole = accounts.find(({ hurt, isWhole }) => isWhole && hurt.destinations !== undefined)
+  const periods = accounts
+    .filter(({ witness }) => witness.server === (whole?.witness ?? witness).server)
+    .flatMap(({ hurt: { destinations = [] }, witness: { recordedUntil } }) =>
+      recordedUntil === Infinity ? destinations : endDestinations(destinations, recordedUntil),
+    )
+  return periods.sort((a, b) => a.from - b.from).reduce(appendDestinations, [])
+}
+
+/** The move of the longest period. A stored record without periods has only its largest move. */
+function mainMove(destinations: readonly Destinations[], accounts: readonly Account[]): ServiceReport['moved'] {
+  const shareOf = ({ moved }: Pick<Destinations, 'moved'>): number => moved.reduce((sum, { share }) => sum + share, 0)
+  const [move] =
+    destinations.length > 0
+      ? destinations.toSorted((a, b) => lengthOf(b) - lengthOf(a))
+      : accounts
+          .flatMap(({ hurt, traffic }) => traffic?.moved ?? hurt.weighted ?? [])
+          .sort((a, b) => shareOf(b) - shareOf(a))
+  return move ? { by: move.by, units: move.units, moved: move.moved.map(({ to, share }) => ({ to, share })) } : null
+}
 
 /** By the time without a healthy address, then by the answers with the failed site. */
 function worstFirst(services: readonly ServiceReport[], now: number): readonly ServiceReport[] {

@@ -62,7 +62,9 @@ function widenLate<One extends Period>(group: readonly Witnessed<One>[]): readon
 }
 
 function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
-  const ends = periods.flatMap(({ ended }) => ended ?? [])
+  const ends = periods.flatMap(({ ended, lastedUntil = 0 }) =>
+    ended === undefined ? [] : { ...ended, earliest: Math.min(ended.latest!, Math.max(ended.earliest!, lastedUntil)) },
+  )
   const openUntil = maxOf(periods.flatMap(({ ended, recordedUntil }) => (ended === undefined ? recordedUntil : [])))
   if (openUntil === Number.POSITIVE_INFINITY) return null
   return ends.some(({ latest }) => latest! >= openUntil) ? narrow(ends) : { earliest: openUntil, latest: null }

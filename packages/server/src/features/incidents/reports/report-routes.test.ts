@@ -18,7 +18,10 @@ function routesOf(records, { writing = [], unheard = [], peers = [], gaps = [], 
     },
     {
       archive: { all, ...archive },
-      recorder: { open: all.filter(({ server }) => server === 'ns1' && writing.includes(server)) },
+      recorder: {
+        open: all.filter(({ server }) => server === 'ns1' && writing.includes(server)),
+        saveShown: () => undefined,
+      },
       exchange: { unheard, isWritten: ({ server }) => server !== 'ns1' && writing.includes(server) },
       costs: {},
       history: { running: { gaps: async () => gaps } },

@@ -8,7 +8,7 @@ import { chooseServices } from '../../../core/choose-services.ts'
 import type { Server } from '../../../core/server.ts'
 import type { TimeRange } from '../../history/history-files.ts'
 import type { History } from '../../history/recorder.ts'
-import { printIncident } from '../incident.ts'
+import { printWithCourse } from '../incident-course.ts'
 import { joinIncidents } from '../join-incidents.ts'
 import { type Archive, recordOf } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
@@ -73,6 +73,7 @@ export function addReportRoutes(server: Server, records: Records): void {
         404,
         `this server has no record of the incident "${id.slice(0, 100)}": see windrose incident list`,
       )
+    for (const own of group) if (own.server === server.id) records.recorder.saveShown(own.id)
     const { site } = group[0]!
     const title = served.current.compiled.configuration.sites.find(({ name }) => name === site)?.title
     const now = host.clock.wallMs()
@@ -141,7 +142,7 @@ function printListed(kept: Listed, self: string): IncidentBody {
   const doubt = server !== self && seenFrom.length > 0 ? ` (seen from ${seenFrom.join(', ')} only)` : ''
   const isEndUnknown = !kept.isLive && incident.upAt === undefined
   return {
-    ...printIncident({ ...incident, reason: `${incident.reason}${doubt}` }),
+    ...printWithCourse({ ...incident, reason: `${incident.reason}${doubt}` }),
     ...(server !== self && { recordedBy: server }),
     ...(kept.isContradicted && { isContradicted: true }),
     ...(isEndUnknown && { isEndUnknown, upAt: printTime(savedAt) }),
