@@ -22,18 +22,21 @@ export const SERVICES = ['web', 'api', 'shop']
  *
  * The events are those of `drawEvent`, and `endMs` pass after the last one. If a hook throws, the error gets the seed, the settings and the steps.
  */
-export async function playHistory(configurations, seed, createJudge, { events = 8, kinds = KINDS, endMs = 0 } = {}) {
+export function playHistory(configurations, seed, createJudge, { events = 8, kinds = KINDS, endMs = 0 } = {}) {
+  return withHistory(configurations, seed, async (history, chance) => {
+    history.judge = createJudge(history)
+    for (let left = events; left > 0; left--) await history.play(history.drawEvent(chance, kinds))
+    await history.wait(endMs)
+    await history.finish()
+  })
+}
+
+/** Starts the fleet of a seed, and leaves the events to `play(history, draw)`. */
+export async function withHistory(configurations, seed, play) {
   const draw = new Draw(`history ${seed}`)
   const trial = { configurations, draw, steps: [], settings: drawSettings(draw.fork('settings')) }
   try {
-    await withFleet(trial, async (fleet) => {
-      const history = new History(fleet)
-      history.judge = createJudge(history)
-      const chance = draw.fork('events')
-      for (let left = events; left > 0; left--) await history.play(history.drawEvent(chance, kinds))
-      await history.wait(endMs)
-      await history.finish()
-    })
+    await withFleet(trial, (fleet) => play(new History(fleet), draw.fork('events')))
   } catch (error) {
     const lines = [`seed ${seed}: ${error.message}`, JSON.stringify(trial.settings.services), ...trial.steps].join('\n')
     throw Object.assign(error, { message: lines, stack: `${lines}\n${error.stack.match(/^ +at .*/gm)?.join('\n')}` })
@@ -70,6 +73,7 @@ function drawSettings(draw) {
 class History {
   /** What has really happened: each has a `site`, and `fromMs` and `toMs` in epoch milliseconds. `toMs` is undefined while it lasts. */
   outages = []
+  judge = {}
 
   constructor(fleet) {
     this.fleet = fleet
