@@ -284,6 +284,8 @@ test('a report takes the destinations from a whole record, or else from each rec
   }
   expect(read(lost, late)).toEqual(['4-50 iad', '50-104 sin', 'sin'])
   expect(read(lost, late, whole)).toEqual(['5-90 iad', '90-104 sin', 'iad'])
+  whole.incident.services[0].destinations[0].moved = []
+  expect(reportOf(whole).services[0].moved.moved).toEqual([{ to: 'sin', share: 1 }])
 })
 
 test('a stored record without periods still has its largest move', () => {

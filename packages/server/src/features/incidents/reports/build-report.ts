@@ -137,12 +137,12 @@ function joinDestinations(accounts: readonly Account[]): readonly Destinations[]
   return periods.sort((a, b) => a.from - b.from).reduce(appendDestinations, [])
 }
 
-/** The move of the longest period. A stored record without periods has only its largest move. */
+/** The move that lasted longest. A stored record without periods has only its largest move. */
 function mainMove(destinations: readonly Destinations[], accounts: readonly Account[]): ServiceReport['moved'] {
   const shareOf = ({ moved }: Pick<Destinations, 'moved'>): number => moved.reduce((sum, { share }) => sum + share, 0)
   const [move] =
     destinations.length > 0
-      ? destinations.toSorted((a, b) => lengthOf(b) - lengthOf(a))
+      ? destinations.toSorted((a, b) => Math.sign(shareOf(b)) - Math.sign(shareOf(a)) || lengthOf(b) - lengthOf(a))
       : accounts
           .flatMap(({ hurt, traffic }) => traffic?.moved ?? hurt.weighted ?? [])
           .sort((a, b) => shareOf(b) - shareOf(a))
