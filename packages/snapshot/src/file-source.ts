@@ -98,7 +98,10 @@ export class FileSource extends Value<Compiled> {
   }
 
   /** The hashes of files that may not be served. Undefined if they have changed, and do not compile. */
-  async hash(inputs: Inputs, { compilesAlways = false } = {}): Promise<OwnHashes | undefined> {
+  async hash(
+    inputs: Inputs,
+    { compilesAlways = false }: { readonly compilesAlways?: boolean } = {},
+  ): Promise<OwnHashes | undefined> {
     const found = await this.#options.compiler.hashes(
       this.#request(inputs, []),
       compilesAlways ? undefined : this.#ownHashes,
