@@ -1,17 +1,12 @@
 import type { DestinationsBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '../../control/print-values.ts'
-import type { ClientWeight, MovedClients } from './incident.ts'
 import { PERIODS_MAX } from './periods.ts'
 
 /** Where the clients of a failed pool went in one period. Times are in epoch milliseconds. */
-export interface Destinations {
+export interface Destinations extends Omit<DestinationsBody, 'from' | 'to'> {
   readonly from: number
   /** Absent while it lasts. */
   readonly to?: number
-  readonly by: ClientWeight
-  readonly units: number
-  /** `isDown` marks a site that has failed too. */
-  readonly moved: readonly (MovedClients & { readonly isDown?: true })[]
 }
 
 /** Adds the present destinations to the periods of a service, oldest first, if they differ from the last ones. */
