@@ -120,3 +120,37 @@ test('any text gives a time or a problem', async () => {
     { numRuns: 2000 },
   )
 })
+
+test.each([
+  ['2027-03-04 23:30 Europe/Berlin', '2027-03-04T22:30:00.000Z'],
+  ['2027-07-04T23:30[Europe/Berlin]', '2027-07-04T21:30:00.000Z'],
+  ['2027-07-04T21:30Z[Europe/Berlin]', '2027-07-04T21:30:00.000Z'],
+  ['2027-07-04 America/Argentina/Buenos_Aires', '2027-07-04T03:00:00.000Z'],
+  ['2027-03-28 02:30 Europe/Berlin', 'is skipped: write its zone as +01:00 or +02:00'],
+  ['2027-11-07 01:30 America/New_York', 'occurs twice: write its zone as -04:00 or -05:00'],
+  ['2027-10-31T02:30+01:00[Europe/Berlin]', '2027-10-31T01:30:00.000Z'],
+  ['2027-07-04T02:30+01:00[Europe/Berlin]', 'the time zone has another offset'],
+  ['2027-03-04 23:30 Europe/Bonn', 'there is no such time zone'],
+  // It is already Sunday in Auckland, and the clocks of Berlin change in the coming night.
+  ['09:00 Pacific/Auckland', '2027-03-27T20:00:00.000Z'],
+  ['09:00 Europe/Berlin', '2027-03-28T07:00:00.000Z'],
+])('the time %s, with the name of its zone, gives %s', (text, expected) => {
+  expect(show(readTime(text, { zone: 'required', after: Date.parse('2027-03-27T12:00Z') }))).toContain(expected)
+})
+
+test('a time in a named zone is read as Temporal reads it, and is refused where Temporal finds none or two', async () => {
+  const zones = fc.constantFrom('Europe/Berlin', 'America/Santiago', 'Australia/Lord_Howe', 'Asia/Kathmandu')
+  const walls = fc.tuple(fc.integer({ min: 0, max: 30 }), fc.integer({ min: -8, max: 8 }))
+  await fc.assert(
+    fc.property(zones, walls, (zone, [months, quarters]) => {
+      const start = Temporal.ZonedDateTime.from(`2027-01-01[${zone}]`).add({ months })
+      const wall = (start.getTimeZoneTransition('next') ?? start).toPlainDateTime().add({ minutes: 15 * quarters })
+      const [early, late] = ['earlier', 'later'].map(
+        (disambiguation) => wall.toZonedDateTime(zone, { disambiguation }).epochMilliseconds,
+      )
+      const refusal = { problem: expect.stringContaining('daylight saving') }
+      expect(readTime(`${wall} ${zone}`, { zone: 'required' })).toEqual(early === late ? early : refusal)
+    }),
+    { numRuns: 500 },
+  )
+})

@@ -1,3 +1,5 @@
+/// <reference lib="esnext.temporal" />
+
 /** What a time means that is not written in full. */
 export interface TimeRules {
   /** The zone of a time without one. With `required`, only a day may lack it, and begins at 00:00 UTC. */
@@ -12,10 +14,11 @@ export interface TimeRules {
 
 /**
  * Reads a time as people and programs write it, as epoch milliseconds: ISO 8601, `04.03.2027 22:30`, dates with the name of the
- * month, and seconds since 1970. Whatever has two meanings, or none, is refused.
+ * month, and seconds since 1970. A zone such as `Europe/Berlin` may follow, also in brackets (RFC 9557). Whatever
+ * has two meanings, or none, is refused.
  */
 export function readTime(text: string, rules: TimeRules): number | { readonly problem: string } {
-  const time = text.length > TEXT_MAX ? FORMS : read(text.trim().toLowerCase(), rules)
+  const time = text.length > TEXT_MAX ? FORMS : readWithZone(text.trim().toLowerCase(), rules)
   if (typeof time === 'number') return time
   const expected = `expected one such as ${rules.examples}`
   const reason = rules.examples === undefined ? time : time === FORMS ? expected : `${time}: ${expected}`
@@ -28,21 +31,43 @@ const MINUTE_MS = 60_000
 
 type Day = readonly [year: number, month: number, day: number]
 type Clock = readonly [hour: number, minute: number, second: number, ms: number]
+/** Gives the minutes east of UTC at a time in epoch milliseconds. */
+type Zone = (time: number) => number
+
+const UTC: Zone = () => 0
+const LOCAL: Zone = (time) => -new Date(time).getTimezoneOffset()
+
+const ZONE_NAME = /\[([a-z][\w/+-]*)\]$|\s([a-z]+(?:\/[a-z][\w+-]*)+)$/
+
+function readWithZone(text: string, rules: TimeRules): number | string {
+  const found = ZONE_NAME.exec(text)
+  if (found === null) return read(text, rules)
+  const name = found[1] ?? found[2]!
+  const zone: Zone = (time) =>
+    Temporal.Instant.fromEpochMilliseconds(time).toZonedDateTimeISO(name).offsetNanoseconds / 60e9
+  try {
+    zone(0)
+  } catch {
+    return 'there is no such time zone'
+  }
+  return read(text.slice(0, found.index).trim(), rules, zone)
+}
 
 const CLOCK =
   /(?:^|[t\s,:])(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?\s*([ap]m)?\s*([a-z]+)?\s*(?:([+-])(\d\d?)(?::?(\d\d))?)?(?:\s*\([^)]*\))?(\s\d{4})?$/
 
-function read(written: string, rules: TimeRules): number | string {
+function read(written: string, rules: TimeRules, place?: Zone): number | string {
   if (/^\d{10}(\.\d+)?$/.test(written)) return Math.round(Number(written) * 1000)
   if (/^\d{13}$/.test(written)) return Number(written)
   // Without separators, as in BIND's key files.
   const text = written.replace(/^(\d{4})(\d\d)(\d\d)t?(\d\d)(\d\d)(\d\d)?(?=z?$)/, (_, y, m, d, h, min, s = '00') => {
     return `${y}-${m}-${d} ${h}:${min}:${s}`
   })
+  const usual = place ?? (rules.zone === 'local' ? LOCAL : UTC)
   const found = CLOCK.exec(text)
   if (found === null) {
     const day = readDay(text)
-    return typeof day === 'string' ? day : toTime(day, [0, 0, 0, 0], rules.zone === 'local' ? undefined : 0)
+    return typeof day === 'string' ? day : toTime(day, [0, 0, 0, 0], usual)
   }
   const [, hours, minutes, seconds = '0', fraction = '0', half, name, sign, zoneHours, zoneMinutes = '0', year = ''] =
     found
@@ -52,14 +77,19 @@ function read(written: string, rules: TimeRules): number | string {
   const lastHour = half !== undefined ? 12 : clock.slice(1).some(Boolean) ? 23 : 24
   if (Number(hours) > lastHour || clock[1] > 59 || clock[2] > 59) return 'there is no such time of day'
   const named = name === undefined ? undefined : ZONES.get(name)
-  if (name !== undefined && named === undefined) return 'write the time zone as Z, or as an offset such as +01:00'
+  if (name !== undefined && named === undefined)
+    return 'write the time zone as Z, as a name such as Europe/Berlin, or as an offset such as +01:00'
   if (Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return 'there is no such time zone'
   const given = sign === undefined ? named : Number(`${sign}1`) * (Number(zoneHours) * 60 + Number(zoneMinutes))
-  if (given === undefined && rules.zone === 'required') return 'add the time zone, such as Z or +01:00'
-  const offset = given ?? (rules.zone === 'utc' ? 0 : undefined)
+  if ((given ?? place) === undefined && rules.zone === 'required')
+    return 'add the time zone, such as Z, +01:00 or Europe/Berlin'
+  const zone = given === undefined ? usual : () => given
   const date = `${text.slice(0, found.index)}${year}`
-  const day = date === '' ? nearestDay(clock, offset, rules) : readDay(date)
-  return typeof day === 'string' ? day : toTime(day, clock, offset)
+  const day = date === '' ? nearestDay(clock, zone, rules) : readDay(date)
+  const time = typeof day === 'string' ? day : toTime(day, clock, zone)
+  // Beside a name, Z only says that the time is written in UTC (RFC 9557 section 2).
+  const isContradicted = typeof time === 'number' && name !== 'z' && place !== undefined && place(time) !== zone(time)
+  return isContradicted ? 'the time zone has another offset at that time' : time
 }
 
 /** Minutes east of UTC, by the names of RFC 5322 section 4.3. */
@@ -108,26 +138,29 @@ function printDay(day: Day): string {
   return day.map((number) => String(number).padStart(2, '0')).join('-')
 }
 
-/** The day of a time that has none. `offset` is in minutes; undefined for the local zone. */
-function nearestDay(clock: Clock, offset: number | undefined, { after, before }: TimeRules): Day | string {
+/** The day of a time that has none. */
+function nearestDay(clock: Clock, zone: Zone, { after, before }: TimeRules): Day | string {
   const now = after ?? before
   if (now === undefined) return 'add the day, such as 2026-03-01T22:30Z'
-  const wall = now + (offset ?? -new Date(now).getTimezoneOffset()) * MINUTE_MS
+  const wall = now + zone(now) * MINUTE_MS
   const isPassed = new Date(wall).setUTCHours(...clock) <= wall
   const day = new Date(wall + (after === undefined ? Number(isPassed) - 1 : Number(isPassed)) * 1440 * MINUTE_MS)
   return [day.getUTCFullYear(), day.getUTCMonth() + 1, day.getUTCDate()]
 }
 
-function toTime([year, month, day]: Day, clock: Clock, offset: number | undefined): number | string {
+function toTime([year, month, day]: Day, clock: Clock, zone: Zone): number | string {
   const wall = new Date(Date.UTC(year, month - 1, day))
   if (wall.getUTCMonth() !== month - 1 || wall.getUTCFullYear() !== year) return 'there is no such day'
   wall.setUTCHours(...clock)
-  if (offset !== undefined) return wall.getTime() - offset * MINUTE_MS
   // The offsets of the day before and after differ if clocks are changed.
-  const offsets = [-1, 1].map((days) => new Date(wall.getTime() + days * 1440 * MINUTE_MS).getTimezoneOffset())
-  const times = [...new Set(offsets)]
-    .map((west) => wall.getTime() + west * MINUTE_MS)
-    .filter((time) => time - new Date(time).getTimezoneOffset() * MINUTE_MS === wall.getTime())
-  if (times.length === 1) return times[0]!
-  return `because of daylight saving, this time ${times.length === 0 ? 'is skipped' : 'occurs twice'}: add an offset such as +01:00`
+  const offsets = [...new Set([-1, 1].map((days) => zone(wall.getTime() + days * 1440 * MINUTE_MS)))]
+  const timeAt = (offset: number): number => Math.round(wall.getTime() - offset * MINUTE_MS)
+  const fitting = offsets.filter((offset) => zone(timeAt(offset)) === offset)
+  if (fitting.length === 1) return timeAt(fitting[0]!)
+  const what = fitting.length === 0 ? 'is skipped' : 'occurs twice'
+  return `because of daylight saving, this time ${what}: write its zone as ${offsets.map(printOffset).join(' or ')}`
+}
+
+function printOffset(minutes: number): string {
+  return `${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * MINUTE_MS).toISOString().slice(11, 16)}`
 }

@@ -51,12 +51,9 @@ export const target = z
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
 
-export const moment = z
-  .string()
-  .transform((text) => readTime(text, { zone: 'required' }))
-  .pipe(z.number())
+export const moment = textFor((text) => readTime(text, { zone: 'required' }))
   .optional()
-  .describe('a time such as 2026-03-01T12:00:00Z')
+  .describe('a time such as 2026-03-01T12:00:00Z or 2026-03-01T13:00[Europe/Berlin]')
 
 export const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
 
