@@ -128,3 +128,18 @@ test.each([
   await pass(200)
   expect(world.received).toEqual(received)
 })
+
+test('the server of a drained site causes no ticket, and causes one if it is still lost after the drain', async () => {
+  const { server, world, pass } = open(TICKETS, ['sin', 'fra'])
+  const { fleet } = server
+  const createdAt = fleet.clock.timeMs()
+  const target = { kind: 'site', site: 'fra' }
+  const drain = { id: 'a', target, action: 'drain', reason: 'power', author: 'ann', createdAt }
+  await fleet.change(fleet.overrides, { made: [{ ...drain, expiresAt: createdAt + 600_000 }] })
+  await pass(10)
+  await pass(630, [server])
+  expect(fleet.problems.all.map(({ kind }) => kind)).toContain('witness_lost')
+  expect(world.notices).toEqual([])
+  await pass(60, [server])
+  expect(world.notices.map(({ kind }) => kind)).toEqual(['witness_lost'])
+})

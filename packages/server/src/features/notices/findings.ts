@@ -8,6 +8,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { AlarmFindings, type Found } from './alarm-findings.ts'
 import { type Finding, topicOf } from './alert.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
+import { findPlannedWork, type Listener } from './planned-work.ts'
 
 type Problem = Fleet['problems']['all'][number]
 
@@ -15,6 +16,7 @@ type Problem = Fleet['problems']['all'][number]
 export class Findings {
   readonly #fleet: Fleet
   readonly #server: string
+  readonly #listeners: () => readonly Listener[]
   readonly #alarms = new AlarmFindings()
   /** These wait as problems do, but are neither logged nor listed. */
   readonly #notes: Problems<NoteKind>
@@ -23,7 +25,8 @@ export class Findings {
   #stuckAt: ReadonlyMap<string, number | undefined> = new Map()
 
   /** `server` is the name of this one: `vantage/name`. */
-  constructor(fleet: Fleet, server: string) {
+  constructor(fleet: Fleet, server: string, listeners: () => readonly Listener[] = () => []) {
+    this.#listeners = listeners
     this.#fleet = fleet
     this.#server = server
     this.#notes = new Problems(undefined, fleet.clock)
@@ -78,7 +81,8 @@ export class Findings {
       const isAlarm = one.kind === 'answers_failing' || one.kind === 'requests_failing'
       return sentTo !== 'none' && (severity === 'ticket' || (!isAlarm && !isAnnounced(one)))
     }
-    const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom
+    const planned: ReadonlySet<Problem | Note> = findPlannedWork(this.#fleet, this.#listeners())
+    const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom && !planned.has(one)
     const byKind = Map.groupBy(notes.filter(isReason), ({ kind }) => kind)
     for (const kind of NOTE_KINDS)
       this.#notes.set(kind, byKind.get(kind)?.map((one) => ({ ...one, level: 'warn' })) ?? [])

@@ -9,6 +9,7 @@ import type { History } from '../history/recorder.ts'
 import { respondsWithErrors } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
+import { dnsAddresses } from '../status/dashboard-url.ts'
 import type { Status } from '../status/status.ts'
 import { readTopic } from './alert.ts'
 import { ALERT_METRICS } from './alert-metrics.ts'
@@ -56,7 +57,10 @@ export function startNotices(
   void notifier.recall(keepLedger(server, history, notifier.sent))
   incidents.follow((all) => notifier.poll(all))
   // The alarm must get out even if the incidents are stuck, so it has a timer of its own.
-  const findings = new Findings(server.fleet, server.id)
+  const findings = new Findings(server.fleet, server.id, () => [
+    { vantage: server.self.vantage, ...dnsAddresses(server) },
+    ...status.dashboards.all().map(({ server: { vantage }, body }) => ({ vantage, ...body })),
+  ])
   server.host.clock.every(BEAT_MS, () =>
     notifier.pollFindings(findings.list(alarms.current, incidents.open, chooseNotes(server, notifier))),
   )

@@ -34,11 +34,8 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
       switch (kind) {
         case 'witness_lost':
           return names.includes(subject)
-        case 'stores_lost': {
-          // The configuration does not have the site of a store. Its name may, or else the time of its loss.
-          const named = siteNames.filter((name) => subject.split(/[^a-z0-9]+/i).includes(name))
-          return named.length > 0 ? named.includes(site) : Math.abs(laterMs) < TOGETHER_MS
-        }
+        case 'stores_lost':
+          return seemsStoreOf(site, siteNames, subject, laterMs)
         case 'endpoints_unconfirmed':
           return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => notVoting.includes(name)))
         case 'service_unhealthy':
@@ -69,6 +66,15 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
       },
     ]
   })
+}
+
+/**
+ * The configuration does not have the site of a store. Its `label` may, or else the time of its loss: `laterMs` after that of the
+ * site's servers and agents.
+ */
+export function seemsStoreOf(site: string, siteNames: readonly string[], label: string, laterMs: number): boolean {
+  const named = siteNames.filter((name) => label.split(/[^a-z0-9]+/i).includes(name))
+  return named.length > 0 ? named.includes(site) : Math.abs(laterMs) < TOGETHER_MS
 }
 
 /** Timeouts differ: the parts of one site are missed within this time. */
