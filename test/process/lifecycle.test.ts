@@ -130,7 +130,7 @@ describe('a running server', () => {
     expect(performance.now() - startedAt).toBeGreaterThanOrEqual(2000)
     expect(drained.code).toBe(0)
     expect(drained.output).not.toContain('warning')
-    expect(drained.output).toContain('waiting 2 s')
+    expect(drained.output).toContain('waiting about 2 s')
     expect(await askGermany()).toBe(ASHBURN)
   })
 

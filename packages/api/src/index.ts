@@ -61,7 +61,7 @@ export type {
 export type { RolloutBody, RolloutsBody } from './routes/changes/rollouts.ts'
 export type { TeamBody } from './routes/changes/teams.ts'
 export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
-export type { DeployCheckBody, DeployMadeBody, DrainBody, OtherServersBody } from './routes/deploys.ts'
+export type { DeployCheckBody, DrainBody, OtherServersBody } from './routes/deploys.ts'
 export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
 export type { ErrorBody, ProblemBody } from './routes/errors.ts'
 export type {

@@ -1,6 +1,6 @@
 import { capture } from '../../terminal/src/testing/capture.ts'
 import { run } from './run.ts'
-import { printTime, printTimeHere, readMoment } from './times.ts'
+import { printTime, printTimeHere, readMoment, readStart } from './times.ts'
 
 const TIME = '2026-03-09T11:19:40.000Z'
 
@@ -24,6 +24,15 @@ test.each([
   ['2026-03-04T08:00Z', new Date(Date.UTC(2026, 2, 4, 8))],
 ])('%s is read as the next time of day in the local time zone, or as its date', (text, time) => {
   expect(readMoment(text, NOW)).toBe(time.toISOString())
+})
+
+test('a start in the current minute means now, and one in the minute before means tomorrow', () => {
+  const now = new Date('2026-03-01T13:10:40Z')
+  expect(['14:10 Europe/Berlin', '13:09Z', '13:11Z'].map((text) => readStart(text, now))).toEqual([
+    undefined,
+    '2026-03-02T13:09:00.000Z',
+    '2026-03-01T13:11:00.000Z',
+  ])
 })
 
 test('for the past, a time of day is the last one', () => {

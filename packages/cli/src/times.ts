@@ -37,3 +37,10 @@ export function readMoment(text: string, now: Date, direction: 'future' | 'past'
   if (typeof time !== 'number') throw new CommandFailure(time.problem)
   return new Date(time).toISOString()
 }
+
+/** Reads the value of `--from`. A start in the current minute means now, and not tomorrow: the result is then undefined. */
+export function readStart(text: string, now: Date): string | undefined {
+  const minuteAgo = new Date(now.getTime() - 60_000)
+  const start = readMoment(text, minuteAgo)
+  return new Date(start) > minuteAgo && new Date(start) <= now ? undefined : start
+}

@@ -24,6 +24,7 @@ import { startNameServers } from './features/name-servers/name-servers.ts'
 import { startNotices } from './features/notices/notices.ts'
 import { startOrphans } from './features/orphans/orphans.ts'
 import { followReferrers } from './features/orphans/referrers.ts'
+import { OverrideReach } from './features/overrides/override-reach.ts'
 import { startOverrides } from './features/overrides/overrides.ts'
 import { startPushes } from './features/pushes/pushes.ts'
 import { startReload } from './features/reload/reload.ts'
@@ -52,7 +53,8 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const referrers = followReferrers(server, savedSources.registry)
 
   // What is answered.
-  const overrides = startOverrides(server) // drains, and forced up or down
+  const reach: OverrideReach = new OverrideReach(server, () => ({ lost: lostServers, dashboards: status.dashboards }))
+  const overrides = startOverrides(server, reach) // drains, and forced up or down
   startReload(server, referrers) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones
@@ -76,14 +78,14 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { alarms, shares } = startAlarm(server, isOnTrial, traffic.countAnswers) // answers and requests that fail
   startAvailability(server, { shares, incidents, listAliases, costs }) // 13 months of the share of requests that fail
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
-  const status = startStatus(server, incidents, readEnds) // the status, and the views of the dashboard
+  const status = startStatus(server, incidents, readEnds, reach) // the status, and the views of the dashboard
   const lostServers = startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches
 
   // What operators try and change.
   const plan = startWhatIf(server, { history, traffic, added: sources.registry, referrers }) // explain, simulate, replay and plan
-  startDeploys(server, overrides, lostServers, clientShares) // a drain that harms no client, and ends when its target works
+  startDeploys(server, overrides, reach, lostServers, clientShares) // a drain that harms no client, and ends when its target works
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
   startTeams(server, rollouts, plan) // the same for the files of each team

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
-import { OVERRIDE_FIELDS, OverrideBody, OverrideMadeBody, ReachedServers } from './overrides.ts'
+import { lostServers, OVERRIDE_FIELDS, OverrideBody, OverrideMadeBody, ReachedServers } from './overrides.ts'
 
 export type DrainBody = BodyOf<typeof DrainBody>
 export const DrainBody = named('DrainBody', () =>
@@ -8,12 +8,7 @@ export const DrainBody = named('DrainBody', () =>
     override: OverrideBody(),
     isInForce: z.boolean(),
     servers: ReachedServers(),
-    lostServers: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'the servers that a deploy does not wait for, because they answer no queries; they are not in "servers"',
-      ),
+    lostServers: lostServers(),
     staying: z
       .array(
         z.object({
@@ -32,13 +27,6 @@ export const DrainBody = named('DrainBody', () =>
       ),
     sick: z.array(z.string()).describe('the pools and endpoints that must be up before a deploy ends its drain'),
     checkSeconds: z.number().describe('the time that the checks need to notice a failure of the target; at most 120'),
-  }),
-)
-
-export type DeployMadeBody = BodyOf<typeof DeployMadeBody>
-export const DeployMadeBody = named('DeployMadeBody', () =>
-  OverrideMadeBody().extend({
-    isAlone: z.boolean().optional().describe('true if this server has no store, so no other one gets the drain'),
   }),
 )
 
@@ -112,7 +100,7 @@ export const DEPLOY_ROUTES = {
         (sent) => sent.outage === undefined || sent.for !== undefined,
         'an announced "outage" must end: send "for"',
       ),
-    output: DeployMadeBody,
+    output: OverrideMadeBody,
     statuses: [201, 200],
     errors: [409, 429],
   },

@@ -39,6 +39,39 @@ export const ReachedServers = named('ReachedServers', () =>
     ),
 )
 
+export const lostServers = () =>
+  z
+    .array(z.string())
+    .optional()
+    .describe('the servers that nothing waits for, because they answer no queries; they are not in "servers"')
+
+const isAlone = () =>
+  z.boolean().optional().describe('true if this server has no store, so no other one gets its overrides')
+
+const outsideServers = () =>
+  z
+    .array(z.string())
+    .optional()
+    .describe('name servers of the NS records that may get no overrides from this one, such as secondaries')
+
+/** The fields that say where overrides do not apply yet, or never will. */
+export const spread = () => ({
+  unconfirmed: z
+    .array(
+      z.object({
+        id: z.string(),
+        target: z.string(),
+        action: z.enum(ACTIONS),
+        isEnded: z.boolean().describe('true if it is the end of the override that the servers lack'),
+        missing: z.array(z.string()).describe('the servers that have not confirmed it, and may answer queries'),
+      }),
+    )
+    .optional()
+    .describe('the overrides, and the ends of overrides, that some servers have not confirmed'),
+  isAlone: isAlone(),
+  outsideServers: outsideServers(),
+})
+
 export type EffectBody = BodyOf<typeof EffectBody>
 export const EffectBody = named('EffectBody', () =>
   z.object({
@@ -46,6 +79,9 @@ export const EffectBody = named('EffectBody', () =>
     ttlSeconds: z.number().describe('time until cached answers of the affected services have expired'),
     warnings: z.array(z.string()),
     servers: ReachedServers(),
+    lostServers: lostServers(),
+    isAlone: isAlone(),
+    outsideServers: outsideServers(),
   }),
 )
 
@@ -70,7 +106,9 @@ const outlook = () => ({
 })
 
 export type PreviewBody = BodyOf<typeof PreviewBody>
-export const PreviewBody = named('PreviewBody', () => EffectBody().omit({ servers: true }).extend(outlook()))
+export const PreviewBody = named('PreviewBody', () =>
+  EffectBody().pick({ affected: true, ttlSeconds: true, warnings: true }).extend(outlook()),
+)
 
 export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = named('OverrideMadeBody', () =>
@@ -98,6 +136,7 @@ export const OverridesBody = named('OverridesBody', () =>
   z.object({
     overrides: z.array(OverrideBody()).describe('active overrides, oldest first'),
     planned: z.array(OverrideBody()).describe('scheduled overrides'),
+    ...spread(),
     caller: z
       .object({ author: z.string(), team: z.string().optional() })
       .optional()
@@ -166,7 +205,7 @@ export const OVERRIDE_ROUTES = {
     output: PreviewBody,
   },
   'POST /api/v1/overrides': {
-    summary: 'Create an override; status 200 when dryRun is true',
+    summary: 'Create an override, or return the one that the same request has made; status 200 when dryRun is true',
     role: 'operate',
     touches: 'services',
     input: OverrideRequest,
@@ -175,14 +214,14 @@ export const OVERRIDE_ROUTES = {
     errors: [429],
   },
   'DELETE /api/v1/overrides/{target}': {
-    summary: 'Clear an override, or all overrides of a target',
+    summary: 'Clear an override, or all active overrides of a target',
     role: 'operate',
     touches: 'services',
     input: z.strictObject({
       target: z
         .string()
         .describe(
-          "the id of an override, or a target: all its overrides are cleared, or with a team's token those of the team",
+          "the id of an override, or a target: its active overrides are cleared, or with a team's token those of the team; a scheduled one needs its id",
         ),
       author: z.string().optional().describe('an author: only overrides by this one are cleared'),
       by: line.default('').describe('the name of the person who clears, at most 500 characters; used like author'),

@@ -6,7 +6,7 @@ import { ProblemBody } from './errors.ts'
 import { count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
 import { drainObstacles, IncidentBody } from './incidents.ts'
-import { OverrideBody } from './overrides.ts'
+import { OverrideBody, spread } from './overrides.ts'
 import { CauseBody, note, problem } from './status-problems.ts'
 
 export type ReadyBody = BodyOf<typeof ReadyBody>
@@ -292,6 +292,7 @@ export const StatusBody = named('StatusBody', () =>
     endpointsLeftOut: count.describe('matching endpoints that are not listed: endpoints=all lists them'),
     overrides: z.array(OverrideBody()).describe('active overrides'),
     planned: z.array(OverrideBody()).describe('scheduled overrides'),
+    ...spread(),
     prober: prober().describe('probe statistics of this server'),
   }),
 )

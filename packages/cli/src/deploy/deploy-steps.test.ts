@@ -74,6 +74,15 @@ test.each([
   expect([done, `${end}\n${notes}`]).toEqual([steps, expect.stringMatching(text)])
 })
 
+test('a deploy in a fleet names its secondaries, and a server that has not ended the drain', async () => {
+  const differ = (request, seconds) =>
+    request === 'a clear'
+      ? { servers: { have: ['a'], missing: ['ns2'] } }
+      : surveying('secondary')(request, seconds) || { outsideServers: ['ns3'] }
+  const notes = expect.stringMatching(/ns3 still hands out.*still in force at ns2/s)
+  expect(await play(['a'], differ)).toMatchObject({ end: 'done', notes })
+})
+
 test('"deploy begin" drains one server, only warns of the others, and renews nothing', async () => {
   expect(await play(['a', 'b'], surveying('handing_out'), { steps: begin })).toEqual({
     end: 'done',

@@ -1,10 +1,10 @@
-import type { DeployMadeBody, Input, OverridesClearedBody } from '@windrose/api'
+import type { Input, OverrideMadeBody, OverridesClearedBody } from '@windrose/api'
 import { type Cancel, maxOf } from '@windrose/system'
 import { progress } from '@windrose/terminal'
 import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
 import { printTimeHere } from '../times.ts'
 import { awaitCaches, awaitHealth, type Healthy } from './follow-drain.ts'
-import { refuseUndrained, warnOfUndrained } from './other-servers.ts'
+import { hasOutsiders, refuseUndrained, warnOfUndrained } from './other-servers.ts'
 import type { DeployClient, DrainHandle, Pipeline } from './pipeline.ts'
 import { keepRenewing } from './renew-drain.ts'
 import type { Running } from './run-command.ts'
@@ -20,11 +20,11 @@ export async function deploy(
   request: Request,
   command: { readonly name: string; readonly start: () => Promise<Running> },
   timeoutMs: number,
-): Promise<DeployMadeBody & Pick<Ended, 'cleared' | 'excused'>> {
+): Promise<OverrideMadeBody & Pick<Ended, 'cleared' | 'excused'>> {
   const made = await drain(pipeline, pipeline.client, request)
   const servers = made.isAlone ? pipeline.client.split() : []
-  const [drains, bodies, renewals]: [DrainHandle[], DeployMadeBody[], Cancel[]] = [[], [], []]
-  const hold = (server: Omit<DrainHandle, 'id'>, body: DeployMadeBody): void => {
+  const [drains, bodies, renewals]: [DrainHandle[], OverrideMadeBody[], Cancel[]] = [[], [], []]
+  const hold = (server: Omit<DrainHandle, 'id'>, body: OverrideMadeBody): void => {
     drains.push({ ...server, id: body.override.id })
     bodies.push(body)
     renewals.push(keepRenewing(pipeline, drains.at(-1)!))
@@ -36,11 +36,13 @@ export async function deploy(
         const body = await drain(pipeline, server.client, request).catch((error) => skipAbsent(pipeline, error))
         if (body !== undefined) hold(server, body)
       }
-      if (made.isAlone) await refuseUndrained(pipeline, drains[0]!, made.override.target)
+      const { target } = made.override
+      const refusal = `the deploy of ${target} is refused`
+      if (hasOutsiders(made)) await refuseUndrained(pipeline, drains[0]!, target, refusal)
       const lingerSeconds = maxOf(bodies.map((one) => one.lingerSeconds ?? 0))
       await awaitCaches(pipeline, drains, maxOf(bodies.map(({ ttlSeconds }) => ttlSeconds)), lingerSeconds)
       // A server that was silent may have returned meanwhile.
-      if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, made.override.target)
+      if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, target, refusal)
       pipeline.note(`cached answers have expired; running ${command.name}`)
       return command.start()
     })
@@ -52,13 +54,13 @@ export async function deploy(
 }
 
 /** The steps before the command, on one server or fleet. Throws a CommandFailure. */
-export async function begin(pipeline: Pipeline, request: Request): Promise<DeployMadeBody> {
+export async function begin(pipeline: Pipeline, request: Request): Promise<OverrideMadeBody> {
   const made = await drain(pipeline, pipeline.client, request)
   if (request.dryRun) return made
   const { id, target } = made.override
   const drains = [{ id, client: pipeline.client }]
   await orWithdraw(pipeline, drains, async () => {
-    if (made.isAlone) await warnOfUndrained(pipeline, drains[0]!, target)
+    if (hasOutsiders(made)) await warnOfUndrained(pipeline, drains[0]!, target)
     await awaitCaches(pipeline, drains, made.ttlSeconds, made.lingerSeconds)
   })
   pipeline.note(`cached answers have expired; after the deploy, run: windrose deploy end ${id}`)
@@ -70,13 +72,14 @@ export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<
   return finish(pipeline, [{ id, client: pipeline.client }], timeoutMs)
 }
 
-async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<DeployMadeBody> {
+async function drain({ note }: Pipeline, client: DeployClient, request: Request): Promise<OverrideMadeBody> {
   progress('moving the clients on all servers')
   // Only the response tells which drain to end after Ctrl-C.
   const made = await client
     .call('POST /api/v1/deploys', request, { ignoresCtrlC: true, timeoutMs: 30_000 })
     .catch((error: unknown) => {
-      if (error instanceof ResponseLost) note('the override may be in force: see "windrose override list"')
+      if (error instanceof ResponseLost)
+        note('the outcome is unknown, and the drain may be in force: see "windrose override list"')
       throw error
     })
   for (const warning of made.warnings) note(`warning: ${warning}`)
@@ -142,6 +145,8 @@ async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy):
   const ended = await clear(pipeline, own)
   for (const warning of ended.warnings) note(`warning: ${warning}`)
   note(`${healthy.summary}, and the drain ${id} has ended`)
+  if (ended.servers.missing.length > 0)
+    note(`warning: the drain is still in force at ${ended.servers.missing.join(', ')}, until they are reachable again`)
   return { ...ended, cleared: [...ended.cleared, ...earlier] }
 }
 

@@ -1,6 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { realClock } from '@windrose/system'
-import { CommandFailure, ExitCode, interruptible, print, printJson, printNote, userName } from '@windrose/terminal'
+import { CommandFailure, ExitCode, interruptible, print, printJson } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { readRequest } from '../overrides/override-verbs.ts'
 import { readDurationOption } from '../times.ts'
@@ -8,6 +6,7 @@ import type { DEPLOY_BEGIN, DEPLOY_END, DRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { begin, deploy, end } from './deploy-steps.ts'
 import type { Pipeline } from './pipeline.ts'
+import { realPipeline } from './real-pipeline.ts'
 import { refuseMissing, startCommand } from './run-command.ts'
 
 /* The steps are reported on standard error, because standard output belongs to the command, or has the id. */
@@ -62,16 +61,6 @@ function readTimeout({ timeout = '5m' }: { readonly timeout?: string }): number 
 
 function inPipeline(input: Parameters<typeof clientOf>[0], work: (pipeline: Pipeline) => Promise<void>): Promise<void> {
   const client = clientOf(input)
-  const start = (signal: AbortSignal): Promise<void> =>
-    work({
-      client,
-      signal,
-      user: userName(),
-      note: printNote,
-      nowMs: realClock.monotonicMs,
-      after: realClock.after,
-      sleep: (ms) => sleep(ms, undefined, { signal }).catch(() => signal.throwIfAborted()),
-    })
   // A lost ssh session must not leave a drain behind.
-  return interruptible(start, ['SIGHUP'])
+  return interruptible((signal) => work(realPipeline(client, signal)), ['SIGHUP'])
 }

@@ -1,16 +1,18 @@
-import type { DeployCheckBody } from '@windrose/api'
+import type { DeployCheckBody, DrainBody } from '@windrose/api'
 import { CommandFailure, ExitCode, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
 import { printLinger } from '../overrides/linger.ts'
 import { describeObstacles } from '../overrides/obstacles.ts'
 import type { DrainHandle, Pipeline } from './pipeline.ts'
 
-/** Waits until the target has been out of the answers for a TTL and a linger (T12). Throws a CommandFailure as soon as clients would be worse off. */
+/** Waits until the target has been out of the answers for a TTL and a linger (T12). `judge` gets each look at
+ * the drains, and may throw. By default it throws a CommandFailure as soon as clients would be worse off. */
 export async function awaitCaches(
   pipeline: Pipeline,
   drains: readonly DrainHandle[],
   ttlSeconds: number,
   lingerSeconds = 0,
+  judge: (bodies: readonly DrainBody[]) => void = refuseObstacles,
 ): Promise<void> {
   const { nowMs, sleep, signal, note } = pipeline
   note(`waiting about ${ttlSeconds} s for cached answers to expire${printLinger(lingerSeconds)}`)
@@ -25,9 +27,7 @@ export async function awaitCaches(
       known = Number.NEGATIVE_INFINITY
       continue
     }
-    const obstacles = distinct(bodies.flatMap((one) => describeObstacles(one, one.override.outage ?? [])))
-    if (obstacles.length > 0)
-      throw new CommandFailure(`the deploy of ${bodies[0]!.override.target} is refused: ${obstacles.join('; ')}`)
+    judge(bodies)
     // A server that was taken for lost may have answered queries before it got the drain.
     const lapses = bodies.reduce((sum, { retreats, servers }) => sum + retreats + servers.have.length, 0)
     // Clients may have been sent there while nobody looked.
@@ -37,6 +37,12 @@ export async function awaitCaches(
     if (seconds <= 0) return
     progress(`cached answers expire in ${seconds} s`)
   }
+}
+
+function refuseObstacles(bodies: readonly DrainBody[]): void {
+  const obstacles = distinct(bodies.flatMap((one) => describeObstacles(one, one.override.outage ?? [])))
+  if (obstacles.length > 0)
+    throw new CommandFailure(`the deploy of ${bodies[0]!.override.target} is refused: ${obstacles.join('; ')}`)
 }
 
 /** A resolver counts in whole seconds, and so does the cache behind it. */

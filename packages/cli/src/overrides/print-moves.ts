@@ -8,7 +8,7 @@ const SERVICES_SHOWN = 3
 const PREVIEW_TIMEOUT_MS = 120_000
 
 /** The preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
-export async function printMoves(client: ControlClient, made: OverrideMadeBody): Promise<void> {
+export async function printMoves(client: Pick<ControlClient, 'call'>, made: OverrideMadeBody): Promise<void> {
   const { action, kind, target, share = 1, startsAt, createdAt } = made.override
   const { services } = made.affected
   if (action !== 'drain' || kind !== 'site' || services.length === 0) return

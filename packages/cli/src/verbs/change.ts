@@ -12,7 +12,8 @@ const AUTHOR_OPTION = { '--author <name>': 'name to record (default: the current
 const OVERRIDE_OPTIONS = {
   '--reason <text>': 'reason, shown in status and history (required, except with --dry-run)',
   ...AUTHOR_OPTION,
-  '--from <time>': 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)',
+  '--from <time>':
+    'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC, or "22:30 Europe/Berlin" (default: now)',
   '--for <duration>': 'how long it stays in force after its start, such as 2h (default: until cleared)',
   '--outage <services>':
     'announce that these services may fail, such as tax,wiki, so that they page nobody; needs --for',
@@ -45,7 +46,8 @@ export const DRAIN = defineVerb({
   options: {
     ...OVERRIDE_OPTIONS,
     '--share <percent>': 'move only this share of the clients, such as 25%; the same clients move each time',
-    '--wait': 'wait until cached answers have expired, and then for the linger of the service',
+    '--wait':
+      'wait until all servers have the drain, cached answers have expired, and the linger of the service is over; fail if a server lacks it',
     ...LINGER_OPTION,
     ...TIMEOUT_OPTION,
     ...OVERLOAD_OPTION,
@@ -86,7 +88,7 @@ export const UNDRAIN = defineVerb({
   description:
     'end the drains of a site, service, pool or endpoint; a limited token ends its own; other overrides and planned drains stay',
   arguments: { '<target>': 'the target that was drained, such as fra or web/fra' },
-  options: JSON_AND_FLEET,
+  options: { '--wait': 'wait until all servers have ended the drain; fail if one has not', ...JSON_AND_FLEET },
   examples: ['fra', 'web/fra'],
 })
 
@@ -131,7 +133,7 @@ export const OVERRIDE_LIST = defineVerb({
 
 export const OVERRIDE_CLEAR = defineVerb({
   name: 'clear',
-  description: 'end an override by its id, or all overrides of a target',
+  description: 'end an override by its id, or all active overrides of a target; a planned one needs its id',
   arguments: { '<id|target>': { help: 'as shown by "windrose override list"', as: 'which' } },
   options: JSON_AND_FLEET,
   examples: ['9f3c01d2ab', 'web/fra/192.0.2.10'],

@@ -89,7 +89,7 @@ const OVERRIDE: Verb = {
   verbs: [
     runs(change.OVERRIDE_SET, async () => (await import('../overrides/override-verbs.ts')).setOverride),
     runs(change.OVERRIDE_LIST, async () => (await import('../overrides/override-verbs.ts')).listOverrides),
-    runs(change.OVERRIDE_CLEAR, async () => (await import('../overrides/override-verbs.ts')).clearOverrides),
+    runs(change.OVERRIDE_CLEAR, async () => (await import('../overrides/clear-verbs.ts')).clearOverrides),
   ],
 }
 
@@ -223,10 +223,10 @@ export const GROUPS: readonly VerbGroup[] = [
           ? (await import('../deploy/deploy-verbs.ts')).runDeploy
           : (await import('../overrides/override-verbs.ts')).drain,
       ),
-      runs(change.UNDRAIN, async () => (await import('../overrides/override-verbs.ts')).undrain),
+      runs(change.UNDRAIN, async () => (await import('../overrides/clear-verbs.ts')).undrain),
       DEPLOY,
       runs(change.DRILL, async () => (await import('../drill/drill-verb.ts')).drill),
-      runs(change.FAILBACK, async () => (await import('../overrides/override-verbs.ts')).failback),
+      runs(change.FAILBACK, async () => (await import('../overrides/clear-verbs.ts')).failback),
       OVERRIDE,
     ],
   },

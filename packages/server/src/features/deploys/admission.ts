@@ -3,24 +3,26 @@ import { teamsIn } from '@windrose/config'
 import { type Fleet, lacksContact } from '@windrose/fleet'
 import { findUnmatched, isOfPlatform, listInForce, type Override, printOverrideTarget } from '@windrose/health'
 import { printFirst } from '@windrose/text'
-import { listServers } from '../../control/await-servers.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import type { LostServers } from '../name-servers/lost-servers.ts'
 import { endOverride } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
+import type { OverrideReach } from '../overrides/override-reach.ts'
 import type { ExpectedLoad } from './expected-load.ts'
 import type { Renewals } from './renewals.ts'
 
 /** Admits a deploy if it makes no client worse off, on any name server that may still answer (T7). */
 export class Admission {
   readonly #server: Server
+  readonly #reach: OverrideReach
   readonly #lost: LostServers
   readonly #renewals: Renewals
 
-  constructor(server: Server, lost: LostServers, renewals: Renewals) {
+  constructor(server: Server, reach: OverrideReach, lost: LostServers, renewals: Renewals) {
     this.#server = server
+    this.#reach = reach
     this.#lost = lost
     this.#renewals = renewals
   }
@@ -67,10 +69,9 @@ export class Admission {
     }
   }
 
-  serversWith({ id, deploy }: Override): Pick<DrainBody, 'servers'> & { readonly lostServers: readonly string[] } {
-    const { have, missing } = listServers(this.#server, this.#server.fleet.overrides, ({ made }) => made.has(id))
-    const lostServers = deploy === undefined ? [] : missing.filter((one) => this.#lost.has(one))
-    return { servers: { have, missing: missing.filter((one) => !lostServers.includes(one)) }, lostServers }
+  serversWith({ id }: Override): Pick<DrainBody, 'servers'> & { readonly lostServers: readonly string[] } {
+    const { servers, lostServers = [] } = this.#reach.serversWith(({ made }) => made.has(id))
+    return { servers, lostServers }
   }
 
   /** A silent server may still answer queries, also after months. If it has only just gone silent, `confirm` waits for the evidence. */

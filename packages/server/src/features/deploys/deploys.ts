@@ -8,6 +8,7 @@ import type { LostServers } from '../name-servers/lost-servers.ts'
 import { endOverride, findRefusal, TAKEN_OVER } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import type { OverrideMaker } from '../overrides/override-maker.ts'
+import type { OverrideReach } from '../overrides/override-reach.ts'
 import { printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
 import { reportAbandoned } from './abandoned-drains.ts'
@@ -25,12 +26,13 @@ import { checkSeconds, readBefore, readHealth } from './target-health.ts'
 export function startDeploys(
   server: Server,
   maker: OverrideMaker,
+  reach: OverrideReach,
   lost: LostServers,
   clientShares: ClientShares,
 ): void {
   const { routes, fleet, served } = server
   const renewals = new Renewals(server)
-  const admission = new Admission(server, lost, renewals)
+  const admission = new Admission(server, reach, lost, renewals)
   const observations = new Observations(server)
   reportAbandoned(server, renewals)
 
@@ -69,14 +71,13 @@ export function startDeploys(
     }
     const draft = { ...rest, override: { ...drain, deploy: readBefore(drain, target) } }
     admission.refuseEarly(draft.override, target, load)
-    const alone = fleet.hasStores ? {} : { isAlone: true }
-    if (asked.dryRun) return { ...(await maker.describe(draft, signal)), ...alone }
+    if (asked.dryRun) return maker.describe(draft, signal)
     const { override, response } = maker.make(draft, signal)
     const [body] = await Promise.all([response, admission.confirm(override, load)])
     if (signal.aborted) await endOverride(server, override, 'windrose, because the deploy was cancelled')
     reply.code(201)
     const { servers, lostServers } = admission.serversWith(override)
-    return { ...body, servers, warnings: [...body.warnings, ...lostServers.map(warnOfLost)], ...alone }
+    return { ...body, servers, lostServers, warnings: [...body.warnings, ...lostServers.map(warnOfLost)] }
   })
 
   routes.add('GET /api/v1/drains/{id}', async ({ id }) => {

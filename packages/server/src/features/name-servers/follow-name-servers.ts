@@ -59,7 +59,8 @@ export async function addressesOfHost(server: Server, name: string, mayResolve: 
   return served.length > 0 || !mayResolve ? served : resolveAddresses(server, name).catch(() => [])
 }
 
-function servedAddresses({ served }: Server, name: string): readonly string[] {
+/** The addresses that a served zone has for a host. */
+export function servedAddresses({ served }: Server, name: string): readonly string[] {
   const { zones } = served.current.compiled
   return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, readName(name) as Name, rtype)))
 }

@@ -83,7 +83,11 @@ export class LostServers {
 }
 
 /** The addresses of a server do not help behind NAT, and the stores forget them after a day. Then its name does. */
-function hostsOf(name: string, listening: readonly string[] | undefined, hosts: readonly Host[]): readonly Host[] {
+export function hostsOf(
+  name: string,
+  listening: readonly string[] | undefined,
+  hosts: readonly Host[],
+): readonly Host[] {
   const isNamed = (host: Host): boolean => host.name.startsWith(`${name.toLowerCase()}.`)
   const byAddress = hosts.filter(({ addresses }) => addresses.some((address) => listening?.includes(address)))
   return byAddress.length > 0 ? byAddress : hosts.filter(isNamed)

@@ -13,12 +13,13 @@ import { teamOfAuthor } from '@windrose/system'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf, printOwner } from '../../control/access/caller.ts'
 import { findExcess, touchedBy } from '../../control/access/token-limits.ts'
-import { awaitServers } from '../../control/await-servers.ts'
+import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { predictOverride } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'
+import type { OverrideReach } from './override-reach.ts'
 import { describeOverride, logCleared, printOverride } from './print-override.ts'
 
 type Asked = ParsedInput<'DELETE /api/v1/overrides/{target}'>
@@ -26,12 +27,13 @@ type Asked = ParsedInput<'DELETE /api/v1/overrides/{target}'>
 /** Ends those of the named overrides that the caller may end. Throws an ApiError if there are none. */
 export async function clearOverrides(
   server: Server,
+  reach: OverrideReach,
   asked: Asked,
   caller: Caller | undefined,
 ): Promise<OverridesClearedBody> {
   const { fleet, served } = server
   const by = authorOf(caller, asked.by)
-  const meant = findMeant(server, asked, caller?.team)
+  const { meant, booked } = findMeant(server, asked, caller?.team)
   const refusals = meant.map((one) => findRefusal(served.current.compiled.configuration, caller, one))
   const refused = new Set(meant.flatMap(({ id }, i) => (refusals[i] === undefined ? [] : id)))
   const cleared = meant.filter(({ id }) => !refused.has(id))
@@ -41,9 +43,9 @@ export async function clearOverrides(
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
     .map((override) => endOverride(server, override, by))
   const hasThem = (known: GrowingSet<Override>): boolean => cleared.every(({ id }) => isCleared(known, id))
-  const [servers] = await Promise.all([awaitServers(server, fleet.overrides, hasThem), ...areKept])
-  const warnings = [...warnOfRemaining(server, affected.endpoints), ...warnOfDisk(server)]
-  return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
+  const [reached] = await Promise.all([reach.await(hasThem), ...areKept])
+  const warnings = [...warnOfRemaining(server, affected.endpoints), ...booked, ...warnOfDisk(server)]
+  return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, ...reached }
 }
 
 /** The override has ended on this server when this returns, and on its disk when the promise resolves. */
@@ -60,12 +62,15 @@ function isTakenOver({ cleared }: GrowingSet<Override>, id: string): boolean {
   return cleared.get(id)?.by === TAKEN_OVER
 }
 
-/** An operator names an override by its id, or by its target with or without `site:`. After a split, one target stands for all. */
+/**
+ * An operator names an override by its id, or by its target with or without `site:`. After a split, one target stands for all. A
+ * target does not name its bookings, which may be those of a colleague: `booked` has a sentence for each.
+ */
 function findMeant(
   { fleet, served }: Server,
   { target, author }: Asked,
   team: string | undefined,
-): readonly Override[] {
+): { readonly meant: readonly Override[]; readonly booked: readonly string[] } {
   const read = readKnownTarget(target, knownNames(served.current.compiled.configuration))
   const names = [target, `site:${target}`, `service:${target}`]
   if (!('problem' in read)) names.push(printOverrideTarget(read.target))
@@ -75,13 +80,24 @@ function findMeant(
     names.includes(printOverrideTarget(one.target)) ||
     (isDrainAfterFall(one) && names.includes(printHeldPool(one.target)))
   const all = [...fleet.overrides.inForce, ...fleet.overrides.planned]
-  const ids = new Set(all.filter((one) => isNamed(one) && one.author === (author ?? one.author)).map(({ id }) => id))
+  const named = all.filter((one) => isNamed(one) && one.author === (author ?? one.author))
+  const spared = new Set(fleet.overrides.planned.filter((one) => one.id !== target && named.includes(one)))
+  const booked = [...spared].map(
+    (one) =>
+      `still booked for ${printTime(one.startsAt!)}: ${describeOverride(one)} (${one.author}); to cancel it, clear its id ${one.id}`,
+  )
+  const ids = new Set(named.flatMap((one) => (spared.has(one) ? [] : one.id)))
   const meant = all.filter(({ id }) => ids.has(id))
-  if (meant.length > 0) return meant
+  if (meant.length > 0) return { meant, booked }
   // A failed deploy prints the command that ends its drain. That command still succeeds after a second attempt has ended the drain.
   const { set } = fleet.overrides
-  if (isTakenOver(set, target) && set.made.has(target)) return [set.made.get(target)!]
+  if (isTakenOver(set, target) && set.made.has(target)) return { meant: [set.made.get(target)!], booked }
   const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
+  if (booked.length > 0)
+    throw new ApiError(
+      404,
+      [`no active override${whose} of "${target.slice(0, 100)}"`, ...booked.slice(0, 5)].join('; '),
+    )
   throw new ApiError(404, `no override${whose} with the id or target "${target.slice(0, 100)}"`)
 }
 

@@ -12,14 +12,15 @@ import { teamOfAuthor } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
 import { refuseExcess, touchedBy } from '../../control/access/token-limits.ts'
-import { awaitServers } from '../../control/await-servers.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Caller } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { findLinger } from './linger.ts'
+import type { OverrideReach } from './override-reach.ts'
 import { preview } from './preview.ts'
 import { describeOverride, logCleared, logMade, printOverride } from './print-override.ts'
+import { isRepeatOf } from './repeated-request.ts'
 import { refuseTeamOveruse } from './team-overuse.ts'
 
 /** An override that its caller may make. It gets its final id when it is made. */
@@ -34,12 +35,14 @@ export interface Draft {
 /** Turns requests into overrides. */
 export class OverrideMaker {
   readonly #server: Server
+  readonly #reach: OverrideReach
   /** Ids follow each other, so that those of cleared overrides can be kept as ranges. One that expires would leave a gap for ever. */
   readonly #next: { lasting: number; expiring: number }
 
-  constructor(server: Server) {
+  constructor(server: Server, reach: OverrideReach) {
     const first = (): number => Number.parseInt(server.host.chance.hex(5), 16)
     this.#server = server
+    this.#reach = reach
     this.#next = { lasting: first(), expiring: first() }
   }
 
@@ -102,10 +105,14 @@ export class OverrideMaker {
       ...(lingerSeconds > 0 && { lingerSeconds }),
       warnings: [...warnings, ...notes, ...warnOfPlatform(this.#server, override, effect), ...(await broken)],
       servers: { have: [], missing: [] },
+      ...this.#reach.beyondFleet(),
     }
   }
 
-  /** The override is in force on this server when this returns, and on its disk when there is a response. Throws an ApiError. */
+  /**
+   * The override is in force on this server when this returns, and on its disk when there is a response. A repeated request gets the
+   * override of the first one. Throws an ApiError.
+   */
   make(
     draft: Draft,
     signal: AbortSignal,
@@ -114,6 +121,11 @@ export class OverrideMaker {
     const { fleet, log } = server
     const { author, createdAt, expiresAt } = draft.override
     const { replaced } = findReplaced(draft.override, fleet.overrides.inForce)
+    const first = [...fleet.overrides.inForce, ...fleet.overrides.planned].find((one) =>
+      isRepeatOf(one, draft.override),
+    )
+    if (first !== undefined && replaced.length === 0)
+      return { override: first, response: this.#respond(first, this.describe({ ...draft, override: first }, signal)) }
     if (teamOfAuthor(author) !== undefined) refuseTeamOveruse(fleet.overrides, author, replaced.length)
     const id = idOfNumber(this.#next[expiresAt === undefined ? 'lasting' : 'expiring']++)
     const override = { ...draft.override, id }
@@ -123,13 +135,16 @@ export class OverrideMaker {
     const isKept = fleet.change(fleet.overrides, { made: [override], cleared, isForDuration: draft.isForDuration })
     logMade(log, override)
     for (const one of replaced) logCleared(log, one, author)
-    const reached = awaitServers(server, fleet.overrides, ({ made }) => made.has(id))
-    const response = Promise.all([described, reached, isKept]).then(([body, servers]) => ({
-      ...body,
-      warnings: [...body.warnings, ...warnOfDisk(server)],
-      servers,
-    }))
-    return { override, response }
+    return { override, response: this.#respond(override, described, isKept) }
+  }
+
+  async #respond(
+    { id }: Override,
+    described: Promise<OverrideMadeBody>,
+    isKept?: Promise<void>,
+  ): Promise<OverrideMadeBody> {
+    const [body, reach] = await Promise.all([described, this.#reach.await(({ made }) => made.has(id)), isKept])
+    return { ...body, warnings: [...body.warnings, ...warnOfDisk(this.#server)], ...reach }
   }
 }
 

@@ -30,7 +30,7 @@ describe('an override', () => {
     expect(affected.services).toEqual(['web', 'plain'])
     expect(affected.endpoints).toEqual(['web/fra/192.0.2.1', 'web/fra/2001:db8::1', 'plain/fra/192.0.2.3'])
     expect([ttlSeconds, servers]).toEqual([60, { have: ['fra/ns1'], missing: [] }])
-    expect((await api.get('/api/v1/overrides')).json()).toEqual({ overrides: [override], planned: [] })
+    expect((await api.get('/api/v1/overrides')).json()).toMatchObject({ overrides: [override], planned: [] })
     expect(await drained()).toHaveLength(3)
     const cleared = await api.clear(`${override.id}?by=bob`)
     expect([cleared.statusCode, cleared.json().cleared]).toEqual([200, [override]])
@@ -89,11 +89,12 @@ describe('an override', () => {
     const own = await openApi(one)
     try {
       for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()
-      const drain = async () => (await own.post('/api/v1/overrides', { ...DRAIN, target: 'web' })).json().servers
-      expect(await drain()).toEqual({ have: ['fra/ns1', 'iad/ns2'], missing: [] })
+      const drain = async (reason) =>
+        (await own.post('/api/v1/overrides', { ...DRAIN, target: 'web', reason })).json().servers
+      expect(await drain('first')).toEqual({ have: ['fra/ns1', 'iad/ns2'], missing: [] })
       expect(two.fleet.overrides.inForce).toMatchObject([{ target: { kind: 'service', service: 'web' } }])
       memory.isLost = true
-      expect(await drain()).toEqual({ have: ['fra/ns1'], missing: ['iad/ns2'] })
+      expect(await drain('second')).toEqual({ have: ['fra/ns1'], missing: ['iad/ns2'] })
       expect(one.fleet.overrides.inForce).toHaveLength(2)
     } finally {
       await own.close()

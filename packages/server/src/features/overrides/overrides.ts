@@ -4,6 +4,7 @@ import { isLimited } from '../../control/access/token-limits.ts'
 import type { Server } from '../../core/server.ts'
 import { clearOverrides } from './clear-overrides.ts'
 import { OverrideMaker } from './override-maker.ts'
+import type { OverrideReach } from './override-reach.ts'
 import { preview } from './preview.ts'
 import { printOverride } from './print-override.ts'
 
@@ -11,15 +12,16 @@ import { printOverride } from './print-override.ts'
  * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
  * (`predictOverride`). The fleet shares and saves them, and applies them to the health table in each `Fleet.step`.
  */
-export function startOverrides(server: Server): OverrideMaker {
+export function startOverrides(server: Server, reach: OverrideReach): OverrideMaker {
   const { routes, fleet } = server
-  const maker = new OverrideMaker(server)
+  const maker = new OverrideMaker(server, reach)
 
   routes.add('GET /api/v1/overrides', async (_, { caller }): Promise<OverridesBody> => {
     const { inForce, planned } = fleet.overrides
     return {
       overrides: inForce.map(printOverride),
       planned: planned.map(printOverride),
+      ...reach.spread(),
       ...(caller && isLimited(caller) && { caller: { author: authorOf(caller, undefined), team: caller.team } }),
     }
   })
@@ -37,6 +39,6 @@ export function startOverrides(server: Server): OverrideMaker {
     return response
   })
 
-  routes.add('DELETE /api/v1/overrides/{target}', (asked, { caller }) => clearOverrides(server, asked, caller))
+  routes.add('DELETE /api/v1/overrides/{target}', (asked, { caller }) => clearOverrides(server, reach, asked, caller))
   return maker
 }

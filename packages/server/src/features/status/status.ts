@@ -6,6 +6,7 @@ import type { Server } from '../../core/server.ts'
 import type { ReadEnds } from '../credentials/credentials.ts'
 import { findErrorSites } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import type { OverrideReach } from '../overrides/override-reach.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
 import { withDrainObstacles } from './drain-obstacles.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
@@ -26,11 +27,16 @@ export interface Status {
  * Shows the state of the server and the fleet, for `windrose status` and the dashboard: whole, as a stream of events, and by service.
  * `summary.ts` puts the status together, and `find-causes.ts` groups problems under a lost site.
  */
-export function startStatus(server: Server, incidents: IncidentTracker, readEnds: ReadEnds): Status {
+export function startStatus(
+  server: Server,
+  incidents: IncidentTracker,
+  readEnds: ReadEnds,
+  reach: OverrideReach,
+): Status {
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string, team?: string): Summary => {
-    const whole = buildSummary(server, incidents.open, dashboards, control)
+    const whole = Object.assign(buildSummary(server, incidents.open, dashboards, control), reach.spread())
     const shown = team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
     const isChosen = chooseServices(served.current.compiled.configuration, team)
     const errorSites = findErrorSites(server.fleet, incidents.open, isChosen)

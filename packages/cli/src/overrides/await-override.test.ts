@@ -1,0 +1,146 @@
+import { withSurroundings } from '@windrose/terminal'
+import { TestClock } from '../../../system/src/testing/test-clock.ts'
+import { capture } from '../../../terminal/src/testing/capture.ts'
+import { failureOf, NotConnected, ResponseLost } from '../client/request-failures.ts'
+import { undrain } from './clear-verbs.ts'
+import { setOverride } from './override-verbs.ts'
+
+const TIME = '2026-03-01T12:00:00.000Z'
+const STEPS = {
+  'POST /api/v1/overrides': 'set',
+  'GET /api/v1/overrides': 'list',
+  'GET /api/v1/drains/{id}': 'look',
+  'POST /api/v1/deploys/{id}/survey': 'survey',
+  'DELETE /api/v1/overrides/{target}': 'clear',
+}
+
+/**
+ * Runs a verb with `--wait`. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its
+ * second, and may throw, or return fields of the response.
+ */
+async function play(verb, names, differ = () => ({}), options = {}) {
+  const [clock, changes, lines] = [new TestClock(), [], []]
+  const beganAt = clock.monotonicMs()
+  const nowMs = () => clock.monotonicMs() - beganAt
+  const clientOf = (name) => ({
+    call: async (key) => {
+      const step = STEPS[key]
+      const fields = differ(`${name} ${step}`, nowMs() / 1000)
+      if (step === 'set' || step === 'clear') changes.push(`${name} ${step}`)
+      const times = { createdAt: TIME, startsAt: TIME, expiresAt: null }
+      const override = { id: `id-${name}`, action: 'drain', target: 'site:fra', ...times, share: options.share && 0.25 }
+      return {
+        ...{
+          override,
+          overrides: [override],
+          cleared: [override],
+          planned: [],
+          unconfirmed: [],
+          warnings: [],
+          staying: [],
+        },
+        ...{ isAlone: names.length > 1, isInForce: true, ttlSeconds: 30, retreats: 0 },
+        affected: { endpoints: [], services: [] },
+        servers: step === 'survey' ? [] : { have: [name], missing: [] },
+        ...fields,
+      }
+    },
+    forgetServer() {},
+    split: () => names.map((api) => ({ api, client: clientOf(api) })),
+  })
+  const sleep = (ms) => new Promise((resolve) => clock.after(ms, resolve))
+  const pipeline = { client: clientOf(names[0]), note: (text) => lines.push(text), nowMs, sleep }
+  const [given, captured] = capture()
+  const input = { target: 'fra', action: 'drain', reason: 'why', wait: true, ...options }
+  let seconds = 0
+  const ending = withSurroundings(given, () => verb(input, pipeline))
+    .then(
+      () => 'done',
+      ({ message }) => message,
+    )
+    .finally(() => {
+      seconds = nowMs() / 1000
+    })
+  for (let i = 0; i < 150; i++) await new Promise(setImmediate).then(() => clock.advance(1000))
+  const end = await ending
+  return { end, seconds, changes: changes.join(', '), notes: lines.join('\n'), stdout: captured.stdout }
+}
+
+/** The server ns2 of the same fleet lacks the change between two seconds. */
+const lacking = (from, until) => (_, seconds) =>
+  seconds >= from &&
+  seconds < until && { servers: { have: ['a'], missing: ['ns2'] }, unconfirmed: [{ id: 'id-a', missing: ['ns2'] }] }
+const throwing = (pattern, error) => (request) => {
+  if (pattern.test(request)) throw error
+}
+const surveying = (state) => (request) =>
+  request.endsWith('survey') ? { servers: [{ name: 'ns3', state }] } : { outsideServers: ['ns3'] }
+const GONE = new NotConnected('no server')
+
+test.each([
+  ['all servers have it', ['a'], undefined, /^done/],
+  ['a server never gets it', ['a'], lacking(0, 999), /^do not shut site:fra down: .* not reached ns2/],
+  ['a server gets it late', ['a'], lacking(0, 15), /^done/],
+  ['a server without it returns', ['a'], lacking(10, 999), /^do not shut .* not reached ns2/],
+  ['it ends meanwhile', ['a'], (_, seconds) => ({ isInForce: seconds < 9 }), /^do not shut .* has expired/],
+  ['a server is dead', ['a'], () => ({ lostServers: ['ns2'] }), /^done.*not waiting for ns2/s],
+  ['there is a secondary', ['a'], surveying('secondary'), /^done.*ns3 still hands out/s],
+  ['no store connects the servers', ['a', 'b'], undefined, /^done/],
+  ['a server is not given', ['a', 'b'], surveying('handing_out'), /^do not shut .* answers of ns3/],
+  ['a given server is gone', ['a', 'b'], throwing(/^b/, GONE), /^done.*nothing was changed at b/s],
+  ['a given server refuses', ['a', 'b'], throwing(/^b/, failureOf(403, 'no')), /^do not shut .* not reached b/],
+  ['a response is lost', ['a', 'b'], throwing(/^b/, new ResponseLost('cut')), /^do not shut .*is unknown at b/s],
+])('drain --wait succeeds only if every server that answers has the drain: %s', async (_, names, differ, text) => {
+  const { end, notes, stdout } = await play(setOverride, names, differ)
+  expect(`${end}\n${notes}`).toMatch(text)
+  expect(stdout.includes('cached answers have expired')).toBe(end === 'done')
+})
+
+test('the wait for cached answers begins when the last server has the drain, and includes the linger', async () => {
+  const { seconds } = await play(setOverride, ['a'])
+  expect((await play(setOverride, ['a'], lacking(0, 15))).seconds).toBe(seconds + 15)
+  expect((await play(setOverride, ['a'], () => ({ lingerSeconds: 40 }))).seconds).toBe(seconds + 40)
+})
+
+test('drain --wait works with a server that does not list the unconfirmed overrides', async () => {
+  const differ = (request, seconds) => ({ ...lacking(0, 3)(request, seconds), unconfirmed: undefined })
+  expect((await play(setOverride, ['a'], differ)).end).toBe('done')
+})
+
+test('drain --wait says that clients have left late if they got the target in the middle of its wait', async () => {
+  const differ = (_, seconds) => seconds === 9 && { staying: [{ service: 'web', message: 'web cannot leave' }] }
+  const { end, notes, stdout } = await play(setOverride, ['a'], differ)
+  expect([end, notes]).toEqual(['done', expect.stringMatching(/web cannot leave\nthe clients left late: wait 30 s/)])
+  expect(stdout).not.toContain('have expired')
+})
+
+test('drain --wait warns at once if the drain is too short for its wait', async () => {
+  const override = { id: 'a', action: 'drain', createdAt: TIME, startsAt: TIME, expiresAt: '2026-03-01T12:00:20.000Z' }
+  expect((await play(setOverride, ['a'], () => ({ override }))).notes).toMatch(/^warning: the drain ends during/)
+})
+
+test('a partial drain with --wait fails too if a server lacks it', async () => {
+  const ends = [['a'], lacking(0, 5), ['a'], lacking(0, 999), ['a', 'b'], throwing(/^b/, GONE)]
+  for (const [i, text] of ['done', 'not reached ns2', 'not reached b'].entries())
+    expect((await play(setOverride, ends[2 * i], ends[2 * i + 1], { share: '25%' })).end).toContain(text)
+})
+
+test('without a store, a drain and an undrain go to each given server, also without --wait', async () => {
+  const { changes, stdout } = await play(setOverride, ['a', 'b'], undefined, { wait: false })
+  expect([changes, stdout]).toEqual(['a set, b set', expect.stringMatching(/in force at a, b\n.*id-b --api b\n$/s)])
+  expect((await play(undrain, ['a', 'b'], undefined, { wait: false })).changes).toBe('a clear, b clear')
+})
+
+test.each([setOverride, undrain])('%p names the name servers that it cannot reach', async (verb) => {
+  const differ = () => ({ isAlone: true, outsideServers: ['ns2'] })
+  expect((await play(verb, ['a'], differ, { wait: false })).notes).toContain('this may not reach ns2')
+})
+
+test.each([
+  ['a server ends it late', ['a'], lacking(0, 5), /^done/],
+  ['a server keeps it', ['a'], lacking(0, 999), /^the drain may still be in force at ns2/],
+  ['a given server is gone', ['a', 'b'], throwing(/^b/, GONE), /^the drain may still be in force at b/],
+  ['only the second server has it', ['a', 'b'], throwing(/^a clear/, failureOf(404)), /^done/],
+])('undrain --wait succeeds only if every server has ended the drain: %s', async (_, names, differ, text) => {
+  expect((await play(undrain, names, differ)).end).toMatch(text)
+})

@@ -1,0 +1,125 @@
+import { chooseDrains, type Input, type OverrideBody, type OverridesClearedBody } from '@windrose/api'
+import { CommandFailure, print, printJson, printNote, userName } from '@windrose/terminal'
+import { clientOf } from '../client/api-options.ts'
+import { NotFound, ResponseLost } from '../client/request-failures.ts'
+import type { DeployClient, Pipeline } from '../deploy/pipeline.ts'
+import { realPipeline } from '../deploy/real-pipeline.ts'
+import { printTime } from '../times.ts'
+import type { FAILBACK, OVERRIDE_CLEAR, UNDRAIN } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import { awaitConfirmed } from './await-override.ts'
+import { joinEffects, listFailed, printServers, sendToEach, warnOfOutside } from './each-server.ts'
+import { describeOverride } from './override-verbs.ts'
+
+/** `windrose failback`: clears the override by which the servers hold a pool back. */
+export function failback({ pool, ...options }: InputOf<typeof FAILBACK>): Promise<void> {
+  return clearOverrides({ ...options, which: pool }, 'windrose')
+}
+
+/**
+ * `windrose override clear`: clears an override by its id, or all active overrides of a target; with an author only those of this
+ * author.
+ */
+export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, author?: string): Promise<void> {
+  const target = input.which
+  await endEverywhere(realPipeline(clientOf(input)), { ...input, target }, (client) =>
+    clear(client, { target, author }),
+  )
+}
+
+/** `windrose undrain`. */
+export async function undrain(
+  input: InputOf<typeof UNDRAIN>,
+  pipeline: Pipeline = realPipeline(clientOf(input)),
+): Promise<void> {
+  const effect = await endEverywhere(pipeline, input, (client) => endDrains(client, input.target))
+  if (!input.wait) return
+  const ids = effect.cleared.map(({ id }) => id)
+  const missing = await awaitConfirmed(pipeline, effect, ids)
+  if (missing.length > 0) throw new CommandFailure(`the drain may still be in force at ${missing.join(', ')}`)
+  if (effect.servers.missing.length > 0 && !input.json) print('all servers that answer queries have ended the drain')
+}
+
+async function endEverywhere(
+  pipeline: Pipeline,
+  { target, json }: Pick<InputOf<typeof UNDRAIN>, 'target' | 'json'>,
+  end: (client: DeployClient) => Promise<OverridesClearedBody>,
+): Promise<OverridesClearedBody> {
+  const { client } = pipeline
+  const isEachAlone = client.split().length > 1 && (await client.call('GET /api/v1/overrides')).isAlone
+  const servers = isEachAlone ? client.split() : [{ client }]
+  const sent = await sendToEach(servers, end)
+  if (sent.taken.length === 0) throw (listFailed(sent)[0] ?? sent.failed[0]!).error
+  const effect = { ...joinEffects(pipeline, sent), cleared: sent.taken.flatMap(({ body }) => body.cleared) }
+  // Without a store, each server has an id of its own for the same drain.
+  const isById = effect.cleared.some(({ id }) => id === target)
+  if (isById && effect.isAlone && (effect.outsideServers || isEachAlone))
+    pipeline.note('warning: the servers share no store, so the others keep their overrides: clear those too')
+  else warnOfOutside(pipeline, effect, servers.length)
+  if (json) printJson(effect)
+  else {
+    for (const one of sent.taken[0]!.body.cleared) print(`cleared: ${describeOverride(one)}`)
+    printServers('cleared', effect)
+  }
+  return effect
+}
+
+function clear(client: DeployClient, named: Input<'DELETE /api/v1/overrides/{target}'>): Promise<OverridesClearedBody> {
+  return client.call('DELETE /api/v1/overrides/{target}', { ...named, by: userName() }).catch((error: unknown) => {
+    if (error instanceof ResponseLost)
+      printNote('the outcome is unknown, and the override may have ended: see "windrose override list"')
+    throw error
+  })
+}
+
+/** Ends active drains of exactly this target (`chooseDrains`). It clears them by id, because clearing by target would also lift a forced `down`. */
+async function endDrains(client: DeployClient, text: string): Promise<OverridesClearedBody> {
+  const { overrides, planned, caller, unconfirmed = [] } = await client.call('GET /api/v1/overrides')
+  const active = overrides.filter(({ action }) => action === 'drain')
+  const target = await findTarget(client, text, active, caller?.team)
+  const drains = chooseDrains(
+    active.filter((one) => one.target === target),
+    caller,
+  )
+  const notes = planned
+    .filter((one) => one.action === 'drain' && one.target === target)
+    .map(
+      ({ id, startsAt }) =>
+        `a drain is planned for ${printTime(startsAt)}; cancel it with: windrose override clear ${id}`,
+    )
+  if (drains.length === 0) {
+    const others = [...new Set(active.map((one) => one.target))].join(', ')
+    const lagging = unconfirmed
+      .filter((one) => one.isEnded && one.target === target)
+      .map(({ id, missing }) => `the end of ${id} has not reached ${missing.join(', ')}`)
+    const parts = [
+      `no active drain of ${target}`,
+      ...lagging,
+      ...(others === '' ? [] : [`drained now: ${others}`]),
+      ...notes,
+    ]
+    throw new NotFound(parts.join('; '))
+  }
+  const effects: OverridesClearedBody[] = []
+  for (const { id } of drains) effects.push(await clear(client, { target: id }))
+  // The other responses warn of the drains that were cleared after them.
+  const last = effects.at(-1)!
+  return { ...last, cleared: effects.flatMap(({ cleared }) => cleared), warnings: [...last.warnings, ...notes] }
+}
+
+/** The target as the server writes it. A drain may outlive its target in the configuration, so the drains are searched first. */
+async function findTarget(
+  client: DeployClient,
+  text: string,
+  drains: readonly OverrideBody[],
+  team: string | undefined,
+): Promise<string> {
+  const isDrained = (name: string): boolean => drains.some(({ target }) => target === name)
+  const ownPools = `team:${team}/${text.replace(/^site:/, '')}`
+  if (team !== undefined && isDrained(ownPools)) return ownPools
+  const found = [text, `site:${text}`, `service:${text}`].filter(isDrained)
+  if (found.length > 1) throw new CommandFailure(`"${text}" is ambiguous: write ${found.join(' or ')}`)
+  if (found.length === 1) return found[0]!
+  const request = { target: text, action: 'drain', reason: 'undrain', author: userName(), dryRun: true } as const
+  return (await client.call('POST /api/v1/overrides', request)).override.target
+}

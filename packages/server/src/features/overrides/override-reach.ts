@@ -1,0 +1,80 @@
+import type { EffectBody, OverridesBody } from '@windrose/api'
+import { type GrowingSet, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
+import { awaitServers, listServers } from '../../control/await-servers.ts'
+import type { Server } from '../../core/server.ts'
+import type { LostServers } from '../name-servers/lost-servers.ts'
+import { listOutsideServers } from '../name-servers/outside-servers.ts'
+import type { Dashboards } from '../status/dashboard-url.ts'
+
+type HasIt = (known: GrowingSet<Override>) => boolean
+type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>
+type Spread = Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>
+
+/** What is known of the other name servers. */
+interface Others {
+  readonly lost: Pick<LostServers, 'has'>
+  readonly dashboards: Dashboards
+}
+
+/** Tells which name servers lack an override, or its end. A change is done when only dead servers and secondaries do (T7). */
+export class OverrideReach {
+  readonly #server: Server
+  readonly #others: () => Others
+
+  /** `others` is first called for a request, so the features behind it may start later. */
+  constructor(server: Server, others: () => Others) {
+    this.#server = server
+    this.#others = others
+  }
+
+  /** Gives the live servers a moment to confirm a change. */
+  async await(hasIt: HasIt): Promise<Reach> {
+    await awaitServers(this.#server, this.#server.fleet.overrides, hasIt)
+    return { ...this.serversWith(hasIt), ...this.beyondFleet() }
+  }
+
+  serversWith(hasIt: HasIt): Pick<Reach, 'servers' | 'lostServers'> {
+    const { have, missing } = listServers(this.#server, this.#server.fleet.overrides, hasIt)
+    const lostServers = missing.filter((one) => this.#others().lost.has(one))
+    return {
+      servers: { have, missing: missing.filter((one) => !lostServers.includes(one)) },
+      ...(lostServers.length > 0 && { lostServers }),
+    }
+  }
+
+  /** The name servers that no store leads to. */
+  beyondFleet(): Pick<Reach, 'isAlone' | 'outsideServers'> {
+    const outsideServers = listOutsideServers(this.#server, this.#others().dashboards)
+    return {
+      ...(!this.#server.fleet.hasStores && { isAlone: true }),
+      ...(outsideServers.length > 0 && { outsideServers }),
+    }
+  }
+
+  /** All changes that are not done. */
+  spread(): Spread {
+    const { overrides, roster, clock } = this.#server.fleet
+    const { set } = overrides
+    const nowMs = clock.timeMs()
+    // A tentative override is not sent to the others.
+    const standing = [...overrides.inForce, ...overrides.planned].filter(({ id }) => set.made.has(id))
+    const gaps = roster.members.flatMap(({ kind, key, vantage, name }) => {
+      const server = `${vantage}/${name}`
+      if (kind !== 'server' || this.#others().lost.has(server)) return []
+      const known = overrides.at(key)
+      const lacked = standing.filter(({ id }) => !known.made.has(id))
+      const kept = [...known.made.values()].filter(
+        (one) => !isCleared(known, one.id) && !isExpired(one, nowMs) && isCleared(set, one.id),
+      )
+      return [...lacked, ...kept].map((override) => ({ override, server }))
+    })
+    const unconfirmed = [...Map.groupBy(gaps, ({ override }) => override.id)].map(([id, some]) => ({
+      id,
+      target: printOverrideTarget(some[0]!.override.target),
+      action: some[0]!.override.action,
+      isEnded: isCleared(set, id),
+      missing: [...new Set(some.map(({ server }) => server))],
+    }))
+    return { unconfirmed, ...this.beyondFleet() }
+  }
+}
