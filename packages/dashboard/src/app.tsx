@@ -8,6 +8,7 @@ import { SessionContext, useOwnSession } from './client/session.ts'
 import { GapsContext } from './client/use-response.ts'
 import { Answer } from './common/answer.tsx'
 import { DrainView } from './drain/drain-view.tsx'
+import { Unconfirmed } from './drain/unconfirmed.tsx'
 import { ExplainView } from './explain/explain-view.tsx'
 import { FleetView } from './fleet/fleet-view.tsx'
 import { IncidentView } from './incident/incident-view.tsx'
@@ -104,6 +105,7 @@ export function App(): JSX.Element {
             class={{ loading: '', live: '', stale: 'aged', lost: 'aged old' }[live.link]}
             inert={live.link === 'lost'}
           >
+            <Unconfirmed status={status} />
             <GapsContext value={live.gaps}>
               <View status={status} asked={asked} />
             </GapsContext>

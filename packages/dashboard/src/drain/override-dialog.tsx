@@ -2,11 +2,13 @@ import type { OverrideBody, PreviewBody } from '@windrose/api'
 import { hourMinute } from '@windrose/api'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
 import { useSession } from '../client/session.ts'
 import { type Fetched, useResponse } from '../client/use-response.ts'
 import { Dialog } from '../common/dialog.tsx'
+import { describeStart, readStart } from './start-time.ts'
+import { isUnknownOutcome } from './unconfirmed.tsx'
 
 /** An override that a button offers. */
 export interface OverrideOptions {
@@ -54,24 +56,38 @@ function OverrideDialog({
   onClose,
 }: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
   const { operate } = useSession()
-  const { body: effect, error: previewError } = usePreview(target, action)
-  const [error, setError] = useState<string>()
+  const [time, setTime] = useState(from === undefined ? '' : hourMinute(from, 60_000))
+  // The day is fixed when the time is typed, so a start that passes while the dialog is open does not move to tomorrow.
+  const [start, setStart] = useState(from)
+  const [span, setSpan] = useState<string>(isLasting ? '' : '2h')
+  const [percent, setPercent] = useState(String(suggested))
+  const timesAt = (now: number): { readonly from?: string; readonly for?: string } => ({
+    ...(start !== undefined && start > now && { from: new Date(start).toISOString() }),
+    ...(span !== '' && { for: span }),
+  })
+  const { body: effect, error: previewError } = useResponse('GET /api/v1/overrides/preview', {
+    target,
+    action,
+    ...timesAt(Date.now()),
+  })
+  const [error, setError] = useState<Error>()
+  // A second click may come before the next render.
+  const isSending = useRef(false)
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    const { reason, start, span, percent } = Object.fromEntries(new FormData(event.currentTarget))
-    const begins = start === '' ? {} : { from: nextTime(String(start)) }
-    const part = percent === undefined ? {} : { share: Number(percent) / 100 }
-    const input = {
-      target,
-      action,
-      reason: String(reason),
-      ...begins,
-      ...part,
-      ...(span === '' ? {} : { for: String(span) }),
-    }
+    const reason = String(new FormData(event.currentTarget).get('reason'))
+    const share = action === 'drain' ? { share: Number(percent) / 100 } : {}
     operate(() => {
+      if (isSending.current) return
+      isSending.current = true
+      setError(undefined)
       // Without a signal: a change that was confirmed must be made even if its dialog closes.
-      api.call('POST /api/v1/overrides', input).then(onClose, ({ message }: Error) => setError(message))
+      api
+        .call('POST /api/v1/overrides', { target, action, reason, ...share, ...timesAt(Date.now()) })
+        .then(onClose, (failure: Error) => {
+          isSending.current = false
+          setError(failure)
+        })
     })
   }
   return (
@@ -82,7 +98,7 @@ function OverrideDialog({
       </p>
       {effect?.warnings.map((warning) => (
         <p key={warning} class="harm">
-          Warning: {warning}
+          Warning{Number(percent) < 100 && ' for a full drain'}: {warning}
         </p>
       ))}
       <form class="form" onSubmit={send}>
@@ -93,18 +109,35 @@ function OverrideDialog({
         {action === 'drain' && (
           <label>
             Share of the clients to move, in %
-            <input name="percent" type="number" required min={1} max={100} defaultValue={String(suggested)} />
+            <input
+              name="percent"
+              type="number"
+              required
+              min={1}
+              max={100}
+              value={percent}
+              onInput={(event) => setPercent(event.currentTarget.value)}
+            />
           </label>
         )}
         <label>
           Start (UTC; leave empty to start now)
-          <input name="start" type="time" defaultValue={from === undefined ? '' : hourMinute(from, 60_000)} />
+          <input
+            name="start"
+            type="time"
+            value={time}
+            onInput={({ currentTarget: { value } }) => {
+              setTime(value)
+              setStart(readStart(value, Date.now()))
+            }}
+          />
         </label>
+        <small role="status">{describeStart(start, Date.now())}</small>
         <label>
           Expires
-          <select name="span">
-            {Object.entries(SPANS).map(([span, words]) => (
-              <option key={span} value={span} selected={span === (isLasting ? '' : '2h')}>
+          <select name="span" value={span} onChange={(event) => setSpan(event.currentTarget.value)}>
+            {Object.entries(SPANS).map(([value, words]) => (
+              <option key={value} value={value}>
                 {words}
               </option>
             ))}
@@ -112,7 +145,9 @@ function OverrideDialog({
         </label>
         {error !== undefined && (
           <p class="harm" role="alert">
-            Nothing was changed: {error}.
+            {isUnknownOutcome(error)
+              ? `The outcome is unknown: ${error.message}. The change may be in force. You can send it again, which makes no second one.`
+              : `Nothing was changed: ${error.message}.`}
           </p>
         )}
         <div class="actions">
@@ -127,14 +162,6 @@ function OverrideDialog({
     </Dialog>
   )
 }
-
-/** The next time of day such as `22:30`, in UTC and ISO 8601. */
-function nextTime(text: string): string {
-  const time = Date.parse(`${new Date().toISOString().slice(0, 10)}T${text}Z`)
-  return new Date(time <= Date.now() ? time + DAY_MS : time).toISOString()
-}
-
-const DAY_MS = 86_400_000
 
 function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
   const endpoints = printCount(affected.endpoints.length, 'endpoint')

@@ -1,11 +1,12 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
 import { clock, drainedWords, targetName } from '@windrose/api'
-import { printRoughDuration } from '@windrose/text'
+import { printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
 import { useSession } from '../client/session.ts'
 import { useRights } from './rights.ts'
+import { isUnknownOutcome } from './unconfirmed.tsx'
 
 interface OverrideListProps {
   readonly status: StatusBody
@@ -35,9 +36,9 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const { id, target, action, author, reason, startsAt, expiresAt } = override
   const { operate } = useSession()
   const { mayEnd } = useRights(status)
-  const [error, setError] = useState<string>()
+  const [error, setError] = useState<Error>()
   const end = (): void => {
-    api.call('DELETE /api/v1/overrides/{target}', { target: id }).catch(({ message }: Error) => setError(message))
+    api.call('DELETE /api/v1/overrides/{target}', { target: id }).catch(setError)
   }
   const name = targetName(target)
   const now = Date.parse(status.now)
@@ -45,6 +46,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const start = Date.parse(startsAt)
   const isPlanned = start > now
   const leftMs = isPlanned ? 0 : start + cachedMs - now
+  const missing = status.unconfirmed?.find((one) => one.id === id)?.missing
   return (
     <>
       <p>
@@ -54,7 +56,16 @@ function Override({ status, override }: { status: StatusBody; override: Override
         {isPlanned && ` from ${clock(start, now)}`}
         {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
       </p>
-      {leftMs > 0 && action !== 'up' && (
+      {missing && <small class="harm">Not yet at {printList(missing)}.</small>}
+      {status.outsideServers && (
+        <small>
+          This may not reach {printList(status.outsideServers)}:{' '}
+          {status.isAlone
+            ? 'this server has no store, so set it and end it on each windrose server.'
+            : 'secondaries get no overrides.'}
+        </small>
+      )}
+      {!missing && leftMs > 0 && action !== 'up' && (
         <>
           <small>Traffic is draining: cached answers expire within {printRoughDuration(leftMs)}.</small>
           <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
@@ -67,7 +78,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
       )}
       {error !== undefined && (
         <small class="harm" role="alert">
-          Still active: {error}.
+          {isUnknownOutcome(error) ? 'The outcome is unknown' : 'Still active'}: {error.message}.
         </small>
       )}
     </>
