@@ -135,7 +135,7 @@ ${fleet.health(vantage)}
     await page.getByText('The end of the drain of iad has not reached iad/ns1.').waitFor()
     await openDialog()
     await confirm().click()
-    await page.getByText(/The drain of fra has not reached iad\/ns1.* do not shut fra down/).waitFor()
+    await page.getByText(/The drain of fra has not reached iad\/ns1.* do not shut it down/).waitFor()
     await page.getByText('Not yet at iad/ns1.').waitFor()
     await keepPictures('drain-unconfirmed')
   })

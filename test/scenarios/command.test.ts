@@ -44,6 +44,9 @@ test('undrain ends all drains of its target, and keeps forced and planned overri
   })
   expect(await server.verb('undrain', 'frq')).toEqual({ code: 1, output: expect.stringContaining('"fra"') })
   await server.verb('override', 'clear', 'fra')
+  const [booking] = await overrides()
+  expect(booking.reason).toBe('later')
+  await server.verb('override', 'clear', booking.id)
 })
 
 test('only status --check tells of a problem in its exit code', async () => {

@@ -21,6 +21,7 @@ import { startIncidents } from './features/incidents/incidents.ts'
 import { startLastingFaults } from './features/lasting-faults/lasting-faults.ts'
 import { startMigration } from './features/migration/migration.ts'
 import { startNameServers } from './features/name-servers/name-servers.ts'
+import { listOutsideServers } from './features/name-servers/outside-servers.ts'
 import { startNotices } from './features/notices/notices.ts'
 import { startOrphans } from './features/orphans/orphans.ts'
 import { followReferrers } from './features/orphans/referrers.ts'
@@ -53,7 +54,10 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const referrers = followReferrers(server, savedSources.registry)
 
   // What is answered.
-  const reach: OverrideReach = new OverrideReach(server, () => ({ lost: lostServers, dashboards: status.dashboards }))
+  const reach: OverrideReach = new OverrideReach(server, {
+    isLost: (id) => lostServers.has(id),
+    listOutside: () => listOutsideServers(server, status.dashboards),
+  })
   const overrides = startOverrides(server, reach) // drains, and forced up or down
   startReload(server, referrers) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries

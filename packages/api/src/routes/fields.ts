@@ -51,7 +51,11 @@ export const target = z
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
 
-export const moment = textFor((text) => readTime(text, { zone: 'required' }))
+export const moment = textFor((text) => {
+  const read = readTime(text, { zone: 'required' })
+  // The refusal of a request begins with the field and its value already.
+  return typeof read === 'number' ? read : { problem: read.problem.replace(/^invalid time ".*": /s, '') }
+})
   .optional()
   .describe('a time such as 2026-03-01T12:00:00Z or 2026-03-01T13:00[Europe/Berlin]')
 

@@ -22,7 +22,7 @@ export function Unconfirmed({ status }: { readonly status: StatusBody }): JSX.El
         const { action, isEnded, missing } = some[0]!
         const targets = printList([...new Set(some.map(({ target }) => targetName(target)))])
         const what = `${action === 'drain' ? 'drain' : 'override'} of ${targets}`
-        const advice = action === 'drain' ? `Clients may still be sent there, so do not shut ${targets} down.` : ''
+        const advice = action === 'drain' ? `Clients may still get ${targets}, so do not shut it down.` : ''
         return (
           <p key={key} class="harm">
             The {isEnded && 'end of the '}

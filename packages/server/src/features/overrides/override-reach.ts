@@ -2,9 +2,6 @@ import type { EffectBody, OverridesBody } from '@windrose/api'
 import { type GrowingSet, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import { awaitServers, listServers } from '../../control/await-servers.ts'
 import type { Server } from '../../core/server.ts'
-import type { LostServers } from '../name-servers/lost-servers.ts'
-import { listOutsideServers } from '../name-servers/outside-servers.ts'
-import type { Dashboards } from '../status/dashboard-url.ts'
 
 type HasIt = (known: GrowingSet<Override>) => boolean
 type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>
@@ -12,17 +9,18 @@ type Spread = Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>
 
 /** What is known of the other name servers. */
 interface Others {
-  readonly lost: Pick<LostServers, 'has'>
-  readonly dashboards: Dashboards
+  /** Whether a server of the fleet, as `vantage/name`, is known to answer no queries. */
+  readonly isLost: (id: string) => boolean
+  readonly listOutside: () => readonly string[]
 }
 
 /** Tells which name servers lack an override, or its end. A change is done when only dead servers and secondaries do (T7). */
 export class OverrideReach {
   readonly #server: Server
-  readonly #others: () => Others
+  readonly #others: Others
 
-  /** `others` is first called for a request, so the features behind it may start later. */
-  constructor(server: Server, others: () => Others) {
+  /** `others` are first asked for a request, so the features behind them may start later. */
+  constructor(server: Server, others: Others) {
     this.#server = server
     this.#others = others
   }
@@ -35,7 +33,7 @@ export class OverrideReach {
 
   serversWith(hasIt: HasIt): Pick<Reach, 'servers' | 'lostServers'> {
     const { have, missing } = listServers(this.#server, this.#server.fleet.overrides, hasIt)
-    const lostServers = missing.filter((one) => this.#others().lost.has(one))
+    const lostServers = missing.filter((one) => this.#others.isLost(one))
     return {
       servers: { have, missing: missing.filter((one) => !lostServers.includes(one)) },
       ...(lostServers.length > 0 && { lostServers }),
@@ -44,7 +42,7 @@ export class OverrideReach {
 
   /** The name servers that no store leads to. */
   beyondFleet(): Pick<Reach, 'isAlone' | 'outsideServers'> {
-    const outsideServers = listOutsideServers(this.#server, this.#others().dashboards)
+    const outsideServers = this.#others.listOutside()
     return {
       ...(!this.#server.fleet.hasStores && { isAlone: true }),
       ...(outsideServers.length > 0 && { outsideServers }),
@@ -60,7 +58,7 @@ export class OverrideReach {
     const standing = [...overrides.inForce, ...overrides.planned].filter(({ id }) => set.made.has(id))
     const gaps = roster.members.flatMap(({ kind, key, vantage, name }) => {
       const server = `${vantage}/${name}`
-      if (kind !== 'server' || this.#others().lost.has(server)) return []
+      if (kind !== 'server' || this.#others.isLost(server)) return []
       const known = overrides.at(key)
       const lacked = standing.filter(({ id }) => !known.made.has(id))
       const kept = [...known.made.values()].filter(
