@@ -51,7 +51,7 @@ export const target = z
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
 
-export const moment = textFor((text) => {
+export const moment = textFor<number>((text) => {
   const read = readTime(text, { zone: 'required' })
   // The refusal of a request begins with the field and its value already.
   return typeof read === 'number' ? read : { problem: read.problem.replace(/^invalid time ".*": /s, '') }
