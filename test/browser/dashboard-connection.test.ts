@@ -114,3 +114,24 @@ test('greys old data out although the clock of the browser is set back', async (
     (text) => text.startsWith('disconnected'),
   )
 })
+
+test('an open dialog stays usable when the connection is lost', async () => {
+  await openView(page, `${proxy.url}/#drain?site=sin`)
+  await page.getByRole('button', { name: 'Drain sin …' }).click()
+  await page.getByLabel('Reason').waitFor()
+  proxy.fallSilent()
+  await page.clock.fastForward(11_000)
+  await untilHeading(page, 'Status unknown: no connection to this server')
+  // Playwright refuses a click below an inert element, although a modal dialog is not inert there.
+  const { x, y } = (await page.getByRole('button', { name: 'Cancel' }).boundingBox())!
+  await page.mouse.click(x + 10, y + 10)
+  await page.locator('dialog').waitFor({ state: 'detached' })
+})
+
+test('the first map comes from the request that the page preloads', async () => {
+  const warnings: string[] = []
+  page.on('console', (message) => warnings.push(message.text()))
+  await page.goto(server.api)
+  await page.getByText('the colour of the site that serves it').waitFor()
+  expect(warnings.filter((text) => /preload .* is found, but is not used/.test(text))).toEqual([])
+})
