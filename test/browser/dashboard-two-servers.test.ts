@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { IncidentsBody } from '@windrose/api'
+import type { IncidentsBody, OverridesBody } from '@windrose/api'
 import { realClock, realDisk } from '@windrose/system'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
@@ -13,6 +13,7 @@ import { findBarriers, keepPicture, openPage, openView, signIn, textOf, untilHea
 import { dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { Origin } from '../support/origins.ts'
+import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { COUNTRIES, ZONE } from '../support/zone.ts'
 
@@ -132,6 +133,7 @@ test('the IPv6 map of a service without IPv6 says why it is grey', async () => {
 })
 
 test('the map and Redundancy show a service whose only site is down, while another has a site left', async () => {
+  await openView(page, `${one.api}/#now`)
   await origins[0].close()
   await section('Redundancy').getByText('No healthy site is left for admin.').waitFor()
   const map = section('Client map')
@@ -166,6 +168,42 @@ test('with all sites down, no country has the colour of a site, and Redundancy s
   await page.setViewportSize({ width: 390, height: 844 })
   await keepPicture(page, 'all-down-phone')
   for (const origin of origins) await origin.open()
+})
+
+describe.each([
+  ['two days behind', -2 * DAY_MS],
+  ['two days ahead', 2 * DAY_MS],
+])('in a browser whose clock is %s', (_, offsetMs) => {
+  let wrong: Page
+  beforeAll(async () => {
+    wrong = await openPage(browser, Date.now() + offsetMs)
+    await signIn(wrong, one)
+  })
+  afterAll(() => wrong.close())
+
+  test('the page is live, and the Timeline has the events that have happened', async () => {
+    await wrong.goto(`${one.api}/#timeline`)
+    await wrong.locator('.live', { hasText: /^live/ }).waitFor()
+    await wrong
+      .locator('.events li', { hasText: /Cached answers for fra have expired/ })
+      .first()
+      .waitFor()
+  })
+
+  test("a drain is booked by the server's clock", async () => {
+    const start = new Date(Date.now() + 2 * HOUR_MS).toISOString().slice(0, 16)
+    await wrong.goto(`${one.api}/#drain?site=iad`)
+    await wrong.getByRole('button', { name: /^Drain .*iad.* …$/ }).click()
+    await wrong.getByLabel('Reason').fill('new switch')
+    await wrong.getByLabel(/^Start/).fill(start.slice(11))
+    await wrong.getByLabel('Reason').press('Enter')
+    const { planned } = await eventually(
+      () => read<OverridesBody>('overrides'),
+      (body) => body.planned.length > 0,
+    )
+    await one.verb('override', 'clear', planned[0]!.id)
+    expect(planned[0]!.startsAt.slice(0, 16)).toBe(start)
+  })
 })
 
 test('without its store, Fleet names the store, and does not call the other server unreachable', async () => {

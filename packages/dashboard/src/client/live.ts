@@ -1,6 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { useEffect, useState } from 'preact/hooks'
 import { followStatus } from './follow-status.ts'
+import { setServerClock } from './server-clock.ts'
 import type { Session } from './session.ts'
 
 /** The last status from the server. */
@@ -32,6 +33,7 @@ export function useLive({ access, refresh }: Session, team: string | undefined):
       (next, isFirst) => {
         if (isFirst || msSince(last) > STALE_MS) setGaps((count) => count + 1)
         last = readClocks()
+        setServerClock(next.now)
         setStatus(next)
         setReceivedAt(last)
       },

@@ -4,6 +4,7 @@ import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
+import { serverNow } from '../client/server-clock.ts'
 import { useSession } from '../client/session.ts'
 import { type Fetched, useResponse } from '../client/use-response.ts'
 import { Dialog } from '../common/dialog.tsx'
@@ -68,7 +69,7 @@ function OverrideDialog({
   const { body: effect, error: previewError } = useResponse('GET /api/v1/overrides/preview', {
     target,
     action,
-    ...timesAt(Date.now()),
+    ...timesAt(serverNow()),
   })
   const [error, setError] = useState<Error>()
   // A second click may come before the next render.
@@ -83,7 +84,7 @@ function OverrideDialog({
       setError(undefined)
       // Without a signal: a change that was confirmed must be made even if its dialog closes.
       api
-        .call('POST /api/v1/overrides', { target, action, reason, ...share, ...timesAt(Date.now()) })
+        .call('POST /api/v1/overrides', { target, action, reason, ...share, ...timesAt(serverNow()) })
         .then(onClose, (failure: Error) => {
           isSending.current = false
           setError(failure)
@@ -128,11 +129,11 @@ function OverrideDialog({
             value={time}
             onInput={({ currentTarget: { value } }) => {
               setTime(value)
-              setStart(readStart(value, Date.now()))
+              setStart(readStart(value, serverNow()))
             }}
           />
         </label>
-        <small role="status">{describeStart(start, Date.now())}</small>
+        <small role="status">{describeStart(start, serverNow())}</small>
         <label>
           Expires
           <select name="span" value={span} onChange={(event) => setSpan(event.currentTarget.value)}>
