@@ -9,6 +9,10 @@ test.each(seedsOf(6))('an explanation says what a client and a country get, as t
   playHistory(configurations, seed, judgeExplanations),
 )
 
+test.each(seedsOf(2))('an explanation marks a dead answer while one site fails after the other (seed %i)', (seed) =>
+  playHistory(configurations, seed, judgeExplanations, { events: 4, kinds: ['outage'] }),
+)
+
 // A few new seeds can miss a case by chance.
 const withFixedSeeds = process.env.FUZZ_SEED === undefined ? test : test.skip
 withFixedSeeds('the fixed seeds show the judge of explanations each of its cases', () => {

@@ -137,7 +137,7 @@ function compare(history, request, { preview, clients, text, before }, after, ov
         const had = was[client].sites
         if (sites.length === 0)
           return was.some((one) => one.country === is[client].country && one.sites.length === 0) ? [] : 'no_address'
-        return sites.some(isDrained) && !had.some(isDrained) ? 'drained' : []
+        return sites.some(isDrained) && !had.some((one) => one !== site && isDrained(one)) ? 'drained' : []
       })
       return [...new Set(kinds)].map((kind) => ({ service, family, kind }))
     }),
