@@ -108,6 +108,13 @@ test('the preview names the service that is drained, and does not let one servic
   )
 })
 
+test('a drain that a server has not confirmed is not called done', () => {
+  expect(judged([], moved, { isInForce: true, missing: ['iad/ns2'] })).toMatchObject({
+    heading: 'Do not shut fra down: iad/ns2 has not confirmed the drain.',
+    lead: expect.stringMatching(/^fra is drained on this server\./),
+  })
+})
+
 test('a partial drain in force is told with its effect', () => {
   expect(judged([], moved, { percent: 25, isInForce: true })).toMatchObject({
     heading: 'fra is drained for 25 %.',

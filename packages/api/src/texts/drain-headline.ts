@@ -20,6 +20,8 @@ export interface DrainOutlook {
   readonly percent?: number
   /** Default: as `clients` has it. */
   readonly isInForce?: boolean
+  /** The servers that have not confirmed the drain in force. */
+  readonly missing?: readonly string[]
 }
 
 export interface DrainHeadline {
@@ -36,7 +38,7 @@ export function drainHeadline(outlook: DrainOutlook): DrainHeadline {
   const now = detours.filter(({ from }) => from === undefined)
   const harms = KINDS.flatMap((kind) => describeDetours(outlook, now, kind))
   const full = team === undefined && clients !== undefined ? findOverfilled(clients.loads) : undefined
-  const [heading, ...lead] = [...harms.flat(), ...describeMoves(outlook, full, now.length > 0)]
+  const [heading, ...lead] = [...describeMissing(outlook), ...harms, ...describeMoves(outlook, full, now.length > 0)]
   return { heading: heading!, lead: lead.join(' '), isRisky: detours.length > 0 || full !== undefined }
 }
 
@@ -64,6 +66,13 @@ export function findOverfilled(loads: ClientsBody['loads']): Overfilled | undefi
       after !== null && after > (before ?? 0) && after > 1.005 * limit ? { site, over: after / limit - 1 } : [],
     )
     .sort((a, b) => b.over - a.over)[0]
+}
+
+function describeMissing({ site, sites, missing = [] }: DrainOutlook): string[] {
+  if (missing.length === 0) return []
+  return [
+    `Do not shut ${titlesOf(sites)(site)} down: ${printList(missing)} ${missing.length === 1 ? 'has' : 'have'} not confirmed the drain.`,
+  ]
 }
 
 const KINDS: readonly DetourBody['kind'][] = ['stays', 'down', 'drained', 'no_address']
@@ -101,7 +110,10 @@ function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasD
   const titleOf = titlesOf(sites)
   const name = drainedName(outlook)
   const keeps = percent < 100 ? [`Do not shut ${titleOf(site)} down: it keeps its other clients.`] : []
-  const state = isInForce ? `${name} is drained${percent < 100 ? ` for ${percent} %` : ''}.` : `Preview: drain ${name}.`
+  const where = outlook.missing?.length ? ' on this server' : ''
+  const state = isInForce
+    ? `${name} is drained${percent < 100 ? ` for ${percent} %` : ''}${where}.`
+    : `Preview: drain ${name}.`
   if (team !== undefined) return [state, 'The services of other owners keep their clients.', ...keeps]
   if (clients === undefined) return [state, ...keeps]
   const moved = describeMoved(clients, titleOf)

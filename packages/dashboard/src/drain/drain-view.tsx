@@ -15,6 +15,7 @@ import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote, MapTitle } from '../map/map-captions.tsx'
+import { findDeadSites } from '../map/map-colours.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { siteShares } from '../now/site-shares.ts'
@@ -99,7 +100,11 @@ interface DrainPreviewProps {
 }
 
 /** Whether an override takes all that is chosen. */
-function covering({ services }: StatusBody, site: string, service: string): (one: OverrideBody) => boolean {
+function covering(
+  { services }: StatusBody,
+  site: string,
+  service: string,
+): (one: Pick<OverrideBody, 'target'>) => boolean {
   const owner = services.find(({ name }) => name === service)?.team ?? ''
   return ({ target }) => [`${service}/${site}`, `site:${site}`, `team:${owner}/${site}`].includes(target)
 }
@@ -168,7 +173,18 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
     )
   }
   const isSiteLost = status.incidents.some((one) => one.site === site && isLost(one, status))
-  const { isRisky, ...effect } = drainHeadline({ ...chosenPart, preview, clients, percent, isInForce: isDrained })
+  const lacking = (status.unconfirmed ?? []).filter(
+    (one) => isDrained && !one.isEnded && one.action === 'drain' && covers(one),
+  )
+  const missing = [...new Set(lacking.flatMap((one) => one.missing))]
+  const { isRisky, ...effect } = drainHeadline({
+    ...chosenPart,
+    preview,
+    clients,
+    percent,
+    isInForce: isDrained,
+    missing,
+  })
   const lostHeadline = {
     heading: `${title} is down: a drain keeps clients away when it returns.`,
     lead: 'Clients without another healthy site return to it anyway.',
@@ -222,7 +238,14 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
               </MapTitle>
               <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
             </div>
-            <WorldMap sites={sites} colours={colours} clients={clients} moment="after" showsMoves />
+            <WorldMap
+              sites={sites}
+              colours={colours}
+              clients={clients}
+              moment="after"
+              showsMoves
+              dead={findDeadSites(status, clients)}
+            />
             <MapNote status={status} clients={clients}>
               {clients
                 ? 'Strong colours: rerouted clients, in the colour of their new site. Pale: unchanged.'
