@@ -48,5 +48,8 @@ test.each([
 test('a server in the drained site reports the loss of others, unless it has lost its own network', () => {
   const lost = problem('witness_lost', 'iad/ns2')
   expect(findExcused([lost], {}, 'fra')).toEqual([])
+  expect(findExcused([lost, problem('stores_lost', 'rediss://198.51.100.53', { level: 'error' })], {}, 'fra')).toEqual(
+    [],
+  )
   expect(findExcused([lost, problem('cut_off', '')], {}, 'fra')).toHaveLength(2)
 })

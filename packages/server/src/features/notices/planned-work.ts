@@ -41,7 +41,7 @@ export function findPlannedWork(fleet: Fleet, listeners: readonly Listener[]): R
   const isLeftToOthers =
     drained.includes(fleet.vantage) &&
     fleet.roster.members.some(({ kind, vantage }) => kind === 'server' && !drained.includes(vantage)) &&
-    problems.some((one) => one.kind === 'cut_off' || isLastStore(one))
+    problems.some(({ kind }) => kind === 'cut_off')
 
   return new Set(
     problems.filter((one) => {
