@@ -4,14 +4,17 @@ import type { ClientMap } from '@windrose/steering'
 import { UNIT_LENGTH } from '../simulate/count-clients.ts'
 import type { AreaMembers } from './area-members.ts'
 
+/** A drain of 1 % is all but sure to take one of so many networks. */
+export const TRIED_NETWORKS = 1024
+
 /** The clients of an area that have the same class in each of several client maps. */
 export interface ClientGroup {
   /** Number of /24s of IPv4 and of /48s of IPv6; a longer prefix counts as a fraction. */
   readonly units: { readonly ipv4: number; readonly ipv6: number }
   /** The first network of their longest range of addresses, as resolvers would send it; IPv4 if there is any. */
   readonly example: Prefix
-  /** How many networks of that length the range has. */
-  readonly networks: number
+  /** The longest range, and enough others to try `TRIED_NETWORKS` networks, if the group has so many. */
+  readonly ranges: readonly Prefix[]
 }
 
 /** Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. */
@@ -20,7 +23,8 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
   const byDistrict: GrowingGroup[] = []
   const groupOf = (district: number): GrowingGroup => {
     const key = maps.map(({ classOf }) => classOf[district]).join()
-    if (!groups.has(key)) groups.set(key, { units: { ipv4: 0, ipv6: 0 }, longest: { 4: undefined, 6: undefined } })
+    if (!groups.has(key))
+      groups.set(key, { units: { ipv4: 0, ipv6: 0 }, longest: { 4: undefined, 6: undefined }, first: [], networks: 0 })
     return groups.get(key)!
   }
   const world = maps[0]?.world
@@ -31,16 +35,20 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
       const group = byDistrict[district]
       group.units[family === 4 ? 'ipv4' : 'ipv6'] += 2 ** (UNIT_LENGTH[family] - length)
       const { longest } = group
+      if (group.networks < TRIED_NETWORKS) {
+        const range = { address: octets.slice(0, family === 4 ? 4 : 16), length }
+        group.first.push(range)
+        group.networks += countNetworks(range)
+      }
       if (length < (longest[family]?.length ?? Number.POSITIVE_INFINITY)) {
         longest[family] = { address: octets.slice(0, family === 4 ? 4 : 16), length }
       }
     })
   }
   return [...groups.values()]
-    .map(({ units, longest }) => {
+    .map(({ units, longest, first }) => {
       const range = (longest[4] ?? longest[6])!
-      const example = networkOf(range)
-      return { units, example, networks: 2 ** (example.length - range.length) }
+      return { units, example: networkOf(range), ranges: [range, ...first] }
     })
     .sort((a, b) => b.units.ipv4 - a.units.ipv4 || b.units.ipv6 - a.units.ipv6)
 }
@@ -48,9 +56,30 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
 interface GrowingGroup {
   readonly units: { ipv4: number; ipv6: number }
   readonly longest: Record<4 | 6, Prefix | undefined>
+  readonly first: Prefix[]
+  /** In `first`. */
+  networks: number
 }
 
 /** Resolvers send no more bits of an address (RFC 7871 11.1). */
 function networkOf({ address, length }: Prefix): Prefix {
   return { address, length: Math.max(length, address.length === 4 ? 24 : 56) }
+}
+
+function countNetworks(range: Prefix): number {
+  return 2 ** (networkOf(range).length - range.length)
+}
+
+/** The first `TRIED_NETWORKS` networks of each range, as resolvers would send them. */
+export function* listNetworks({ ranges }: ClientGroup): Generator<Prefix> {
+  for (const range of ranges) {
+    const { length } = networkOf(range)
+    const last = (length >> 3) - 1
+    for (let i = 0; i < Math.min(countNetworks(range), TRIED_NETWORKS); i++) {
+      const address = range.address.slice()
+      address[last]! |= i & 255
+      address[last - 1]! |= i >> 8
+      yield { address, length }
+    }
+  }
 }

@@ -1,6 +1,6 @@
 import { type ExplainedNameBody, type ExplanationBody, sitesOf } from '@windrose/api'
 import type { Prefix } from '@windrose/ip'
-import type { ClientGroup } from './group-clients.ts'
+import { type ClientGroup, listNetworks } from './group-clients.ts'
 
 /** Clients of one class that get the same sites, with the explanation for one of their networks. */
 export interface Portion {
@@ -8,21 +8,19 @@ export interface Portion {
   readonly explanation: ExplanationBody
 }
 
-/** A drain of 1 % is all but sure to take one of so many networks. */
-const TRIES_MAX = 1024
-
 /**
  * Splits a class of clients where their networks decide: under a partial drain, and where answers are picked by client. It tries
- * networks until their shares add up to the whole class. Undefined if `explainFor` returns that.
+ * networks until their shares add up to the whole class. A share that none of them has is too small for the class. Undefined if `explainFor` returns that.
  */
 export function splitGroup(
-  { units, example, networks }: ClientGroup,
+  group: ClientGroup,
   explainFor: (client: Prefix) => ExplanationBody | undefined,
 ): readonly Portion[] | undefined {
   const found = new Map<string, { readonly share: number; readonly explanation: ExplanationBody }>()
   let covered = 0
-  for (let i = 0; i < Math.min(networks, TRIES_MAX) && covered < 0.9999; i++) {
-    const explanation = explainFor(networkAfter(example, i))
+  for (const network of listNetworks(group)) {
+    if (covered > 0.9999) break
+    const explanation = explainFor(network)
     if (explanation === undefined) return undefined
     const steps = explanation.names.map(stepOf)
     const key = steps.map((step) => step.key).join()
@@ -31,6 +29,7 @@ export function splitGroup(
     found.set(key, { share, explanation })
     covered += share
   }
+  const { units } = group
   return [...found.values()].map(({ share, explanation }) => ({
     units: { ipv4: (units.ipv4 * share) / covered, ipv6: (units.ipv6 * share) / covered },
     explanation,
@@ -47,13 +46,4 @@ function stepOf({ decision, picked, cohort }: ExplainedNameBody): { readonly key
       .join()
   const alike = decision.variants.filter(({ endpoints }) => keyOf(endpoints) === keyOf(picked.endpoints))
   return { key: `${first} ${keyOf(picked.endpoints)}`, share: share * alike.reduce((sum, one) => sum + one.share, 0) }
-}
-
-/** `first` is a /24 or a /56, and at least so many follow it in its range. */
-function networkAfter(first: Prefix, count: number): Prefix {
-  const address = first.address.slice()
-  const last = (first.length >> 3) - 1
-  address[last]! |= count & 255
-  address[last - 1]! |= count >> 8
-  return { address, length: first.length }
 }
