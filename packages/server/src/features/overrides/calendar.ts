@@ -20,13 +20,14 @@ export interface Period {
 /**
  * Divides the time of an override by the starts and ends of the others that concern its services. A period like an earlier one is
  * left out, as in weekly maintenance. The drains of its own target are left out too, so a drain in force has the same preview as
- * before it began.
+ * before it began. It returns the first `countMax` periods.
  */
 export function listPeriods(
   { inForce, planned }: { readonly inForce: readonly Override[]; readonly planned: readonly Override[] },
   { target, action, startsAt, expiresAt = Number.POSITIVE_INFINITY }: Booking,
   { index, nearby }: DrainedTarget,
   nowMs: number,
+  countMax: number,
 ): readonly Period[] {
   const isOwn = (one: Override): boolean =>
     action === 'drain' && one.action === action && printOverrideTarget(one.target) === printOverrideTarget(target)
@@ -36,11 +37,13 @@ export function listPeriods(
   )
   const others = [...new Set([...nearby].flatMap((row) => matching(index.endpoints[row]!.id)))]
   const future = new Set(planned)
+  // The end of a drain or of a forced down harms nobody.
   const changes = others
-    .flatMap((one) => [future.has(one) ? one.startsAt : undefined, one.expiresAt])
+    .flatMap((one) => [future.has(one) ? one.startsAt : undefined, one.action === 'up' ? one.expiresAt : undefined])
     .filter((time): time is number => time !== undefined && time > (startsAt ?? nowMs) && time < expiresAt)
   const periods = new Map<string, Period>()
   for (const time of [startsAt, ...new Set(changes.sort((a, b) => a - b))]) {
+    if (periods.size === countMax) break
     const overrides = others.filter((one) => (time === undefined ? !future.has(one) : isInForceAt(one, time)))
     const key = overrides
       .map((one) => `${printOverrideTarget(one.target)} ${one.action} ${one.percent}`)

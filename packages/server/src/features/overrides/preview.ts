@@ -32,7 +32,7 @@ export function preview(
   const nowMs = host.clock.wallMs()
   const own: Override = { id: '', target, action: asked.action, reason: '', author: '', createdAt: nowMs }
   const drained = readTarget(fleet, target)
-  const periods = listPeriods(fleet.overrides, { ...asked, target }, drained, nowMs)
+  const periods = listPeriods(fleet.overrides, { ...asked, target }, drained, nowMs, PERIODS_MAX + 1)
   const effects = periods.slice(0, PERIODS_MAX).map((period, i): PreviewBody => {
     const health = tableUnder(drained, period.overrides, nowMs)
     const alsoDrained = period.booked.filter(isFullDrain).map((one) => one.target)
