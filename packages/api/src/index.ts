@@ -178,3 +178,4 @@ export {
   WEIGHT_NOTES,
   WEIGHT_WORDS,
 } from './texts/traffic-words.ts'
+export { describeUnconfirmed } from './texts/unconfirmed.ts'

@@ -77,7 +77,7 @@ const service = () =>
       .array(DestinationsBody())
       .exactOptional()
       .describe('oldest first; of more than 20 periods the longest; empty if the records do not list them'),
-    moved: weighted().nullable().describe('the move of those periods that lasted longest; null if not computed'),
+    moved: weighted().nullable().describe('the move in the longest period; null if not computed'),
     answers: count
       .nullable()
       .describe('about how many answers named the failed site, from the servers with a record; null if none counted'),

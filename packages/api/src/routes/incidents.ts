@@ -81,7 +81,7 @@ export const IncidentBody = named('IncidentBody', () =>
         .object({ service: z.string(), periods: z.array(DestinationsBody()) })
         .exactOptional()
         .describe(
-          'where the clients went of the service that lost most, oldest first; absent if none are known to have moved',
+          'the destinations of the most affected service, oldest first; absent if none are known to have moved',
         ),
       full: z
         .array(z.object({ site: z.string(), since: time, until: time.nullable() }))

@@ -125,6 +125,11 @@ test('a partial drain with --wait fails too if a server lacks it', async () => {
     expect((await play(setOverride, ends[2 * i], ends[2 * i + 1], { share: '25%' })).end).toContain(text)
 })
 
+test('a partial drain with --wait fails if it ends during the wait', async () => {
+  const { end } = await play(setOverride, ['a'], (_, seconds) => seconds > 10 && { overrides: [] }, { share: '25%' })
+  expect(end).toBe('the drain of site:fra has expired, or somebody has ended it')
+})
+
 test('without a store, a drain and an undrain go to each given server, also without --wait', async () => {
   const { changes, stdout } = await play(setOverride, ['a', 'b'], undefined, { wait: false })
   expect([changes, stdout]).toEqual(['a set, b set', expect.stringMatching(/in force at a, b\n.*id-b --api b\n$/s)])

@@ -64,6 +64,11 @@ export async function awaitDrain(pipeline: Pipeline, sent: Sent<OverrideMadeBody
     note(`waiting ${ttlSeconds} s for cached answers to expire${printLinger(lingerSeconds)}`)
     progress('waiting for cached answers to expire')
     await sleep(waitSeconds * 1000)
+    for (const drain of drains) {
+      const { overrides } = await drain.client.call('GET /api/v1/overrides')
+      if (!overrides.some((one) => one.id === drain.id))
+        throw new CommandFailure(`the drain of ${target} has expired, or somebody has ended it`)
+    }
     return true
   }
   if (hasOutsiders(made)) await refuseUndrained(pipeline, drains[0]!, target, refusal)

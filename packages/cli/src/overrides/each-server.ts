@@ -47,7 +47,8 @@ export function joinEffects<Body extends EffectBody>({ note }: Pipeline, sent: S
     note(
       `warning: ${error instanceof ResponseLost ? 'the outcome is unknown' : 'nothing was changed'} at ${api}: ${error.message}`,
     )
-  for (const name of first.lostServers ?? []) note(`not waiting for ${name}: it is not heard, and answers no queries`)
+  for (const name of first.lostServers ?? [])
+    note(`not waiting for ${name}: it is not heard, and its name server answers no queries`)
   const missing = [...first.servers.missing, ...listFailed(sent).map(({ api }) => api!)]
   return { ...first, warnings, servers: { have: bodies.flatMap((one) => one.servers.have), missing } }
 }

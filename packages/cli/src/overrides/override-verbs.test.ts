@@ -4,7 +4,7 @@ import { ControlClient } from '../client/control-client.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import { beginDeploy } from '../deploy/deploy-verbs.ts'
 import { undrain } from './clear-verbs.ts'
-import { drain } from './override-verbs.ts'
+import { drain, listOverrides } from './override-verbs.ts'
 
 afterEach(() => jest.restoreAllMocks())
 
@@ -75,4 +75,12 @@ test('after a lost response, undrain says that the outcome is unknown', async ()
   const [given, captured] = capture()
   await expect(withSurroundings(given, () => undrain({ api: 'http://127.0.0.1:1', target: 'fra' }))).rejects.toThrow()
   expect(captured.stderr).toContain('the outcome is unknown')
+})
+
+test('override list names a server that lacks the end of a drain', async () => {
+  const unconfirmed = [{ id: 'a', target: 'site:fra', action: 'drain', isEnded: true, missing: ['iad/ns2'] }]
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({ overrides: [], planned: [], unconfirmed })
+  const [given, captured] = capture()
+  await withSurroundings(given, () => listOverrides({ api: 'http://127.0.0.1:1' }))
+  expect(captured.stderr).toContain('The end of the drain of fra has not reached iad/ns2.')
 })

@@ -1,4 +1,4 @@
-import { actionWords, type Input, type OverrideBody, type OverrideMadeBody } from '@windrose/api'
+import { actionWords, describeUnconfirmed, type Input, type OverrideBody, type OverrideMadeBody } from '@windrose/api'
 import { CommandFailure, ExitCode, print, printJson, printNote, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -133,8 +133,9 @@ function printEffect(effect: OverrideMadeBody, dryRun: boolean): void {
 /** `windrose override list`: lists overrides in force, then planned ones. */
 export async function listOverrides(input: InputOf<typeof OVERRIDE_LIST>): Promise<void> {
   const client = clientOf(input)
-  const { overrides, planned } = await client.call('GET /api/v1/overrides')
-  const all = [...overrides, ...planned]
+  const listed = await client.call('GET /api/v1/overrides')
+  const all = [...listed.overrides, ...listed.planned]
+  for (const text of describeUnconfirmed(listed)) printNote(`warning: ${text}`)
   if (input.json) printJson(all)
   else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))
 }

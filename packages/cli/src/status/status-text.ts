@@ -1,5 +1,5 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
-import { failingNotes, printBuild, shownVerdict } from '@windrose/api'
+import { describeUnconfirmed, failingNotes, printBuild, shownVerdict } from '@windrose/api'
 import { age, paint } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import { printTime } from '../times.ts'
@@ -65,9 +65,9 @@ function summaryText(status: StatusBody): string {
   ].join('\n')
 }
 
-function overrideTables({ overrides, planned }: StatusBody): readonly string[] {
-  const all = [...overrides, ...planned]
-  return all.length === 0 ? [] : [overrideTable('OVERRIDE', all)]
+function overrideTables(status: StatusBody): readonly string[] {
+  const all = [...status.overrides, ...status.planned]
+  return [...(all.length === 0 ? [] : [overrideTable('OVERRIDE', all)]), ...describeUnconfirmed(status)]
 }
 
 /** `12 services, 2 servers, 1 agent, 2 stores, revision b6e84e04b76a` */

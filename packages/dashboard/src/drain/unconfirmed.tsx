@@ -1,5 +1,4 @@
-import { type StatusBody, targetName } from '@windrose/api'
-import { printList } from '@windrose/text'
+import { describeUnconfirmed, type StatusBody } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Refused } from '../client/api.ts'
 
@@ -10,26 +9,15 @@ export function isUnknownOutcome(error: Error): boolean {
 
 /** Names the servers that lack an override or its end. Every view has it, because an override that has ended is in no list. */
 export function Unconfirmed({ status }: { readonly status: StatusBody }): JSX.Element | null {
-  const { unconfirmed = [] } = status
-  const keyOf = ({ action, isEnded, missing }: (typeof unconfirmed)[number]): string =>
-    `${action === 'drain'} ${isEnded} ${missing}`
-  const groups = new Set(unconfirmed.map(keyOf))
-  if (groups.size === 0) return null
+  const sentences = describeUnconfirmed(status)
+  if (sentences.length === 0) return null
   return (
     <div class="wide unconfirmed" role="status">
-      {[...groups].map((key) => {
-        const some = unconfirmed.filter((one) => keyOf(one) === key)
-        const { action, isEnded, missing } = some[0]!
-        const targets = printList([...new Set(some.map(({ target }) => targetName(target)))])
-        const what = `${action === 'drain' ? 'drain' : 'override'} of ${targets}`
-        const advice = action === 'drain' ? `Clients may still get ${targets}, so do not shut it down.` : ''
-        return (
-          <p key={key} class="harm">
-            The {isEnded && 'end of the '}
-            {what} has not reached {printList(missing)}. {isEnded ? 'It may still apply there.' : advice}
-          </p>
-        )
-      })}
+      {sentences.map((text) => (
+        <p key={text} class="harm">
+          {text}
+        </p>
+      ))}
     </div>
   )
 }

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { EMPTY_SET } from '@windrose/health'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
@@ -51,6 +52,22 @@ test('the status names the server that lacks a drain or its end, until it has th
   memory.isLost = false
   await beat()
   expect(await unconfirmed()).toEqual([])
+})
+
+test('the end of a drain is unconfirmed at a server of which nothing is known', async () => {
+  const { server, api, set, memory, unconfirmed } = await openFleet()
+  const { id } = (await set()).override
+  memory.isLost = true
+  await api.clear(id)
+  jest.spyOn(server.fleet.overrides, 'at').mockReturnValue(EMPTY_SET)
+  expect(await unconfirmed()).toMatchObject([{ id, isEnded: true, missing: ['iad/ns2'] }])
+})
+
+test.each([{}, { for: '30d' }])('the request %j makes a drain of its own after more than two minutes', async (more) => {
+  const { set } = await open()
+  const first = await set(more)
+  jest.spyOn(Date, 'now').mockReturnValue(Date.now() + 121_000)
+  expect((await set(more)).override.id).not.toBe(first.override.id)
 })
 
 test('a dead server is named, and no drain or undrain waits for it', async () => {

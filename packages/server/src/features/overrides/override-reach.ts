@@ -61,7 +61,8 @@ export class OverrideReach {
       if (kind !== 'server' || this.#others.isLost(server)) return []
       const known = overrides.at(key)
       const lacked = standing.filter(({ id }) => !known.made.has(id))
-      const kept = [...known.made.values()].filter(
+      // After a restart, this server does not know what a silent one has.
+      const kept = [...new Map([...known.made, ...set.made]).values()].filter(
         (one) => !isCleared(known, one.id) && !isExpired(one, nowMs) && isCleared(set, one.id),
       )
       return [...lacked, ...kept].map((override) => ({ override, server }))
