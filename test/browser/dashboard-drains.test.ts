@@ -51,7 +51,8 @@ ${fleet.health(vantage)}
   })
 
   async function listOverrides(): Promise<OverridesBody['overrides']> {
-    return JSON.parse((await fra.verb('override', 'list', '--json')).output)
+    const { output } = await fra.verb('override', 'list', '--json')
+    return JSON.parse(output.replace(/^warning: .*$/gm, ''))
   }
 
   async function openDialog(): Promise<void> {

@@ -299,6 +299,8 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     await page.getByLabel('Token').fill(iad.read('state/token').trim())
     await page.getByLabel('Token').press('Enter')
     expect(await untilShare(0.29)).toMatchObject([{ target: 'site:fra', expiresAt: null }])
+    await untilHeading(page, /is drained for 29 %|^Do not shut/)
+    await page.getByLabel('Clients to move, in %', { exact: true }).fill('100')
     await drain()
     expect(await untilShare(undefined)).toMatchObject([{ target: 'site:fra', expiresAt: null }])
   })
