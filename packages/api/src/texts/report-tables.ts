@@ -159,5 +159,7 @@ function movedWords(move: Pick<DestinationsBody, 'by' | 'moved'> | null): string
     ({ to, share, isDown }) =>
       `${to ?? 'no address'}${isDown ? ' (down)' : ''} ${printPercent(share).replace(/^\d/, '~$&')}`,
   )
-  return shares.length === 0 ? 'none moved' : `${shares.join(', ')} of ${move.by}`
+  if (shares.length > 0) return `${shares.join(', ')} of ${move.by}`
+  // Clients that have sent no queries lately may have moved.
+  return move.by === 'queries' ? 'no recent queries moved' : 'none moved'
 }

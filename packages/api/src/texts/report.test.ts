@@ -25,7 +25,7 @@ test('a report begins with who was affected and for how long, and names the serv
 
 test('each service has its own times, and its estimates are marked', () => {
   expect(linesOf('Services').slice(0, 2)).toEqual([
-    'tax | 11:12:00 | no better site | - | - | 11:15:00 to 11:15:07 | ~1,200 | none moved',
+    'tax | 11:12:00 | no better site | - | - | 11:15:00 to 11:15:07 | ~1,200 | no recent queries moved',
     'billing | 11:12:00 | 11:12:39 to 11:12:40 | 11:13:10 | 66 s to 70 s | 11:15:00 to 11:15:07 | ~1,200 | iad ~40 % of queries',
   ])
 })

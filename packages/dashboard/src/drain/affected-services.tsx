@@ -31,7 +31,7 @@ export function AffectedServices({
   const { body: all, isOld } = useResponse('GET /api/v1/services', {}, mark)
   const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const last = past?.incidents.find((incident) => incident.site === site)
-  const moveOf = new Map(moves?.map(({ service, weighted }) => [service, weighted]))
+  const moveOf = new Map(moves?.map((one) => [one.service, one]))
   const rows = affected.map((service) => {
     const pools = all?.services.find((one) => one.service === service)?.sites
     const others = pools?.flatMap((pool) => (pool.site !== site && pool.up > 0 ? pool.site : []))
@@ -44,7 +44,7 @@ export function AffectedServices({
     }
   })
   const sorted = worstFirst(rows, ({ isStranded, others, own, move }) =>
-    isStranded || others?.length === 0 ? 3 : own?.down ? 2 : (move?.moved ?? 0),
+    isStranded || others?.length === 0 ? 3 : own?.down ? 2 : (move?.weighted.moved ?? 0),
   )
   const [shown, more] = useFirstRows(sorted, Math.max(15, stranded.length), 'services')
   return (
@@ -95,7 +95,11 @@ export function AffectedServices({
   )
 }
 
-function describeMove({ by, moved, moves }: ClientsBody['weighted']): string {
-  const targets = printList([...new Set(moves.map(({ to }) => to ?? 'nowhere'))], 3)
-  return moved === 0 ? 'none' : `${by === 'queries' ? '' : '~'}${printPercent(moved)} to ${targets}`
+/** A site without recent queries may still have client networks. */
+function describeMove({ weighted, moves }: Pick<ClientsBody, 'weighted' | 'moves'>): string {
+  const targetsOf = (some: typeof moves): string => printList([...new Set(some.map(({ to }) => to ?? 'nowhere'))], 3)
+  if (weighted.moved > 0)
+    return `${weighted.by === 'queries' ? '' : '~'}${printPercent(weighted.moved)} to ${targetsOf(weighted.moves)}`
+  const networks = moves.reduce((sum, { share }) => sum + share, 0)
+  return networks === 0 ? 'none' : `${printPercent(networks)} of networks to ${targetsOf(moves)}`
 }

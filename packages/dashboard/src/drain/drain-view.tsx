@@ -211,7 +211,6 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
             Warning{percent < 100 && ' for a full drain'}: {text}
           </p>
         ))}
-        {own.length > 0 && <OverrideList status={status} overrides={own} />}
         {!isDrained && (
           <DrainActions
             target={target}
@@ -222,6 +221,7 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
             fitsAt={preview.detours.length === 0 && findOverfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
+        {own.length > 0 && <OverrideList status={status} overrides={own} />}
       </Answer>
       <div class="wide cols">
         <div class="stack">
