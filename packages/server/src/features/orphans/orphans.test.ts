@@ -81,7 +81,7 @@ test('the plan, the reload and the status name what a replaced service leaves be
 
 test('a rename orphans only a forced "up", and the new names end the drains', async () => {
   await drain('plain/fra')
-  await drain('plain', { from: new Date(clock.wallMs() + 3_600_000).toISOString() })
+  const booking = await drain('plain', { from: new Date(clock.wallMs() + 3_600_000).toISOString() })
   const up = await drain('plain/sin', { action: 'up' })
   const orphans = [`override ${up} (up plain/sin) matches no endpoint: there is no service "plain"`]
   expect(await plan(RENAMED)).toEqual(orphans)
@@ -89,7 +89,10 @@ test('a rename orphans only a forced "up", and the new names end the drains', as
   expect(await problems()).toEqual(orphans)
   const { overrides, planned } = (await api.call('GET', '/api/v1/overrides', AUTHORIZED)).json()
   expect([...overrides, ...planned].map(({ target }) => target)).toEqual(['simple/fra', 'plain/sin', 'service:simple'])
-  for (const target of ['simple/fra', 'simple']) expect(await remove(`overrides/${target}`)).toBe(200)
+  // The new name finds the booking, but only its id ends it.
+  const refusal = await api.call('DELETE', '/api/v1/overrides/simple', AUTHORIZED)
+  expect(JSON.stringify(refusal.json())).toContain(`to cancel it, clear its id ${booking}`)
+  for (const target of ['simple/fra', booking]) expect(await remove(`overrides/${target}`)).toBe(200)
   expect([...server.fleet.overrides.inForce, ...server.fleet.overrides.planned].map(({ id }) => id)).toEqual([up])
 })
 
