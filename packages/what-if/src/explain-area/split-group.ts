@@ -44,6 +44,7 @@ function stepOf({ decision, picked, cohort }: ExplainedNameBody): { readonly key
     sitesOf({ decision, picked: { ...picked, endpoints } })
       .toSorted()
       .join()
-  const alike = decision.variants.filter(({ endpoints }) => keyOf(endpoints) === keyOf(picked.endpoints))
-  return { key: `${first} ${keyOf(picked.endpoints)}`, share: share * alike.reduce((sum, one) => sum + one.share, 0) }
+  const sites = keyOf(picked.endpoints)
+  const alike = decision.variants.filter(({ endpoints }) => keyOf(endpoints) === sites)
+  return { key: `${first} ${sites}`, share: share * alike.reduce((sum, one) => sum + one.share, 0) }
 }

@@ -4,7 +4,7 @@ import type { Fleet } from '@windrose/fleet'
 import { matchesOverride, type Override } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import { DrainPrediction, type OtherTime } from './obstacles/drain-prediction.ts'
-import { findObstacles, type Obstacle, type ObstacleKind } from './obstacles/find-obstacles.ts'
+import { findObstacles, type Obstacle } from './obstacles/find-obstacles.ts'
 
 /** Computes the effect of overrides of one target that are not in force yet. Obstacles are only warnings here (H6). */
 export function predictOverride(
@@ -24,16 +24,7 @@ export function predictOverride(
     ),
   )
   const { target, action } = overrides.find((one) => one.action !== 'up') ?? overrides[0]!
-  const find = <Kind extends ObstacleKind>(
-    kinds: readonly Kind[],
-    prediction: DrainPrediction,
-  ): readonly Obstacle<Kind>[] => findObstacles(fleet, { target, prediction }, kinds)
-  const predict = (at?: OtherTime): DrainPrediction =>
-    new DrainPrediction(fleet, target, action === 'down' ? action : 'drain', at)
-  const own = predict(time?.health && { health: time.health })
-  // The table of another time has the other drains already, and so would lose the load that they move.
-  const ofLoad = time?.alsoDrained?.length ? predict({ alsoDrained: time.alsoDrained }) : own
-  const obstacles = action === 'up' ? [] : [...find(OF_CLIENTS, own), ...find(OF_LOAD, ofLoad)]
+  const obstacles = action === 'up' ? [] : listObstacles(fleet, target, action, time)
   const stranded = new Set(obstacles.flatMap((one) => (one.kind === 'unserved' ? one.service : [])))
   const affected = configuration.services.filter(({ index, name }) => touched.has(index) || stranded.has(name))
   return {
@@ -45,6 +36,21 @@ export function predictOverride(
     warnings: obstacles.map(({ message }) => message),
     stranded: [...stranded],
   }
+}
+
+function listObstacles(
+  fleet: Fleet,
+  target: Override['target'],
+  how: 'drain' | 'down',
+  { health, alsoDrained = [] }: OtherTime = {},
+): readonly Obstacle<(typeof OF_CLIENTS | typeof OF_LOAD)[number]>[] {
+  const own = new DrainPrediction(fleet, target, how, health && { health })
+  // The table of another time has the other drains already, and so would lose the load that they move.
+  const ofLoad = alsoDrained.length > 0 ? new DrainPrediction(fleet, target, how, { alsoDrained }) : own
+  return [
+    ...findObstacles(fleet, { target, prediction: own }, OF_CLIENTS),
+    ...findObstacles(fleet, { target, prediction: ofLoad }, OF_LOAD),
+  ]
 }
 
 const OF_CLIENTS = ['unserved', 'following'] as const
