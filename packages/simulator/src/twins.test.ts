@@ -17,8 +17,8 @@ const step = (atMs, run) => ({ atMs, text: 'a step', run })
 const deaf = (at, atMs) => faultStep({ kind: 'deaf', at }, atMs)
 
 /** `db` would keep a failover, and `web` would show the shortest one. `listed` has its primary from a source. */
-function historyOf(layout, timing, endMs = 0) {
-  const history = beginHistory(1, layout, 0)
+function historyOf(layout, timing, endMs = 0, seed = 1) {
+  const history = beginHistory(seed, layout, 0)
   const { checks, services, zone } = history.settings
   checks.web = { type: 'tcp', port: 443, ...timing }
   checks.listed = { type: 'tcp', port: 444, ...timing }
@@ -96,12 +96,15 @@ describe.each(['reload', 'restart'])('a new timing that arrives by a %s', (how) 
   })
 })
 
-test('a new timing on all servers at once moves nobody, although one path is broken', async () => {
-  const changes = ['ns1', 'ns2'].map((at) => change('reload', at, { interval: '4s' }, 30_000))
-  expect(await watch(historyOf(WITH_AGENT, DEFAULTS, 45_000), [deaf('ns2', WARM_MS), ...changes])).toMatchObject(
-    stays(AMS),
-  )
-})
+// With these seeds, the agent reads the new targets of the source before the new lists of checks.
+test.each([1, 20, 43])(
+  'a new timing on all servers at once moves nobody, although one path is broken: seed %i',
+  async (seed) => {
+    const changes = ['ns1', 'ns2'].map((at) => change('reload', at, { interval: '4s' }, 30_000))
+    const history = historyOf(WITH_AGENT, DEFAULTS, 45_000, seed)
+    expect(await watch(history, [deaf('ns2', WARM_MS), ...changes])).toMatchObject(stays(AMS))
+  },
+)
 
 test('a server that restarts keeps its verdicts, although its probes fail before it has heard the others', async () => {
   const steps = [deaf('ns3', WARM_MS), change('restart', 'ns3', { timeout: '50ms', down_after: '100ms' }, 30_000)]

@@ -8,7 +8,10 @@ export interface TargetChanges {
   /** The new ones, and those that have other pools or owners now. */
   readonly added: readonly ProbeTarget[]
   readonly gone: readonly string[]
-  /** Some target has another name or other limits of its check: its id does not cover them. */
+  /**
+   * A check is new or has changed, so the prober must compare all targets. An id does not cover the name and the limits of its check, and a
+   * target with a new timing must take over the vote of its twin.
+   */
   readonly isRedefined: boolean
 }
 
@@ -16,6 +19,7 @@ export interface TargetChanges {
 export class SourceTargets {
   readonly #readers = new Map<string, TargetSubscriber>()
   readonly #targets = new Map<string, ProbeTarget>()
+  readonly #checks = new WeakSet<ProbeTarget['check']>()
   #list: TargetIds = { ids: [] }
 
   get list(): TargetIds {
@@ -42,7 +46,8 @@ export class SourceTargets {
       }
       this.#targets.set(id, target)
       if (known === undefined) added.push(target)
-      else isRedefined ||= known.check !== target.check && JSON.stringify(known.check) !== JSON.stringify(target.check)
+      isRedefined ||= !this.#checks.has(target.check) && JSON.stringify(known?.check) !== JSON.stringify(target.check)
+      this.#checks.add(target.check)
       if (known !== undefined && (known.pool !== target.pool || known.owner !== target.owner)) moved.push(target)
     }
     this.#list = renewList(
