@@ -2,7 +2,7 @@
 # www to the nearest site, and signs all answers.
 #
 # Make the keys first, in this folder:
-#   (umask 077; tsig-keygen transfer > transfer.key)
+#   (umask 077; windrose keys tsig transfer > transfer.key)
 #   windrose keys dnssec generate example.com --dir dnssec-keys
 # Every windrose server needs both. The primary needs transfer.key and the files in primary/.
 sites:

@@ -1,42 +1,36 @@
-import { RESOLVER, restartParent } from './lab/internet.ts'
-import type { Lab } from './lab/lab.ts'
-import type { Machine } from './lab/machine.ts'
-import { testHowTo } from './lab/page.ts'
+import { startAuthority } from './lab/authority.ts'
+import { ADDRESSES, SERVERS } from './lab/lab.ts'
+import { readSteps, testHowTo } from './lab/page.ts'
 
-const DIRECTORY = 'https://acme.example.com:14000/dir'
-
-/** Puts Pebble in the place of Let's Encrypt, with a resolver that keeps no old challenge. */
-async function startAuthority(lab: Lab, clients: Machine[]) {
-  const internet = lab.on('internet')
-  await internet.run(`sed -i 's/notify no;/& max-cache-ttl 0; max-ncache-ttl 0;/' /etc/bind/named.conf`)
-  await restartParent(internet)
-  const pebble = { listenAddress: ':14000', certificate: 'web.crt', privateKey: 'web.key' }
-  internet.write('pebble.json', JSON.stringify({ pebble }))
-  await internet.run(
-    `PEBBLE_VA_NOSLEEP=1 PEBBLE_WFE_NONCEREJECT=0 pebble -config pebble.json -dnsserver ${RESOLVER}:53 &> pebble.log &`,
-  )
-  await lab.untilShown('operator', `curl -s ${DIRECTORY}`, /newOrder/)
-  for (const client of clients) {
-    client.write(
-      '/etc/letsencrypt/cli.ini',
-      `server = ${DIRECTORY}\nagree-tos\nnon-interactive\nregister-unsafely-without-email\n`,
-    )
-    await client.run(`lego() { command lego --server ${DIRECTORY} --accept-tos "$@"; }`)
-  }
-}
+const CERTBOT = readSteps('get-certificates')[0].text
+const certbotFor = (name) => CERTBOT.replace(/-d \S+ -d \S+/, `-d ${name}`)
+const namesIn = (machine, file) => machine.run(`openssl x509 -noout -ext subjectAltName -in ${file}`)
 
 testHowTo('get-certificates', async (lab, page) => {
   const [operator, web1] = [lab.on('operator'), await lab.add('web1', '192.0.2.99')]
-  await startAuthority(lab, [operator, web1])
-  const namesIn = (machine, file) => machine.run(`openssl x509 -noout -ext subjectAltName -in ${file}`)
-  await page.upTo('certbot certonly --manual')
+  const [ns1, ns2] = SERVERS.map((name) => lab.on(name))
+  await startAuthority(lab, [operator, web1, ns1, ns2])
+  await page.through('certbot certonly')
+  for (const machine of [ns1, ns2])
+    expect(await namesIn(machine, '/etc/letsencrypt/live/*/cert.pem')).toMatch(/DNS:gslb.*DNS:www.gslb.example.com/)
+
+  const refused = await ns1.shell(certbotFor('blog.gslb.example.com'))
+  expect(refused.output).toContain('blog.gslb.example.com is not a name of its zone: give it a record')
+  await operator.run('echo "blog IN CNAME www" >> gslb/*.zone && windrose apply gslb/gslb.yaml --yes')
+  await ns1.run(certbotFor('blog.gslb.example.com'))
+
+  await page.upTo('lego --dns exec')
   await lab.untilAccepted('web1.token')
   await page.through('IN CNAME')
-  expect(await namesIn(operator, '/etc/letsencrypt/live/*/cert.pem')).toContain('DNS:www.gslb.example.com')
-  expect(await namesIn(web1, '/etc/letsencrypt/live/*/cert.pem')).toContain('DNS:*.gslb.example.com')
-  for (const machine of [operator, web1])
-    expect(await namesIn(machine, '.lego/certificates/www.gslb.example.com.crt')).toContain('DNS:www.gslb.example.com')
+  expect(await namesIn(operator, '.lego/certificates/www.gslb.example.com.crt')).toContain('DNS:www.gslb.example.com')
+  expect(await namesIn(web1, '.lego/certificates/_.gslb.example.com.crt')).toContain('DNS:*.gslb.example.com')
   await web1.run('EXEC_PATH=./hook lego --dns exec -d shop.example.com --email ops@example.com run')
   expect(await namesIn(web1, '.lego/certificates/shop.example.com.crt')).toContain('DNS:shop.example.com')
   await lab.untilAnswered('_acme-challenge.www.gslb.example.com TXT', '')
+
+  // two-vps.test.ts has the other machine off.
+  await ns2.destroy()
+  lab.machines.delete('ns2')
+  await lab.cutOff(`${ADDRESSES.ns2}/32`)
+  expect(await ns1.run('certbot renew --force-renewal --no-random-sleep-on-renew')).toContain('all renewals succeeded')
 })

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../source-files.ts'
+import { startAuthority } from './lab/authority.ts'
 import { followSteps } from './lab/follow-steps.ts'
 import { restartParent, startUnbound } from './lab/internet.ts'
 import { ADDRESSES, SERVERS } from './lab/lab.ts'
@@ -63,6 +64,10 @@ testHowTo(
       await resolve(`${name} +subnet=81.2.69.0/24`, /^198.51.100.53\s*$/)
     await lab.untilShown('internet', 'cat mails', /Subject: \[windrose page\](?! TEST).*(Frankfurt|fra)/)
     await resolve('example.org TXT', /v=spf1/)
+
+    await startAuthority(lab, [lab.on('ns2')])
+    const certbot = readSteps('get-certificates')[0].text.replaceAll('gslb.example.com', 'example.org')
+    expect(await lab.on('ns2').run(certbot)).toContain('Successfully received certificate')
   },
   { hasFleet: false },
 )

@@ -158,12 +158,13 @@ const DNSSEC: Verb = {
 
 const KEYS: Verb = {
   name: 'keys',
-  description: 'manage API tokens, DNSSEC keys and fleet keys',
+  description: 'manage API tokens, and the keys of DNSSEC, TSIG and the fleet',
   verbs: [
     runs(manage.KEYS_FLEET, async () => (await import('../keys/fleet-verb.ts')).makeFleetKeys),
     runs(manage.KEYS_TOKEN, async () => (await import('../keys/token-verbs.ts')).makeToken),
     runs(manage.KEYS_TOKENS, async () => (await import('../keys/token-verbs.ts')).listTokens),
     runs(manage.KEYS_REVOKE, async () => (await import('../keys/token-verbs.ts')).revokeToken),
+    runs(manage.KEYS_TSIG, async () => (await import('../keys/tsig-verb.ts')).makeTsigKey),
     DNSSEC,
   ],
 }

@@ -40,7 +40,7 @@ export const ACME_PRESENT = defineVerb({
   summary: 'publish an _acme-challenge record on all servers',
   description: 'set the _acme-challenge record of a name on all servers; a name may have several',
   arguments: {
-    '<name>': 'name that gets the certificate, listed in "acme" of its zone',
+    '<name>': 'name that gets the certificate; "acme" of its zone must allow it',
     '<value>': 'value of the TXT record, from the ACME client',
   },
   options: {
@@ -140,6 +140,13 @@ export const KEYS_FLEET = defineVerb({
     '--rotate': { help: 'add a new key for each server or agent that already has one', default: false },
   },
   examples: ['fra/ns1 iad/ns2 --agent sin/probe-1 --dir fleet-keys'],
+})
+
+export const KEYS_TSIG = defineVerb({
+  name: 'tsig',
+  description: 'print a new TSIG key, for DNS UPDATE or zone transfers',
+  arguments: { '<name>': 'name of the key, which both sides must use' },
+  examples: ['acme > shared/acme.key'],
 })
 
 const TOKEN_FILE_OPTION = {

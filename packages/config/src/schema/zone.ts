@@ -17,7 +17,7 @@ const primariesSchema = z.strictObject({
   tsig: pathSchema
     .optional()
     .describe(
-      'A file with the TSIG key (RFC 8945) that signs the transfer. To create the file, save the output of `tsig-keygen NAME`. Default: none.',
+      'A file with the TSIG key (RFC 8945) that signs the transfer. To create the file, save the output of `windrose keys tsig NAME`. Default: none.',
     ),
 })
 
@@ -25,7 +25,7 @@ const secondariesSchema = z.strictObject({
   tsig: pathSchema
     .optional()
     .describe(
-      'A file with a TSIG key (RFC 8945), as printed by `tsig-keygen NAME`. Secondaries must sign their transfer requests with this key. The server also signs its NOTIFY messages with this key. Default: none.',
+      'A file with a TSIG key (RFC 8945), as printed by `windrose keys tsig NAME`. Secondaries must sign their transfer requests with this key. The server also signs its NOTIFY messages with this key. Default: none.',
     ),
   allow: z
     .array(prefixSchema)
@@ -41,7 +41,7 @@ const secondariesSchema = z.strictObject({
 
 const updateSchema = z.strictObject({
   tsig: pathSchema.describe(
-    'A file with a TSIG key (RFC 8945), as printed by `tsig-keygen NAME`. Updates must be signed with this key. HMAC-MD5 is not accepted.',
+    'A file with a TSIG key (RFC 8945), as printed by `windrose keys tsig NAME`. Updates must be signed with this key. HMAC-MD5 is not accepted.',
   ),
   site: nameSchema
     .optional()
@@ -103,7 +103,7 @@ export const zoneSchema = z.strictObject({
     .array(textSchema)
     .prefault([])
     .describe(
-      'The names for which you want to get certificates with ACME. For example, `["@", www]` means the apex of the zone and the name `www` in the zone. A name with a final dot is absolute. The names need not be steered. `windrose acme present` can set the `_acme-challenge` records of these names. See docs/how-to/get-certificates.md.',
+      'The names for which you want to get certificates with ACME. For example, `["@", www]` means the apex of the zone and the name `www` in the zone. A name with a final dot is absolute. The names need not be steered. `"**"` means every name that has records or is steered, but not the hosts of templates. `windrose acme present` can set the `_acme-challenge` records of these names. See docs/how-to/get-certificates.md.',
     ),
   updates: z
     .array(updateSchema)

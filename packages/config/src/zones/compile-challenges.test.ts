@@ -47,3 +47,36 @@ test.each([
   expect(listing).toContain(sentence)
   expect(listing).toMatch(/^windrose\.yaml:8:17: /)
 })
+
+describe('"**"', () => {
+  const MORE = `blog IN CNAME www
+_sip._tcp IN SRV 0 0 5060 ns1
+sub IN NS ns.sub
+ns.sub IN A 192.0.2.54
+moved IN DNAME example.net.
+_acme-challenge.own2 IN CNAME elsewhere.example.net.
+${`${'a'.repeat(56)}.`.repeat(4)}example.org. IN A 192.0.2.2
+`
+  const challengesOf = async (acme, more = {}) => {
+    const { zones, problems } = await readWritten({ ...filesOf(acme), 'org.zone': ZONE + MORE, ...more })
+    expect(problems).toEqual([])
+    return zones[0].steered
+      .filter(({ answers }) => answers?.join() === '16')
+      .map(({ owner }) => printName(owner).replace(/^_acme-challenge\.|\.?example\.org\.$/g, ''))
+      .filter((name) => !name.startsWith('aaa'))
+      .sort()
+  }
+
+  test('gives a challenge to each host, but not to a service label, a delegation, or a challenge with records', async () => {
+    expect(await challengesOf('["**"]')).toEqual(['', 'app', 'blog', 'ns1', 'www'])
+  })
+
+  test('adds to the names that are listed', async () => {
+    expect(await challengesOf('[www, "**", x.ns1]')).toEqual(['', 'app', 'blog', 'ns1', 'www', 'x.ns1'])
+  })
+
+  test('lets a key be limited to any name of the zone', async () => {
+    const key = { 'a.key': 'key a { algorithm hmac-sha256; secret "c2VjcmV0c2VjcmV0"; };' }
+    expect(await challengesOf('["**"]\n    updates: [{ tsig: a.key, acme: on, names: [blog] }]', key)).toContain('blog')
+  })
+})

@@ -46,7 +46,7 @@ test.each([
   ['{ tsig: a.key, site: fra, templates: [a..b] }', '"a..b" is not listed under "templates"', 'add it there'],
   ['{ tsig: a.key, site: iad, templates: ["*.apps"] }', 'copy web, which has no pool at "iad"', 'add "iad: []"'],
   ['{ tsig: a.key, acme: on, templates: ["*.apps"] }', 'creates no hosts', 'remove "templates"'],
-  ['{ tsig: odd.key, site: fra }', 'invalid key name "a/b"', 'tsig-keygen'],
+  ['{ tsig: odd.key, site: fra }', 'invalid key name "a/b"', 'windrose keys tsig'],
   ['{ tsig: none.key, site: fra }', 'none.key', 'the server needs this file'],
 ])('the entry %s is refused at its line', async (...[updates, message, hint, acme]) => {
   const listing = await listProblems(filesOf(updates, acme))

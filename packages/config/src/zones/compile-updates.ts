@@ -1,4 +1,4 @@
-import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
+import { equalNames, isWithin, type Name, nameKey, printName, readName } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
 import type { SiteKey, TsigKey } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
@@ -11,7 +11,7 @@ import { teamOfName } from '../teams/team.ts'
 import { readPattern } from '../templates/template.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { readChallengeName } from './compile-challenges.ts'
+import { EVERY_NAME, readChallengeName } from './compile-challenges.ts'
 import { readTsig } from './read-tsig.ts'
 
 /** What one key may change in one zone with DNS UPDATE (RFC 2136). */
@@ -57,12 +57,12 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
     const name = printName(key.name).slice(0, -1)
     if (!/^[\w.-]{1,190}$/.test(name)) {
       const message = `invalid key name "${name}": expected at most 190 letters, digits, "_", "-" and "."`
-      reportError(compilation, [...path, 'tsig'], message, 'make a new key: tsig-keygen NAME')
+      reportError(compilation, [...path, 'tsig'], message, 'make a new key: windrose keys tsig NAME')
     } else if (
       rules.some((rule) => equalNames(rule.key.name, key.name) && Buffer.compare(rule.key.secret, key.secret) === 0)
     ) {
       const message = `the key "${name}" is listed twice in this zone`
-      reportError(compilation, [...path, 'tsig'], message, 'give each entry its own key: tsig-keygen NAME')
+      reportError(compilation, [...path, 'tsig'], message, 'give each entry its own key: windrose keys tsig NAME')
     }
     rules.push({
       apex: zone.apex,
@@ -148,6 +148,7 @@ function readOwner(
   const found = steered.find((one) => isChallenge(one) === isAcme && equalNames(one.owner, owner))
   // The team decides whether it has this name.
   if (teamOfName(compilation.teams?.all, owner) !== undefined) return [nameKey(owner)]
+  if (isAcme && settings.acme.includes(EVERY_NAME) && isWithin(owner, apex)) return [nameKey(owner)]
   if (found === undefined) {
     const section = isAcme ? 'acme' : 'steer'
     const known = (): readonly string[] => (isAcme ? settings.acme : Object.keys(settings.steer))

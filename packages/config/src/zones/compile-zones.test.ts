@@ -201,7 +201,7 @@ describe('a zone', () => {
     ['{ allow: [192.0.2.0/33] }', /"192.0.2.0\/33" is not a prefix/],
     ['{ allow: [192.0.2.0/24], notify: [ns1] }', /"ns1" is not the address of a name server/],
     ['{ tsig: none.key }', /cannot read .*none\.key/],
-    ['{ tsig: org.zone }', /is not a key as "tsig-keygen NAME" prints it/],
+    ['{ tsig: org.zone }', /is not a key as "windrose keys tsig NAME" prints it/],
   ])('a zone with the secondaries %s is refused', async (secondaries, reason) => {
     const yaml = `zones:\n  example.org: { records: org.zone, secondaries: ${secondaries} }\n`
     expect(await listProblems({ 'windrose.yaml': yaml, 'org.zone': ZONE_FILE })).toMatch(reason)

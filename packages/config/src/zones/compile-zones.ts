@@ -99,7 +99,8 @@ function compileZone(
     ...compileSteeredNames(compilation, source, steering.byName),
     ...compileSteerFile(compilation, source, steering.byName),
   ]
-  const withChallenges = [...steered, ...compileChallenges(compilation, source)]
+  const challenges = compileChallenges(compilation, source)
+  const withChallenges = [...steered, ...challenges.listed]
   for (const rule of compileUpdates(compilation, { ...source, steered: withChallenges, services: steering.services }))
     updates.push(rule)
   const file = readRecords(compilation, source)
@@ -114,6 +115,7 @@ function compileZone(
     teamRecords: compilation.teams?.records.get(String(path[1])) ?? [],
     isTransferred: transfer !== undefined,
     steered: withChallenges,
+    everyChallenge: challenges.every,
     position: positionOf(document, path, 'key'),
     check: {
       inputs: cnames.map(({ service }) => service),

@@ -54,6 +54,8 @@ interface KeptZone extends Omit<CompiledZone, 'hinted'> {
   readonly warnings: readonly Problem[]
   /** The positions in `steered` of names that the primary's records do not allow. */
   readonly givenUp: readonly number[]
+  /** The owners that `everyChallenge` has added. */
+  readonly challenges: readonly (readonly number[])[]
 }
 
 /** The zone of the compilation before, if its inputs are the same. Otherwise the master file is read into a new one. */
@@ -67,10 +69,13 @@ export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inp
   })
   const built = isUnchanged === true ? known! : buildAround(compilation, inputs)
   if (!('image' in built)) return built
-  const { included, warnings, givenUp, image, records, soaPosition, hinted } =
+  const { included, warnings, givenUp, challenges, image, records, soaPosition, hinted } =
     built.warnings.length > WARNINGS_MAX ? built : cache.keep(key, built)
-  const { apex, isSigned, children } = inputs
-  const steered = givenUp.length === 0 ? inputs.steered : inputs.steered.filter((_, i) => !givenUp.includes(i))
+  const { apex, isSigned, children, everyChallenge } = inputs
+  const steered = [
+    ...inputs.steered.filter((_, i) => !givenUp.includes(i)),
+    ...challenges.map((octets) => ({ ...everyChallenge!, owner: Uint8Array.from(octets) })),
+  ]
   const zone = {
     apex,
     steered,
@@ -99,7 +104,7 @@ const WARNINGS_MAX = 10_000
 function keyOf(inputs: ZoneInputs): string {
   const { apex, steered, isSigned, children, file, teamRecords, isTransferred, signing, check } = inputs
   return buildKey([
-    [printName(apex), file.digest, isTransferred, isSigned],
+    [printName(apex), file.digest, isTransferred, isSigned, inputs.everyChallenge !== undefined],
     steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
     children.map(nameKey),
     signing?.records.map(printRr),
@@ -175,6 +180,7 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
     included,
     warnings: problems,
     givenUp: [],
+    challenges: built.zone.steered.slice(steered.length).map(({ owner }) => [...owner]),
   }
 }
 

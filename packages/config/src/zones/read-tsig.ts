@@ -20,7 +20,7 @@ export function readTsig(
   }
   if (key.algorithm === 'hmac-sha1') {
     const message = `${file} has the algorithm hmac-sha1, which RFC 8945 advises against`
-    report(compilation, { severity: 'warning', path, message, hint: 'make a new key: tsig-keygen -a hmac-sha256 NAME' })
+    report(compilation, { severity: 'warning', path, message, hint: 'make a new key: windrose keys tsig NAME' })
   }
   return { file, key }
 }

@@ -20,7 +20,7 @@ export function readTsigKey(text: string): TsigKey | { readonly problem: string 
   // A secret may contain "//", which begins a comment only outside quotes.
   const bare = text.replace(/("[^"]*")|\/\*[\s\S]*?\*\/|(?:\/\/|#).*$/gm, '$1')
   const [, quoted, plain, body] = /^\s*key\s+(?:"([^"]+)"|([^\s{"]+))\s*\{([^}]*)\}\s*;?\s*$/.exec(bare) ?? []
-  if (body === undefined) return { problem: 'is not a key as "tsig-keygen NAME" prints it' }
+  if (body === undefined) return { problem: 'is not a key as "windrose keys tsig NAME" prints it' }
   const name = readName(`${(quoted ?? plain)!.toLowerCase().replace(/\.$/, '')}.`)
   if (!isName(name)) return { problem: `has an invalid key name: ${name.problem}` }
   const algorithm = /\balgorithm\s+"?([\w-]+)"?\s*;/.exec(body)?.[1]?.toLowerCase() ?? ''

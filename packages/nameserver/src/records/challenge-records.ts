@@ -1,8 +1,6 @@
 import { type Name, nameKey, Rclass, type Rr, Rtype } from '@windrose/dns'
-import { lookupName, type ZoneSet } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
-import { ACME_SERVICE } from './built-in-services.ts'
 
 /**
  * The TXT records that prove to a certificate authority who controls a name (RFC 8555 8.4). Their TTL is 0, so that resolvers do
@@ -12,9 +10,4 @@ export function challengeRecords({ query }: Exchange, { snapshot }: Runtime, own
   if (query.qtype !== Rtype.TXT) return []
   const values = snapshot.challenges?.get(nameKey(owner)) ?? []
   return values.map((rdata) => ({ owner, rtype: Rtype.TXT, rclass: Rclass.IN, ttl: 0, rdata }))
-}
-
-/** Whether the configuration allows TXT records to be set for this name. */
-export function hasChallenges(zones: ZoneSet, owner: Name): boolean {
-  return lookupName(zones, owner, Rtype.TXT).service === ACME_SERVICE
 }

@@ -43,7 +43,9 @@ export function printCheck({ isLenient, ...check }: GivenCheck): string {
 
 const ANY_ANSWER = `  # Any answer below 500 passes. If your users ask for another name, put that into "host".\n`
 
-function printSteering({ zone, sites, check, steered }: Design): string {
+const EVERY_CERTIFICATE = `    acme: ["**"]   # Every name of the zone can get a certificate.\n`
+
+function printSteering({ zone, sites, servers, check, steered }: Design): string {
   const sharesCity = sites.some(({ at }, i) =>
     sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
   )
@@ -59,7 +61,8 @@ ${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`
     `zones:
   ${zone}:
     records: ${zone}.zone
-    steer: { ${steered.map((host) => `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: web`).join(', ')} }\n`,
+    steer: { ${steered.map((host) => `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: web`).join(', ')} }
+${servers.length > 0 ? EVERY_CERTIFICATE : ''}`,
   ].join('\n\n')
 }
 

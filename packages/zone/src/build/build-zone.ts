@@ -17,6 +17,7 @@ import { checkTargets } from '../checks/targets.ts'
 import { sortProblems } from '../checks/zone-problem.ts'
 import type { SteeredName, Zone } from '../zone.ts'
 import { listHinted } from './hints.ts'
+import { listImpliedChallenges } from './implied-challenges.ts'
 import { APEX, NameTable } from './name-table.ts'
 import { addChain } from './nsec-chain.ts'
 import { RecordTable } from './record-table.ts'
@@ -29,6 +30,8 @@ export interface ZoneSource
     Partial<Pick<Zone, 'isSigned' | 'children' | 'key'>> {
   /** Where the configuration defines the zone: the position of problems that do not belong to a record. */
   readonly position: Position
+  /** With it, `build` gives each host such an `_acme-challenge` name. They follow the others in `steered`. */
+  readonly everyChallenge?: Omit<SteeredName, 'owner'> | undefined
 }
 
 /** The zone, if it has no errors, and all problems in the order of the files. */
@@ -65,7 +68,7 @@ export class ZoneBuilder {
    * error there is no zone. With warnings there is one, without the records that a warning names as left out.
    */
   build(): BuiltZone {
-    const { apex, position, isSigned = false } = this.#source
+    const { apex, position, isSigned = false, everyChallenge } = this.#source
     const { steered, problems: outside } = siftSteered(apex, this.#source.steered)
     const tree = this.#growTree(steered)
     const unsettled = settleTree(tree)
@@ -87,7 +90,9 @@ export class ZoneBuilder {
       return node < 0 ? [] : tree.recordsAt(node, () => true)
     }
     if (problems.some(({ severity }) => severity === 'error')) return { problems, recordsAt }
-    return { zone: this.#compile(checked), problems, recordsAt }
+    if (everyChallenge === undefined) return { zone: this.#compile(checked), problems, recordsAt }
+    const all = [...steered, ...listImpliedChallenges(checked).map((owner) => ({ ...everyChallenge, owner }))]
+    return { zone: { ...this.#compile(findOcclusion(this.#growTree(all))), steered: all }, problems, recordsAt }
   }
 
   /** Makes a zone, once, of records and steered names that are known to pass the checks. Duplicates are dropped. */

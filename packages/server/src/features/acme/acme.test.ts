@@ -64,7 +64,7 @@ test('a record survives a reload, and expires', async () => {
 })
 
 test.each([
-  [{ name: 'plain.gslb.example.com', value: VALUE }, 404, 'is not listed under "acme" of any zone'],
+  [{ name: 'ns1.gslb.example.com', value: VALUE }, 404, 'ns1.gslb.example.com is not listed under "acme" of its zone'],
   [{ name: 'www.gslb.example.com', value: 'token' }, 400, 'invalid value "token": expected the 43 characters'],
   [{ name: 'www.gslb.example.com', value: VALUE, for: '30d' }, 400, 'expected a duration of at most 7d'],
   [{ name: 'a..b', value: VALUE }, 400, 'invalid name "a..b"'],

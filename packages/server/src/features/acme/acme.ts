@@ -2,13 +2,13 @@ import type { ChallengeBody, ChallengesBody } from '@windrose/api'
 import { readChallengeName } from '@windrose/config'
 import { foldName, type Name, printName, ROOT } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
-import { hasChallenges } from '@windrose/nameserver'
 import { authorOf } from '../../control/access/caller.ts'
 import { refuseExcess } from '../../control/access/token-limits.ts'
 import { printTime } from '../../control/print-values.ts'
 import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'
+import { findChallengeRefusal } from './refuse-challenge.ts'
 
 /**
  * The TXT records for ACME DNS-01 challenges, with which a certificate authority checks who controls a name. All changes, also
@@ -29,9 +29,8 @@ export function startAcme(server: Server): void {
       const owner = readOwner(text)
       refuseExcess(served.current.compiled.configuration, caller, { name: owner })
       const name = printName(owner)
-      if (!hasChallenges(served.current.snapshot.zones, owner)) {
-        throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
-      }
+      const refusal = findChallengeRefusal(served.current.snapshot.zones, owner)
+      if (refusal !== undefined) throw new ApiError(404, refusal)
       const limit = findChallengeLimit(server, author, 1)
       if (limit !== undefined) throw new ApiError(429, limit)
       const createdAt = host.clock.wallMs()

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { foldName, type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
-import { hasChallenges } from '@windrose/nameserver'
 import type { Server } from '../../core/server.ts'
 import { changeChallenges, findChallengeLimit } from '../acme/change-challenges.ts'
+import { findChallengeRefusal } from '../acme/refuse-challenge.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
@@ -24,11 +24,10 @@ export class ChallengeRecords implements KeyRecords {
 
   listOf(owner: Name): string | UpdateRefusal {
     const { served } = this.#server
-    const name = printName(foldName(owner))
     const refused = checkOwner(this.#update, owner)
     if (refused !== undefined) return refused
-    if (hasChallenges(served.current.snapshot.zones, owner)) return name
-    return prohibited(`${name} is not the _acme-challenge name of a name under "acme"`)
+    const reason = findChallengeRefusal(served.current.snapshot.zones, owner)
+    return reason === undefined ? printName(foldName(owner)) : prohibited(reason)
   }
 
   read(name: string): RecordList {
