@@ -6,7 +6,7 @@ import { type Blocks, markCode, printTable } from './blocks.ts'
 type Command = ReturnType<typeof createProgram>
 type Option = Command['options'][number]
 
-/** The usage and the options of each verb. Those that reach a server have one table for all verbs. */
+/** The usage, the summary and the options of each verb. Those that reach a server have one table for all verbs. */
 export function optionBlocks(): Blocks {
   const verbs = allCommands(createProgram())
     .slice(1)
@@ -26,7 +26,8 @@ function printVerb(verb: Command): string {
   )
   const operands = verb.usage().replace('[options]', '').replace('[command]', '').trim()
   const usage = [...pathOf(verb), hasJson && '[--json]', reachesServer && '[--api <url>]', operands].filter(Boolean)
-  return [`Usage: \`${usage.join(' ')}\``, ...(own.length > 0 ? [printOptions(own)] : [])].join('\n\n')
+  const line = `Usage: \`${usage.join(' ')}\`: ${markCode(verb.summary() || verb.description())}.`
+  return [line, ...(own.length > 0 ? [printOptions(own)] : [])].join('\n\n')
 }
 
 function printOptions(options: readonly Option[]): string {

@@ -149,7 +149,7 @@ export const serverSchema = z
     check_delegation: intervalOrOff(300_000, 604_800_000)
       .optional()
       .describe(
-        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. By default, the server reports only what has once worked. If you set an interval, it also reports a zone that was never delegated, and a name server that it has never reached, such as itself behind NAT. See docs/how-to/get-notified.md#watch-the-delegation-and-the-name-servers. Default: `5m`; `off` if `check_ds` is set, or if the server listens only on loopback.',
+        'How often the server tests the delegation of each zone. The server runs the same test as `windrose check --live`, except that it does not compare the answers for steered names. `windrose status` shows any fault that the test finds. By default, the server reports only what has once worked. If you set an interval, it also reports a zone that was never delegated, and a name server that it has never reached, such as itself behind NAT. See docs/notifications.md#watch-the-delegation-and-the-name-servers. Default: `5m`; `off` if `check_ds` is set, or if the server listens only on loopback.',
       ),
     check_name_servers: switchSchema
       .optional()
