@@ -733,6 +733,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/importers':
+        specifier: workspace:*
+        version: link:../importers
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip

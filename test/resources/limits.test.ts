@@ -40,6 +40,10 @@ const INPUTS = {
     args: ['init', '--zone', 'z.test', '--site', 'fra=192.0.2.1', '--zone-file', 'zone'],
     zone: padded(n),
   }),
+  'records that its `$GENERATE` lines make': (n) => ({
+    args: ['init', '--zone', 'z.test', '--site', 'fra=192.0.2.1', '--zone-file', 'zone'],
+    ...zone(`$GENERATE 1-50000 a$ A 192.0.2.1\n$GENERATE 50001-${n} a$ A 192.0.2.1`),
+  }),
   'a password file, token file or certificate file that a command reads': (n) => ({
     args: ['drain', 'p', '--reason', 'x', '--api', 'http://127.0.0.1:1', '--token-file', 'token'],
     token: padded(n),

@@ -19,7 +19,7 @@ import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { printSteps, type Step, step } from '../steps/step.ts'
 import { type Design, design, type InitAnswers } from './design.ts'
 import { configurationFiles, operatorFiles } from './machine-files.ts'
-import { printCheck, printSites, printVantages } from './print-configuration.ts'
+import { printAliases, printCheck, printSites, printVantages } from './print-configuration.ts'
 
 /** Reads `fra=192.0.2.53,dc2@Ashburn=198.51.100.53`. Throws a usage error. */
 export function readClusters(texts: readonly string[]): GivenSite[] {
@@ -150,6 +150,7 @@ const ANY_ANSWER = `${ROUTED_HOST} Any answer below 500 passes, so an applicatio
 
 function printFleetFile(designed: Design): string {
   const { zone, sites, check } = designed
+  const { services, steer } = printAliases(designed)
   const template = (policy: string): string => `  ${policy}:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [app]'}
     pools: { ${sites.map(({ name }) => `${scalar(name)}: []`).join(', ')} }`
@@ -163,10 +164,10 @@ function printFleetFile(designed: Design): string {
       : [
           `checks:\n${check.type.startsWith('http') ? `${check.isLenient ? ANY_ANSWER : ROUTED_HOST}\n` : ''}  app: ${printCheck(check)}`,
         ]),
-    `# The controllers fill the pools. Failover follows their order.\nservices:\n${template('nearest')}\n${template('failover')}`,
+    `# The controllers fill the pools. Failover follows their order.\nservices:\n${template('nearest')}\n${template('failover')}${services}`,
     `zones:
   ${zone}:
-    records: ${zone}.zone
+    records: ${zone}.zone${steer.length === 0 ? '' : `\n    steer: { ${steer.join(', ')} }`}
     # An annotation may create these names.
     templates: { "*": nearest, "*.failover": failover }`,
   ].join('\n\n')}\n`

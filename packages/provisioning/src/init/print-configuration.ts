@@ -45,7 +45,9 @@ const ANY_ANSWER = `  # Any answer below 500 passes. If your users ask for anoth
 
 const EVERY_CERTIFICATE = `    acme: ["**"]   # Every name of the zone can get a certificate.\n`
 
-function printSteering({ zone, sites, servers, check, steered }: Design): string {
+function printSteering(design: Design): string {
+  const { zone, sites, servers, check, steered } = design
+  const aliases = printAliases(design)
   const sharesCity = sites.some(({ at }, i) =>
     sites.slice(0, i).some((other) => greatCircleKm(at, other.at) <= CITY_KM),
   )
@@ -57,13 +59,37 @@ function printSteering({ zone, sites, servers, check, steered }: Design): string
   web:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [web]'}
     pools:
-${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
+${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}${aliases.services}`,
     `zones:
   ${zone}:
     records: ${zone}.zone
-    steer: { ${steered.map((host) => `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: web`).join(', ')} }
+    steer: { ${[...steered.map((host) => printSteer(zone, host, 'web')), ...aliases.steer].join(', ')} }
 ${servers.length > 0 ? EVERY_CERTIFICATE : ''}`,
   ].join('\n\n')
+}
+
+/** The lines for `services`, and the entries for `steer`, that stand for the aliases of the former provider. */
+export function printAliases({ zone, sites, steered, taken }: Design): { services: string; steer: string[] } {
+  const aliases = [...(taken?.aliases ?? [])]
+  const isWeb = (target: string): boolean => steered.includes(target)
+  const targets = [...new Set(aliases.map(([, target]) => target))].filter((target) => !isWeb(target))
+  const names = new Map(targets.map((target, i) => [target, `alias-${i + 1}`]))
+  const serviceOf = (target: string): string => names.get(target) ?? 'web'
+  const services = targets.map(
+    (target) => `
+  # An alias of the former zone file. It is in every pool, so that no drain takes it away.
+  ${serviceOf(target)}:
+    policy: failover
+    pools:${sites.map(({ name }) => `\n      ${scalar(name)}: [{ alias: ${scalar(target)} }]`).join('')}`,
+  )
+  return {
+    services: services.join(''),
+    steer: aliases.map(([host, target]) => printSteer(zone, host, serviceOf(target))),
+  }
+}
+
+function printSteer(zone: string, host: string, service: string): string {
+  return `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: ${service}`
 }
 
 const ALONE = `# For a first try on this machine. In production: the server's own addresses with port 53, and /var/lib/windrose.

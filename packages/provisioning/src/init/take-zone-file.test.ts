@@ -1,8 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { readConfiguration } from '@windrose/config'
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
+import { design } from './design.ts'
+import { printSingleFile, printZoneFile } from './print-configuration.ts'
 import { readZoneFile, takeZoneFile } from './take-zone-file.ts'
 
 const ZONE = { zone: 'example.org', steered: ['www.example.org', 'example.org'], nameServers: ['ns1.example.org'] }
@@ -36,6 +39,8 @@ test.each([
   ['imap CNAME @', 'a CNAME leads imap.example.org to a steered name'],
   ['shop A 192.0.2.9 ; cf_tags=cf-proxied:true', "Cloudflare's proxy"],
   ['@ MX 10 ns1', 'an MX record names ns1.example.org'],
+  ['blog ANAME a.example.net.', 'a CNAME record replaces the alias of blog.example.org'],
+  ['a 60 A 192.0.2.1\na 90 A 192.0.2.2', 'old.zone:3: this A record of a.example.org. has the TTL 90'],
   ['@ DNSKEY 257 3 15 AAAA', 'left out 1 record of DNSSEC'],
 ])('"%s" gives a warning', (line, text) => {
   expect(take(line).warnings).toEqual([expect.stringContaining(text)])
@@ -45,14 +50,126 @@ test.each([
   ['@ A x', /^old.zone:2: /],
   ['', 'it has no records'],
   ['otherexample.org. A 192.0.2.1', 'old.zone:2: otherexample.org is not in the zone example.org'],
+  ['sub SOA a b 1 1 1 1 1', 'sub.example.org has the SOA record, but is not the zone example.org'],
+  ['@ TXT v=spf1 mx -all', 'old.zone:2: example.org: the text is not in quotes'],
+  ['k TXT v=DKIM1; p=Key', 'old.zone:2: k.example.org: the text is not in quotes'],
+  ['k TXT v=DKIM1 ; p=Key', 'the text is not in quotes'],
+  ['@ TXT ""v=spf1 mx -all""', 'the text is not in quotes'],
+  ['@ TXT “v=spf1”', 'not a valid quote character'],
+  ['@ SOA ns.awsdns-0.com. h 1 1 1 1 1\na TXT "a\\100b"', 'old.zone:3: a.example.org: Route 53 reads a backslash'],
+  ['db A 192.0.2.1 ; AWS routing="WEIGHTED" weight=0', 'db.example.org: a zone file cannot hold the weighted routing'],
+  ['db AWS ALIAS A a.example.net. Z1 true ; AWS routing="LATENCY"', 'the latency routing'],
+  ['a AWS ALIAS MX b $self false', 'an alias of the type MX: write the records of b here'],
+  ['old A Parked', 'old.example.org: this is a service of the provider'],
+  ['go URL301 https://example.net/', 'go.example.org: this is a service of the provider'],
+  ['a ALIAS b.example.net.\na A 192.0.2.1', 'keep one of them'],
+  ['a ALIAS b.example.net.\na ALIAS c.example.net.', 'keep one of them'],
+  ['@ MX 10 mx.example.net', '"mx.example.net" has no final dot, so it means mx.example.net.example.org'],
+  ['a ALIAS b.example.net', 'has no final dot'],
+  ['mail.example.org A 192.0.2.1', 'is a final dot missing?'],
+  ['\x1b[1mmail A 192.0.2.1', 'old.zone:2: the line has colour codes'],
+  ['$GENERATE 1-65536 a$ A 192.0.2.1\n'.repeat(2), '$GENERATE makes more than 100000 records'],
   ['$INCLUDE /etc/hosts', /^old.zone:2: /],
 ])('a zone file with "%s" is refused', (line, message) => {
   expect(() => take(line)).toThrow(message)
 })
 
-test("Route 53's wildcard and Cloudflare's automatic TTL keep their meaning", () => {
-  expect(take('\\052.dev 1 A 192.0.2.1').kept).toEqual(['*.dev.example.org. 300 IN A 192.0.2.1'])
+test('all doubtful records are named at once, up to twenty', () => {
+  const lines = Array.from({ length: 23 }, (_, i) => `t${i} TXT a b`)
+  expect(() => take(...lines)).toThrow(/^old.zone:2: t0.*\nold.zone:21: t19[^\n]*\nand 3 more\nCorrect/s)
 })
+
+test.each([
+  ['a 1 A 192.0.2.1', 'a.example.org. 1 IN A 192.0.2.1'],
+  ['a TXT token ; for the shop', 'a.example.org. 60 IN TXT "token"'],
+  ['a TXT "; AWS routing=\\"X\\" cf-proxied:true"', 'a.example.org. 60 IN TXT "; AWS routing=\\"X\\" cf-proxied:true"'],
+  ['$ORIGIN example.org\na A 192.0.2.1', 'a.example.org. 60 IN A 192.0.2.1'],
+  [`a TXT "${'x'.repeat(256)}"`, `a.example.org. 60 IN TXT "${'x'.repeat(255)}" "x"`],
+])('"%s" is kept without a warning', (line, record) => {
+  expect(take(line)).toMatchObject({ kept: [record], warnings: [] })
+})
+
+test('a guessed TTL gives a warning only if a kept record has it', () => {
+  const warningsOf = (ttl) => takeZoneFile('z', `@ 60 SOA a b 1 1 1 1 1\n@ NS a\na ${ttl} A 192.0.2.1`, ZONE).warnings
+  expect([warningsOf('90'), warningsOf('')]).toEqual([[], [expect.stringContaining('no TTL for a.example.org')]])
+})
+
+const exportOf = (provider) => join(__dirname, `../../../importers/fixtures/providers/${provider}.zone`)
+const DKIM = `v=DKIM1; k=rsa; p=MIIBIjAN${'Abc0'.repeat(90)}IDAQAB`
+
+/** `@` stands for the zone. Only `www` is steered. */
+const EXPORTS = {
+  digitalocean: {
+    kept: [
+      '@ 3600 IN A 192.0.2.1',
+      '@ 1800 IN MX 10 mx.example.net.',
+      '@ 3600 IN TXT "v=spf1 include:spf.example.net ~all"',
+      '_dmarc.@ 3600 IN TXT "v=DMARC1; p=reject; rua=mailto:d@example.org"',
+      `s1._domainkey.@ 3600 IN TXT "${DKIM.slice(0, 255)}" "${DKIM.slice(255)}"`,
+    ],
+  },
+  godaddy: {
+    check: 'https://example.org/',
+    kept: ['@ 3600 IN TXT "v=spf1 mx -all"', '_sip._tls.@ 3600 IN SRV 100 1 443 sip.example.net.'],
+  },
+  cloudflare: {
+    kept: ['shop.@ 300 IN A 192.0.2.9', 'vpn.@ 300 IN A 192.0.2.8', '@ 300 IN MX 10 mx.example.net.'],
+    apex: 'app.example.net',
+    warned: [/^a service replaces the alias of example.org:/, /^requests for shop.example.org no longer pass/],
+  },
+  cli53: {
+    kept: ['*.dev.@ 300 IN A 192.0.2.7', 'cdn.@ 300 IN CNAME d1.example.net.'],
+    apex: 'www.example.org',
+    warned: [/^a CNAME record replaces the alias of cdn.example.org$/, /^a service replaces/],
+  },
+  gandi: {
+    kept: ['@ 10800 IN MX 10 mx.example.net.', '_imap._tcp.@ 10800 IN SRV 0 0 0 .'],
+    apex: 'app.example.net',
+    warned: [/^a service replaces/],
+  },
+  ovh: {
+    kept: [
+      '@ 3600 IN MX 1 mx.example.net.',
+      '@ 3600 IN A 192.0.2.1',
+      '@ 600 IN TXT "v=spf1 mx ~all"',
+      's1._domainkey.@ 3600 IN TXT "v=DKIM1; k=rsa; " "p=ThePublicKey"',
+      'www.@ 3600 IN TXT "3|welcome"',
+    ],
+  },
+  hetzner: {
+    kept: [
+      'eks.@ 86400 IN NS ns-1.awsdns-00.com.',
+      '@ 86400 IN MX 10 mail.eu.example.org.',
+      'mail.eu.@ 600 IN A 192.0.2.25',
+    ],
+  },
+}
+
+test.each(Object.entries(EXPORTS))(
+  'an export of %s gives the records that were served, and a configuration without warnings',
+  async (provider, { kept, apex, check, warned = [] }: Record<string, never>) => {
+    const site = ['fra=192.0.2.10', 'iad=198.51.100.10']
+    const designed = design({ zone: 'example.org', site, check, zoneFile: exportOf(provider) })
+    expect(designed.taken).toMatchObject({
+      kept: kept.map((record) => record.replace('@', 'example.org.')),
+      aliases: new Map(apex === undefined ? [] : [['example.org', apex]]),
+      warnings: warned.map((pattern) => expect.stringMatching(pattern)),
+    })
+    const dir = mkdtempSync(join(tmpdir(), 'windrose-zone-'))
+    writeFileSync(join(dir, 'windrose.yaml'), printSingleFile(designed))
+    writeFileSync(join(dir, 'example.org.zone'), printZoneFile(designed))
+    const { configuration, zones, problems } = await readConfiguration(join(dir, 'windrose.yaml'))
+    rmSync(dir, { recursive: true })
+    expect(problems).toEqual([])
+    const alias = apex === 'www.example.org' ? 'web' : 'alias-1'
+    expect(
+      zones[0].steered
+        .map(({ service }) => configuration.services[service]?.name)
+        .filter(Boolean)
+        .sort(),
+    ).toEqual(['web', check && 'web', apex && alias].filter(Boolean).sort())
+  },
+)
 
 test('a zone file of more than 4 MiB is refused', () => {
   const dir = mkdtempSync(join(tmpdir(), 'windrose-zone-'))
@@ -64,6 +181,7 @@ test('a zone file of more than 4 MiB is refused', () => {
 test('any text is refused with a message, or gives records that are read again as they are', async () => {
   const line = fc.oneof(
     fc.constantFrom(...REPLACED, ...KEPT),
+    fc.constantFrom(...Object.keys(EXPORTS).flatMap((one) => readFileSync(exportOf(one), 'utf8').split('\n'))),
     fc.string().map((text) => `x TXT ${text}`),
     fc.string(),
   )

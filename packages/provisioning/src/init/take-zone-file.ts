@@ -1,13 +1,17 @@
 import { readFileSync, statSync } from 'node:fs'
-import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { printRr, Rtype, settleRrsets } from '@windrose/dns'
+import { type ExportedRecord, readExport } from '@windrose/importers'
 import { decodeKeepingOctets, reasonOf } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { printCount, printFirst, printList } from '@windrose/text'
+import { findDoubts, isAddress, isAlias, isInZone, ownerOf, type Refusal, targetOf } from './doubt-records.ts'
 
 /** What a new zone keeps of the zone file of its former provider. Each record is one line with absolute names. */
 export interface TakenZone {
   readonly kept: readonly string[]
   readonly replaced: readonly string[]
+  /** The targets of the aliases that a CNAME record cannot replace, by host name. Neither has a final dot. */
+  readonly aliases: ReadonlyMap<string, string>
   readonly warnings: readonly string[]
 }
 
@@ -31,58 +35,114 @@ export function readZoneFile(file: string): string {
   }
 }
 
-/** Throws a CommandFailure if the file has errors, or is that of another zone. */
+/** Throws a CommandFailure if the file has errors, is that of another zone, or does not show what the provider served. */
 export function takeZoneFile(file: string, text: string, { zone, steered, nameServers }: NewZone): TakenZone {
-  const { records, problems } = readMasterFile({
+  const { records: read, errors } = readExport(file, text, zone)
+  refuse(
     file,
-    text: text.replaceAll(OCTAL_WILDCARD, '*'),
-    origin: readName(`${zone}.`) as Name,
-  })
-  const refuse = (line: number, what: string): CommandFailure =>
-    new CommandFailure(`${file}:${line}: ${what}. Correct the zone file, and run this again; nothing written`)
-  const error = problems.find(({ severity }) => severity === 'error')
-  if (error !== undefined) throw refuse(error.position.line, [error.message, error.hint ?? []].flat().join(': '))
-  if (records.length === 0) throw refuse(1, 'it has no records')
-  const stray = records.find((record) => !`.${ownerOf(record)}`.endsWith(`.${zone}`))
-  if (stray !== undefined) throw refuse(stray.position.line, `${ownerOf(stray)} is not in the zone ${zone}`)
+    errors.map(({ position, message, hint }) => ({
+      line: position.line,
+      what: [message, hint ?? []].flat().join(': '),
+    })),
+  )
+  if (read.length === 0) refuse(file, [{ line: 1, what: 'it has no records' }])
+  const stray = read.find((one) => !isInZone(ownerOf(one), zone) || (one.rtype === Rtype.SOA && ownerOf(one) !== zone))
+  if (stray !== undefined) {
+    const what = `${ownerOf(stray)} ${stray.rtype === Rtype.SOA ? 'has the SOA record, but is not' : 'is not in'} the zone ${zone}`
+    refuse(file, [{ line: stray.position.line, what }])
+  }
+  const records = read.map((record) => withFlattenedApex(record, zone))
 
-  const isReplaced = (record: FileRr): boolean => {
-    const [owner, { rtype }] = [ownerOf(record), record]
-    if (ADDRESS_TYPES.includes(rtype)) return steered.includes(owner) || nameServers.includes(owner)
-    return rtype === Rtype.SOA || (rtype === Rtype.NS && owner === zone)
+  const hosts = [...steered, ...nameServers]
+  const isReplaced = (record: ExportedRecord): boolean => {
+    if (isAddress(record)) return hosts.includes(ownerOf(record))
+    return record.rtype === Rtype.SOA || (record.rtype === Rtype.NS && ownerOf(record) === zone)
   }
   const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
-  const kept = unsigned.filter((record) => !isReplaced(record))
-  const naming = (rtype: number, hosts: readonly string[]): FileRr[] =>
-    kept.filter((record) => record.rtype === rtype && hosts.some((host) => namesHost(record, host)))
-  const mail = naming(Rtype.MX, [...steered, ...nameServers]).map((record) =>
-    printRr(record).split(' ').at(-1)!.slice(0, -1),
-  )
-  const [aliases, dropped] = [naming(Rtype.CNAME, steered).map(ownerOf), records.length - unsigned.length]
-  const warnings = [
-    dropped > 0 && `left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`,
-    mail.length > 0 &&
-      `an MX record names ${printList([...new Set(mail)])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
-    aliases.length > 0 &&
-      `a CNAME leads ${printFirst(aliases, 10)} to a steered name, and so to any site: if only one machine serves such a name, give it that address`,
-    text.includes('cf-proxied:true') &&
-      "the records with cf-proxied:true no longer pass Cloudflare's proxy, so their addresses become public",
-  ]
+  const taken = unsigned.filter((record) => !isReplaced(record))
+  refuse(file, findDoubts(taken, zone, hosts))
+
+  const occupied = new Set([zone, ...taken.filter((record) => !isAlias(record)).map(ownerOf)])
+  const mayBeCname = (record: ExportedRecord): boolean => !occupied.has(ownerOf(record))
+  const flattened = taken.filter((record) => isAlias(record) && !mayBeCname(record))
+  const plain = taken.flatMap((record) => {
+    if (!isAlias(record)) return record
+    // Route 53 gives an alias the TTL of its target, so the one in the export means nothing.
+    return mayBeCname(record) ? { ...record, rtype: Rtype.CNAME, ttl: Math.min(record.ttl, ALIAS_TTL_MAX) } : []
+  })
+  const settled = settleRrsets(plain)
+  const dropped = records.length - unsigned.length
   return {
-    kept: kept.map((record) => printRr(record.ttl === AUTOMATIC_TTL ? { ...record, ttl: 300 } : record)),
-    replaced: unsigned.filter(isReplaced).map(printRr),
+    kept: settled.records.map(printRr),
+    replaced: unsigned.filter(isReplaced).map((one) => (one.remarks.standsFor ? one.remarks.written : printRr(one))),
+    aliases: new Map(flattened.map((record) => [ownerOf(record), targetOf(record)!])),
     warnings: [
-      ...problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
-      ...warnings.filter((one) => one !== false),
+      ...settled.problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
+      ...(dropped > 0 ? [`left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`] : []),
+      ...warnOfChanges(plain, flattened, { zone, steered, nameServers }),
     ],
   }
 }
 
-/** Route 53 writes the label `*` in octal. A zone file would read it as the digit 4. */
-const OCTAL_WILDCARD = /^\\052(?=[.\s])/gm
-/** Cloudflare exports its automatic TTL of five minutes as 1. */
-const AUTOMATIC_TTL = 1
-const ADDRESS_TYPES: readonly number[] = [Rtype.A, Rtype.AAAA, Rtype.CNAME]
+/** Throws a CommandFailure if there are any. */
+function refuse(file: string, refusals: readonly Refusal[]): void {
+  if (refusals.length === 0) return
+  const lines = [...new Set(refusals.map(({ line, what }) => `${file}:${line}: ${what}`))]
+  const more = lines.length > SHOWN_MAX ? [`and ${lines.length - SHOWN_MAX} more`] : []
+  const end = 'Correct the zone file, and run this again; nothing written'
+  throw new CommandFailure([...lines.slice(0, SHOWN_MAX), ...more, end].join('\n'))
+}
+
+const SHOWN_MAX = 20
+/** Seconds. */
+const ALIAS_TTL_MAX = 300
+
+/** Cloudflare accepts a CNAME record at the apex, and answers with the addresses of its target. */
+function withFlattenedApex(record: ExportedRecord, zone: string): ExportedRecord {
+  if (record.rtype !== Rtype.CNAME || ownerOf(record) !== zone) return record
+  return { ...record, rtype: Rtype.PTR, remarks: { ...record.remarks, standsFor: 'alias' } }
+}
+
+/** Names the records that the new zone has, but that no longer do the same. */
+function warnOfChanges(
+  plain: readonly ExportedRecord[],
+  flattened: readonly ExportedRecord[],
+  { steered, nameServers }: NewZone,
+): string[] {
+  const warn = (records: readonly ExportedRecord[], text: (names: string) => string): string[] =>
+    records.length === 0 ? [] : [text(printFirst([...new Set(records.map(ownerOf))], SHOWN_MAX))]
+  const naming = (rtype: number, hosts: readonly string[]): ExportedRecord[] =>
+    plain.filter((record) => record.rtype === rtype && hosts.includes(targetOf(record)!))
+  const mail = naming(Rtype.MX, [...steered, ...nameServers])
+  return [
+    ...warn(
+      plain.filter(({ remarks }) => remarks.lacksTtl),
+      (names) =>
+        `the file has no TTL for ${names}, so the one before it counts; to choose another, put $TTL at the top`,
+    ),
+    ...warn(
+      mail,
+      () =>
+        `an MX record names ${printList([...new Set(mail.map((record) => targetOf(record)!))])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
+    ),
+    ...warn(
+      naming(Rtype.CNAME, steered),
+      (names) =>
+        `a CNAME leads ${names} to a steered name, and so to any site: if only one machine serves such a name, give it that address`,
+    ),
+    ...warn(plain.filter(isAlias), (names) => `a CNAME record replaces the alias of ${names}`),
+    ...warn(
+      flattened,
+      (names) =>
+        `a service replaces the alias of ${names}: each server looks the target up, and answers with its addresses`,
+    ),
+    ...warn(
+      [...plain, ...flattened].filter(({ remarks }) => remarks.isProxied),
+      (names) => `requests for ${names} no longer pass Cloudflare's proxy, so the addresses behind it become public`,
+    ),
+  ]
+}
+
 /** The former provider has made these with its own keys, or for the former content. */
 const SIGNER_TYPES: readonly number[] = [
   Rtype.RRSIG,
@@ -94,14 +154,6 @@ const SIGNER_TYPES: readonly number[] = [
   Rtype.CDNSKEY,
   Rtype.ZONEMD,
 ]
-
-function ownerOf({ owner }: FileRr): string {
-  return printName(owner).toLowerCase().slice(0, -1)
-}
-
-function namesHost(record: FileRr, host: string): boolean {
-  return printRr(record).toLowerCase().endsWith(` ${host}.`)
-}
 
 /** A guess without the list of public suffixes: `example.com` or `example.co.uk`. Nobody has a domain below the names of RFC 2606. */
 export function isWholeDomain(zone: string): boolean {

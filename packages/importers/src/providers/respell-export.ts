@@ -1,0 +1,161 @@
+import { type Entry, EntryReader, type Word } from '@windrose/dns'
+import { splitString } from '../character-strings.ts'
+
+/** What an export says of a record beyond the syntax of RFC 1035. */
+export interface Remarks {
+  /** The record as the file has it, on one line. */
+  readonly written: string
+  readonly lastLine: number
+  /**
+   * The record is not one of the DNS, and another stands in for it. For an `alias`, that is a PTR record with its target. A `service`
+   * of the provider, such as web forwarding, has addresses that the file does not show.
+   */
+  readonly standsFor?: 'alias' | 'service' | undefined
+  /** Route 53 chooses among the records of this name by this policy. */
+  readonly routing?: string | undefined
+  readonly isProxied: boolean
+  /** Neither the record nor $TTL gives its TTL. */
+  readonly lacksTtl: boolean
+  /** Its last word, if that has several labels and no final dot. */
+  readonly undotted?: string | undefined
+  /** Why the record cannot be taken, and what to do. */
+  readonly doubt?: string | undefined
+}
+
+/**
+ * Rewrites the export of a DNS provider as a master file that means what the provider served. Each record stays in its line, and
+ * has its remarks under that number. `zone` has no final dot.
+ */
+export function respellExport(original: string, zone: string): { text: string; remarks: Map<number, Remarks> } {
+  const text = isFrom(original, /\.digitalocean\.com/i) ? original.replace(BARE_TEXT, quoteText) : original
+  const file: Export = {
+    zone,
+    isCloudflare: isFrom(text, /\.ns\.cloudflare\.com/i) || /^;; purposes ONLY and MUST| cf_tags=/m.test(text),
+    isRoute53: isFrom(text, /\.awsdns-/i),
+    hasTtl: false,
+  }
+  const [reader, parts, remarks] = [new EntryReader(text), [] as string[], new Map<number, Remarks>()]
+  let copied = 0
+  for (let entry = reader.next(); entry !== undefined; entry = reader.next()) {
+    if (entry.fault !== undefined) continue
+    const own = text.slice(reader.start, reader.end)
+    const { line } = entry.words[0]!
+    const isDirective = !entry.isIndented && own.startsWith('$')
+    const { words, ...found } = isDirective ? respellDirective(file, entry) : respellRecord(file, entry, own)
+    const written = own.replace(/\s+/g, ' ').trim()
+    const lastLine = entry.words.at(-1)!.line
+    remarks.set(line, { written, lastLine, isProxied: false, lacksTtl: false, ...found })
+    if (words.join(' ') === entry.words.map(printWord).join(' ')) continue
+    const lineEnds = own.replace(/[^\n]/g, '')
+    parts.push(text.slice(copied, reader.start), `${entry.isIndented ? ' ' : ''}${words.join(' ')}${lineEnds}`)
+    copied = reader.end
+  }
+  return { text: parts.join('') + text.slice(copied), remarks }
+}
+
+interface Export {
+  readonly zone: string
+  readonly isCloudflare: boolean
+  readonly isRoute53: boolean
+  /** Whether $TTL has occurred. */
+  hasTtl: boolean
+}
+
+type Respelt = Partial<Remarks> & { readonly words: readonly string[] }
+
+/** The SOA record names a server of the provider. A mere NS record may delegate a subdomain to it. */
+function isFrom(text: string, server: RegExp): boolean {
+  return server.test(/^[^;\n]*?[ \t]SOA[ \t]+(\S+)/im.exec(text)?.[1] ?? '')
+}
+
+/** DigitalOcean writes the text of a record as it is, up to the end of the line. With a backslash or a quote, it is ambiguous. */
+const BARE_TEXT = /^(\S+[ \t]+\d+[ \t]+IN[ \t]+TXT[ \t]+)([^\s"\\][^"\\\r\n]*)(?=\r?$)/gm
+
+function quoteText(_: string, head: string, text: string): string {
+  return `${head}"${text.trimEnd()}"`
+}
+
+function respellDirective(file: Export, { words }: Entry): Respelt {
+  const [directive, ...rest] = words.map(printWord) as [string, ...string[]]
+  file.hasTtl ||= directive.toUpperCase() === '$TTL'
+  const lacksDot = directive.toUpperCase() === '$ORIGIN' && rest.join(' ').toLowerCase() === file.zone
+  return { words: lacksDot ? [directive, `${file.zone}.`] : [directive, ...rest] }
+}
+
+function respellRecord(file: Export, { words, isIndented }: Entry, own: string): Respelt {
+  const headAt = isIndented ? 0 : 1
+  let typeAt = headAt
+  while (typeAt < words.length - 1 && /^(\d\w*|IN|AWS|\[AGE:\d+\])$/i.test(words[typeAt]!.text)) typeAt++
+  const type = words[typeAt]?.text.toUpperCase() ?? ''
+  const head = words.slice(headAt, typeAt).map(printWord)
+  const comment = commentOf(own, words)
+  const isAws = head.includes('AWS')
+  const { words: data, ...found } = respellData(file, isAws ? `AWS ${type}` : type, words.slice(typeAt + 1), comment)
+  const last = found.standsFor === 'alias' ? data[1] : data.at(-1)
+  return {
+    words: [
+      ...(isIndented ? [] : [respellOwner(file, printWord(words[0]!), type)]),
+      // Cloudflare exports its automatic TTL of five minutes as 1.
+      ...head.map((word) => (word === 'AWS' ? 'IN' : word === '1' && file.isCloudflare ? '300' : word)),
+      ...(typeAt < words.length ? data : []),
+    ],
+    routing: /\bAWS routing="(\w+)"/.exec(comment)?.[1]?.toLowerCase(),
+    isProxied: comment.includes('cf-proxied:true'),
+    lacksTtl: !file.hasTtl && !head.some((word) => /^\d/.test(word)),
+    undotted: last?.includes('.') && !last.endsWith('.') ? last : undefined,
+    ...found,
+  }
+}
+
+/** What follows the last word in its line. */
+function commentOf(own: string, words: readonly Word[]): string {
+  const last = words.at(-1)!
+  const line = own.split('\n')[last.line - words[0]!.line] ?? ''
+  return /;.*/.exec(line.slice(last.column - 1 + printWord(last).length))?.[0] ?? ''
+}
+
+function respellOwner({ zone }: Export, owner: string, type: string): string {
+  // Cloudflare leaves out the final dot here, and only here.
+  if (type === 'SOA' && owner.toLowerCase() === zone) return `${zone}.`
+  // Route 53 writes the label `*` in octal, which would be read as the digit 4. GoDaddy ends the names of SRV records with `.@`.
+  return owner.replace(/^\\052(?=\.|$)/, '*').replace(/(?<=[^\\])\.@$/, '')
+}
+
+/** Returns the type and the rdata. */
+function respellData(file: Export, type: string, rdata: readonly Word[], comment: string): Respelt {
+  const words = rdata.map(printWord)
+  const [first = '', second = ''] = words
+  if (type === 'ALIAS' || type === 'ANAME') return { words: ['PTR', ...words], standsFor: 'alias' }
+  // cli53 writes: the type, the target, its hosted zone, and whether its health counts.
+  if (type === 'AWS ALIAS' && /^(A|AAAA|CNAME)$/.test(first)) return { words: ['PTR', second], standsFor: 'alias' }
+  if (type === 'AWS ALIAS')
+    return { words: STAND_IN, doubt: `an alias of the type ${first}: write the records of ${second} here instead` }
+  const isService = /^(URL(30[12])?|FRAME|REDIRECT)$/.test(type) || (type === 'A' && GODADDY.test(words.join(' ')))
+  if (isService) return { words: STAND_IN, standsFor: 'service' }
+  if (type !== 'TXT' && type !== 'SPF') return { words: [type, ...words] }
+  const strings = rdata.map((word) => (word.quoted ? quoteAll(word.text) : word.text))
+  return { words: [type, ...strings], doubt: doubtText(file, rdata, comment) }
+}
+
+const STAND_IN = ['TXT', '""']
+/** What GoDaddy writes in place of the addresses of its own web servers. */
+const GODADDY = /^(WebsiteBuilder Site|Parked)$/i
+
+function doubtText({ isRoute53 }: Export, rdata: readonly Word[], comment: string): string | undefined {
+  const isBare = rdata.some(({ quoted }) => !quoted)
+  if (isBare && (rdata.length > 1 || rdata[0]!.touchesComment || comment.includes('=')))
+    return 'the text is not in quotes, so it would lose its blanks, and all that follows a semicolon: put the whole text between two " characters'
+  if (isRoute53 && rdata.some(({ text }) => /\\\d{3}/.test(text.replaceAll('\\\\', ''))))
+    return 'Route 53 reads a backslash with three digits as octal, and a zone file as decimal: write the character itself'
+  return undefined
+}
+
+/** Providers take a text of any length, and serve it as strings of 255 octets. */
+function quoteAll(text: string): string {
+  const split = splitString(text)
+  return split === text ? `"${text}"` : split
+}
+
+function printWord({ text, quoted }: Word): string {
+  return quoted ? `"${text}"` : text
+}

@@ -1,0 +1,69 @@
+import { type Name, nameInRdata, printName, Rtype } from '@windrose/dns'
+import type { ExportedRecord } from '@windrose/importers'
+
+/** Why a line of a zone file is refused, and what to do. */
+export interface Refusal {
+  readonly line: number
+  readonly what: string
+}
+
+/**
+ * Finds the records that may not be what the provider served, or that a zone file cannot hold. `records` are those that the new zone
+ * would keep, and `hosts` the names that it gives new addresses.
+ */
+export function findDoubts(records: readonly ExportedRecord[], zone: string, hosts: readonly string[]): Refusal[] {
+  const owners = Map.groupBy(records, ownerOf)
+  const answersOf = (group: readonly ExportedRecord[]): number =>
+    new Set(group.filter(isAddress).map((one) => isAlias(one) && targetOf(one))).size
+  const answers = new Map([...owners].map(([owner, group]) => [owner, answersOf(group)]))
+  const doubtOf = (record: ExportedRecord): string | undefined => {
+    const { doubt, routing, standsFor, undotted } = record.remarks
+    const target = targetOf(record)
+    if (doubt !== undefined) return doubt
+    if (routing !== undefined)
+      return `a zone file cannot hold the ${routing} routing of Route 53: convert the zone with "windrose import route53", or keep only the records that all clients should get, without their comments`
+    if (standsFor === 'service')
+      return 'this is a service of the provider, and the file lacks its addresses: write an A record, or delete the line'
+    // The reader takes a name for a slip, or a TTL for invalid. A missing TTL gets a warning later.
+    const slip = record.warnings.find(({ message }) => !message.includes('no $TTL'))
+    if (slip !== undefined) return [slip.message, slip.hint ?? []].flat().join(': ')
+    if (undotted !== undefined && target?.startsWith(`${undotted.toLowerCase()}.`))
+      if (isInZone(target, zone) && !owners.has(target) && !hosts.includes(target))
+        return `"${undotted}" has no final dot, so it means ${target}, which has no records: write the whole name with a final dot`
+    if (isAlias(record) && answers.get(ownerOf(record))! > 1)
+      return 'the name has an alias, and also another alias or addresses: keep one of them'
+    return undefined
+  }
+  return records.flatMap((record) => {
+    const doubt = doubtOf(record)
+    return doubt === undefined ? [] : { line: record.position.line, what: `${ownerOf(record)}: ${doubt}` }
+  })
+}
+
+/** Whether the record decides which addresses its name has. */
+export function isAddress({ rtype, remarks }: ExportedRecord): boolean {
+  return rtype === Rtype.A || rtype === Rtype.AAAA || rtype === Rtype.CNAME || remarks.standsFor !== undefined
+}
+
+export function isAlias({ remarks }: ExportedRecord): boolean {
+  return remarks.standsFor === 'alias'
+}
+
+export function isInZone(host: string, zone: string): boolean {
+  return `.${host}`.endsWith(`.${zone}`)
+}
+
+/** In lower case, without a final dot. */
+export function ownerOf({ owner }: ExportedRecord): string {
+  return hostOf(owner)
+}
+
+/** The name that the record points to, in the same form. */
+export function targetOf({ rtype, rdata }: ExportedRecord): string | undefined {
+  const name = nameInRdata(rtype, rdata)
+  return name && hostOf(name)
+}
+
+function hostOf(name: Name): string {
+  return printName(name).toLowerCase().slice(0, -1)
+}
