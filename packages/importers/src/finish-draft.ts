@@ -42,13 +42,18 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
       }
       const { problems } = await readConfiguration(join(folder, 'windrose.yaml'))
       const errors = problems.filter(({ severity }) => severity === 'error')
-      if (errors.length === 0) return resultOf(draft, files)
+      const pathOf = ({ position }: Problem): string => position.file.slice(folder.length + 1)
+      const pieceOf = (problem: Problem): Piece | undefined =>
+        printed.get(pathOf(problem))?.lines[problem.position.line - 1]
+      if (errors.length === 0) {
+        for (const warning of problems) reportWarning(draft, pieceOf(warning), warning)
+        return resultOf(draft, files)
+      }
       const positions = new Set<string>()
       // From the end, so that earlier positions stay valid.
       for (const problem of errors.toReversed()) {
-        const path = problem.position.file.slice(folder.length + 1)
-        const piece = printed.get(path)?.lines[problem.position.line - 1]
-        if (piece !== undefined) removePiece(draft, path, piece, problem)
+        const piece = pieceOf(problem)
+        if (piece !== undefined) removePiece(draft, pathOf(problem), piece, problem)
         else if (!positions.has(valueKey(problem.position))) removeEntry(draft, problem, files[0]!.text)
         positions.add(valueKey(problem.position))
       }
@@ -160,6 +165,11 @@ function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): 
 
 /** A name that can never exist: RFC 6761 section 6.4. */
 const NOBODY = 'ns.invalid.'
+
+/** A record with a warning may not be served, or not as it was meant. */
+function reportWarning(draft: Draft, piece: Piece | undefined, { message, hint }: Problem): void {
+  if (piece !== undefined) draft.toDo(piece.position, `${quote(piece.text)}: ${message}`, hint)
+}
 
 function removePiece(draft: Draft, path: string, piece: Piece, { message, hint }: Problem): void {
   const file = draft.zoneFiles.get(path)!

@@ -95,8 +95,13 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
       if (!entry.isIndented) owner = nameOf(first!)
       if (owner === undefined) continue
       const { words, isIndented } = entry
-      const written = { words, isIndented, own, owner, origin, fileOrigin }
-      pieces.push({ position, above, ...readRecord(reading, written) })
+      const piece = readRecord(reading, { words, isIndented, own, owner, origin, fileOrigin })
+      pieces.push({ position, above, ...piece })
+      // If the text gets quotes here, the check of the result cannot see that.
+      if (/^(TXT|SPF)$/.test(piece.record!.type) && words.at(-1)!.touchesComment && piece.text !== own) {
+        const what = 'the text ends at the semicolon, which begins a comment'
+        draft.toDo(position, `${quote(own)}: ${what}`, 'put the whole text between two " characters')
+      }
     } else if (/^\$ORIGIN$/i.test(first!.text)) {
       origin = (argument && nameOf(argument)) ?? origin
       keep(`$ORIGIN ${printName(origin)}\n`, line)

@@ -32,7 +32,10 @@ export function readGdnsd(draft: Draft, input: string): void {
   for (const file of listFolder(draft, join(folder, 'zones')) ?? []) {
     const apex = readName(`${file.replaceAll('@', '/').replace(/^ROOT_ZONE$/, '')}.`)
     const path = join(folder, 'zones', file)
-    if (!('problem' in apex) && listFolder(draft, path) === undefined) readZone(draft, { path, apex, resources, ttls })
+    if (listFolder(draft, path) !== undefined) continue
+    if ('problem' in apex)
+      draft.leaveOut({ file: path, line: 1, column: 1 }, `${file}: not a zone`, 'name the file like its zone')
+    else readZone(draft, { path, apex, resources, ttls })
   }
   // Resources that no zone uses have no effect, but may be needed later.
   for (const [key, { entry }] of resources.unused) {
@@ -71,6 +74,9 @@ function readOptions(draft: Draft, options: GdnsdSettings): Ttls {
   ]
   if (payload !== undefined && payload !== 1232)
     draft.server.set('edns_payload', Math.min(Math.max(payload, 512), 4096))
+  const octets = options.take('nsid')
+  if (octets !== undefined)
+    draft.leaveOut(octets.position, `${quoteEntry(octets)}: the NSID of windrose is a text`, 'set "server.nsid"')
   if (nsid) draft.server.set('nsid', nsid)
   if (chaos) draft.server.set('chaos', section({ version: chaos }))
   if (options.text('edns_client_subnet')?.toLowerCase() === 'false') draft.server.set('ecs', false)
@@ -107,6 +113,7 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
     const [max, min] = (record.ttl ?? String(ttls.usual)).split('/').map(readPeriod)
     if (!isWithin(record.owner, apex)) leave('the name is not in the zone')
     else if (max === undefined) leave('not a TTL')
+    else if (steer.has(name)) leave('the name has a DYNA or DYNC record already')
     else if (/^reflect(!|$)/.test(key)) {
       steer.set(name, new Noted('whoami', origin))
       reportReflect(draft, piece, key)

@@ -51,7 +51,9 @@ export class SampleClient {
     throw new LuaFault('region() needs a country() before it')
   }
 
-  isInAs(number: string): boolean {
+  /** With a legacy database, the number begins with `AS`. */
+  isInAs(text: string): boolean {
+    const number = text.replace(/^as(?=\d)/i, '')
     if (!/^\d+$/.test(number)) throw new LuaFault(`${number} is not an area`)
     this.#want('asn', [`asn:${number}`])
     return this.#areas.asn === `asn:${number}`

@@ -1,5 +1,6 @@
+import { printRtype, Rtype } from '@windrose/dns'
 import type { LuaHost } from './lua/scope.ts'
-import { itemsOf, LuaFault, LuaTable, type LuaValue, textOf } from './lua/values.ts'
+import { itemsOf, LuaFault, LuaTable, type LuaValue, numberOf, textOf } from './lua/values.ts'
 import type { SampleClient } from './lua-client.ts'
 import { type Picking, pick } from './picks.ts'
 
@@ -22,8 +23,12 @@ class Networks {
   readonly masks: string[] = []
 }
 
+/** The contents of the records with an absolute name and a type. Undefined if the name is outside the zone. */
+export type Lookup = (name: string, type: string) => readonly string[] | undefined
+
 /** What all runs of one record share. */
 export interface RecordRuns extends Picking {
+  readonly lookUp?: Lookup | undefined
   /** Runs the code of the LUA records that others include, by name. */
   readonly include: (name: string, host: LuaHost) => void
   readonly spend: (steps: number) => void
@@ -31,6 +36,9 @@ export interface RecordRuns extends Picking {
 
 /** The values of `GeoIPQueryAttribute`, in the order of their numbers. */
 const ATTRIBUTES = ['ASn', 'City', 'Continent', 'Country', 'Country2', 'Name', 'Region', 'Location']
+
+/** The types in the table `pdns` whose contents are the same text in PowerDNS and in a master file. */
+const LOOKED_UP = ['A', 'AAAA', 'CNAME'] as const
 
 /** The variables and functions that PowerDNS gives to a record, for one client. */
 export class PowerdnsHost implements LuaHost {
@@ -46,7 +54,10 @@ export class PowerdnsHost implements LuaHost {
     this.spend = record.spend
     const attributes = new LuaTable()
     for (const [number, name] of ATTRIBUTES.entries()) attributes.set(name, number)
+    const types = new LuaTable()
+    for (const name of LOOKED_UP) types.set(name, Rtype[name])
     this.globals = new Map<string, LuaValue>([
+      ['pdns', types],
       ['bestwho', new ClientProperty('address')],
       ['who', new ClientProperty('resolver')],
       ['GeoIPQueryAttribute', attributes],
@@ -83,6 +94,8 @@ export class PowerdnsHost implements LuaHost {
         const found = pairs.find(([masks]) => this.#isInNetworks(masks))?.[1]
         return itemsOf(found).length > 1 ? pick(this.#record, 'pickrandom', [found]) : found
       }
+      case 'dblookup':
+        return this.#lookUpRecords(textOf(first), second === undefined ? '' : printRtype(numberOf(second)))
       case 'include':
         return void this.#record.include(textOf(first), this)
       default:
@@ -138,6 +151,17 @@ export class PowerdnsHost implements LuaHost {
     if (attribute === 'Continent') return this.#codeOf('continent') ?? 'unknown'
     if (attribute === 'Country' || attribute === 'Country2') return this.#codeOf('country') ?? 'unknown'
     return new ClientProperty(attribute === 'Region' ? 'region' : attribute === 'ASn' ? 'asn' : 'other')
+  }
+
+  #lookUpRecords(owner: string, type: string): LuaTable {
+    const { draft, position, name, lookUp } = this.#record
+    if (!LOOKED_UP.some((one) => one === type)) throw new LuaFault('dblookup() is imported only for A, AAAA and CNAME')
+    const contents = lookUp?.(owner, type)
+    if (contents === undefined) throw new LuaFault(`dblookup() asks for ${owner}, which is not in this zone`)
+    this.spend(contents.length)
+    const what = `it has a copy of the ${type} records of ${owner}, which dblookup() read for each query`
+    draft.toDo(position, `${name}: ${what}`, 'when you change these records, change the copy too')
+    return new LuaTable(contents)
   }
 
   #isInNetworks(masks: LuaValue): boolean {

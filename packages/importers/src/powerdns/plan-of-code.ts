@@ -5,13 +5,14 @@ import { type FindingSubject, planByArea } from '../plan-by-area.ts'
 import { compileLua } from './lua/compile-lua.ts'
 import { LuaFault, type LuaValue } from './lua/values.ts'
 import { type AreaLevel, type ClientAreas, levelOf, SampleClient } from './lua-client.ts'
-import { ClientProperty, PowerdnsHost, type RecordRuns } from './lua-functions.ts'
+import { ClientProperty, type Lookup, PowerdnsHost, type RecordRuns } from './lua-functions.ts'
 import { type Picking, planOfValue } from './picks.ts'
 
 export interface CodeToRun extends Picking {
   readonly code: string
   /** Returns the code of the LUA records that others include, by name. */
   readonly included: (name: string) => readonly string[]
+  readonly lookUp?: Lookup
 }
 
 /** The record answers with the address of the client. */

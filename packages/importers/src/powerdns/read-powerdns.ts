@@ -1,4 +1,4 @@
-import { basename, join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { equalNames, isWithin, nameKey, printName, ROOT, readName, readPeriod } from '@windrose/dns'
 import { answerWith, type SteeredZone, showClient } from '../answer-with.ts'
 import { splitString } from '../character-strings.ts'
@@ -14,6 +14,7 @@ import { isGeoipFile, readGeoipFile } from './geoip/read-geoip.ts'
 import { joinRecords, type TypedPlan } from './join-records.ts'
 import { createSiteOf, type SiteOf } from './locate-sites.ts'
 import { LuaFault } from './lua/values.ts'
+import type { Lookup } from './lua-functions.ts'
 import { codeOf, planOfCode, ShownClient, unlessFault } from './plan-of-code.ts'
 
 const DIALECT: Dialect = {
@@ -31,8 +32,20 @@ export function readPowerdns(draft: Draft, input: string, options: ImportOptions
   const files = paths.filter((path) => listFolder(draft, path) === undefined)
   const read = new Map<string, string>()
   for (const path of files) (isGeoipFile(path) ? readGeoipFile : readZone)(draft, path, { siteOf, read })
+  // $INCLUDE and `zones_dir` may have led into a folder.
+  const used = [...read.values(), ...[...draft.zoneFiles.values()].flatMap(({ pieces }) => filesOf(pieces))]
+  for (const folder of new Set(paths).difference(new Set(files))) {
+    if (used.some((file) => resolve(file).startsWith(join(resolve(folder), '/')))) continue
+    if (listFolder(draft, folder)?.length === 0) continue
+    const position = { file: folder, line: 1, column: 1 }
+    draft.leaveOut(position, `${folder}: folders in the input are not searched`, 'if it has zones, import it too')
+  }
   if (files.length > 0 || draft.findings.length > 0) return
   draft.leaveOut({ file: input, line: 1, column: 1 }, `${input}: there are no files`, HINT)
+}
+
+function filesOf(pieces: readonly Piece[]): string[] {
+  return [...new Set(pieces.map(({ position }) => position.file))]
 }
 
 const HINT = 'give a master file, the YAML file of the geoip backend, or a folder of such files'
@@ -106,9 +119,11 @@ function steerOwner(zone: Zone, group: readonly SteeredPiece[]): (readonly [Piec
   if (!isWithin(owner, apex)) leave(first, 'the name is not in the zone')
   else if (plans.length > 0) {
     for (const piece of shown) leave(piece, 'a name cannot both be steered and answer with the address of the client')
-    const fixed = plain.map(({ record }) => {
-      const plan: Plan = { draw: 'all', endpoints: [readTarget(record.rdata[0]?.text ?? '') ?? []].flat(), panic: 0 }
-      return { type: record.type, plan }
+    const fixed = plain.flatMap((piece): TypedPlan[] => {
+      const { type, rdata } = piece.record
+      const target = readTarget(rdata[0]?.text ?? '')
+      if (target === undefined || target.as !== undefined) return leave(piece, 'not an address') ?? []
+      return [{ type, plan: { draw: 'all', endpoints: [target], panic: 0 } }]
     })
     const plan = joinRecords({ draft, position, name: printName(owner).slice(0, -1) }, [...plans, ...fixed])
     const ttls = gone.map(({ record }) => ({ type: typeOf(record), ttl: readPeriod(record.ttl ?? '') ?? 3600 }))
@@ -139,6 +154,16 @@ function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'a
     const found = 'problem' in owner ? [] : (owners.get(nameKey(owner)) ?? [])
     return found.flatMap((one) => (typeOf(one.record) === 'LUA' ? codeOf(one.record.rdata) : []))
   }
+  const lookUp: Lookup = (name, wanted) => {
+    const owner = readName(name, ROOT)
+    if ('problem' in owner || !isWithin(owner, apex)) return undefined
+    const found = (owners.get(nameKey(owner)) ?? []).filter((one) => one.record.type === wanted)
+    return found.map(({ record: { rdata, origin } }) => {
+      const text = rdata[0]?.text ?? ''
+      const target = wanted === 'CNAME' ? readName(text, origin) : undefined
+      return target === undefined || 'problem' in target ? text : printName(target)
+    })
+  }
   const name = `${printName(record.owner).slice(0, -1)} ${type}`
-  return planOfCode({ draft, position, name, type, as, siteOf, code: codeOf(record.rdata), included })
+  return planOfCode({ draft, position, name, type, as, siteOf, code: codeOf(record.rdata), included, lookUp })
 }

@@ -187,7 +187,7 @@ test('records without a routing policy go into the zone file, as Route 53 serves
     set('one.', 'A', '192.0.2.3', { SetIdentifier: 'only', Weight: 10 }),
   ])
   const unrotated = [expect.stringMatching('to do: a.example.com A, b.example.com A: .* fixed order')]
-  expect([services, findings]).toEqual([{}, unrotated])
+  expect([services, findings]).toEqual([{}, [expect.stringContaining('MX record points at'), ...unrotated]])
   expect(files['zones/example.com.zone']).toBe(`$TTL 60
 @               SOA ns1.example.net. hostmaster.example.net. 1 7200 900 1209600 60
 @               NS ns1.example.net.

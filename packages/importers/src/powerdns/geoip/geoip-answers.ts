@@ -4,6 +4,8 @@ import type { Plan, PlannedEndpoint } from '../../plan.ts'
 import type { FindingSubject } from '../../plan-by-area.ts'
 import { joinRecords, type TypedPlan } from '../join-records.ts'
 import type { SiteOf } from '../locate-sites.ts'
+import { LuaFault } from '../lua/values.ts'
+import type { Lookup } from '../lua-functions.ts'
 import { codeOf, planOfCode, unlessFault } from '../plan-of-code.ts'
 import { type GeoipDomain, type GeoipName, type GeoipRecord, readAbsolute, wildcardFor } from './geoip-records.ts'
 import { fill, findOpen, findUnsteered, type GeoipClient } from './placeholders.ts'
@@ -112,9 +114,18 @@ function planOfLua(question: GeoipQuestion, record: GeoipRecord, as: 'cname' | '
     const found = 'problem' in owner ? [] : (domain.names.get(nameKey(owner))?.records ?? [])
     return found.flatMap((one) => (one.type === 'LUA' && /^lua\s/i.test(one.content) ? codeOf(wordsOf(one)) : []))
   }
+  const lookUp: Lookup = (name, wanted) => {
+    const owner = readAbsolute(name)
+    if ('problem' in owner || !isWithin(owner, domain.apex)) return undefined
+    const { records = [], service } = domain.names.get(nameKey(owner)) ?? {}
+    if (service !== undefined || records.some(({ weight }) => weight !== undefined))
+      throw new LuaFault(`dblookup() asks for ${name}, whose records differ from query to query`)
+    return records.filter((one) => one.type === wanted).map(({ content }) => content)
+  }
   if (type !== 'LUA' && !plans.has(record)) {
     const subject = { draft, position: record.position, name: `${question.name} ${type}` }
-    const convert = (): Plan | undefined => planOfCode({ ...subject, type, as, siteOf, code: codeOf(words), included })
+    const convert = (): Plan | undefined =>
+      planOfCode({ ...subject, type, as, siteOf, code: codeOf(words), included, lookUp })
     plans.set(record, unlessFault(subject, convert))
   }
   const plan = plans.get(record)

@@ -3,6 +3,7 @@ import { areaOf } from '../../areas.ts'
 import { valueKey } from '../../draft.ts'
 import { type GeoipQuestion, recordsFor } from './geoip-answers.ts'
 import type { GeoipRecord } from './geoip-records.ts'
+import { LONG_COUNTRY_CODES } from './long-country-codes.ts'
 import { findOpen, type GeoipClient, hasPlaceholder, matchFormat, worldClients } from './placeholders.ts'
 
 /** The records that the clients of each area get, `default` first. */
@@ -72,12 +73,14 @@ function smallAreas(
       if (isPlaced || findOpen(formats[0]!.replace('%mp', domain.mapping.formats[0] ?? '')) !== '%as') {
         change('windrose steers all clients of an AS alike, wherever they are')
       }
-      areas.set(`asn:${as}`, [match])
+      areas.set(`asn:${as.replace(/^as/, '')}`, [match])
     } else if ((re ?? ci) !== undefined) {
       const clients = countries.filter((one) => (cc === undefined ? one.co === co : one.cc === cc))
       const country = clients[0]?.cc?.toUpperCase()
       if ((cc ?? co) === undefined)
         change('windrose needs the country of a region or city; these clients get the answer for their country')
+      else if (![...LONG_COUNTRY_CODES].flat().includes((cc ?? co)!) && country === undefined)
+        change(`windrose has no country "${cc ?? co}", and so none of its regions or cities`)
       if (country === undefined) continue
       const area = ci === undefined ? areaOf({ country, subdivision: re }) : `city:${country}/${ci}`
       if (area !== undefined)

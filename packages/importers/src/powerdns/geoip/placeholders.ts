@@ -67,7 +67,8 @@ const SHAPES: Readonly<Record<string, string>> = {
   cc: '[a-z]{2}|unknown',
   co: '[a-z]{2,3}|unknown',
   re: '[a-z0-9]{1,3}|unknown',
-  as: '\\d{1,10}|unknown',
+  // A legacy database gives `as64500`.
+  as: '(?:as)?\\d{1,10}|unknown',
 }
 
 /** There are seven kinds, and a format needs none twice. */
