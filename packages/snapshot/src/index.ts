@@ -26,7 +26,7 @@ export { COMPILE_LIMIT_MS } from './compile/compiled.ts'
 export { composeSavedMaps, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMaps } from './compile/saved-map.ts'
 export { withServedKeys } from './compile/served-keys.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
-export { exportZone } from './copy/export-zone.ts'
+export { exportLeavingZone, exportZone } from './copy/export-zone.ts'
 export { challengeKey, isOutdated } from './copy/run-time-records.ts'
 export {
   isPlausibleSerial,

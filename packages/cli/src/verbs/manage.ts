@@ -22,8 +22,15 @@ export const ZONE_EXPORT = defineVerb({
   description:
     'print a zone as a zone file for other name servers; steered names get all addresses of their service, and a signed zone keeps its signatures',
   arguments: ZONE_ARGUMENT,
-  options: CONFIG_OPTION,
-  examples: ['gslb.example.com > gslb.example.com.zone'],
+  options: {
+    '-c, --config <file>': 'configuration file (default: windrose.yaml, or gslb/gslb.yaml in the folder of init)',
+    '--to <name-servers>':
+      'leave windrose: write the zone for the provider with these name servers, separated by commas, unsigned and without steering',
+  },
+  examples: [
+    'gslb.example.com > gslb.example.com.zone',
+    'example.org --to ns1.example.net,ns2.example.net > leaving.zone',
+  ],
 })
 
 export const ZONE_RETRANSFER = defineVerb({

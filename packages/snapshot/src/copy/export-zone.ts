@@ -1,11 +1,19 @@
 import { copyRecords } from '@windrose/answering'
-import { type ReadConfiguration, type RevisionFiles, readConfiguration } from '@windrose/config'
-import { type Problem, printName, printRr } from '@windrose/dns'
+import {
+  type Configuration,
+  type ConfiguredZone,
+  type ReadConfiguration,
+  type RevisionFiles,
+  readConfiguration,
+} from '@windrose/config'
+import { type Name, type Problem, printName, printRr } from '@windrose/dns'
 import type { Sign } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
 import type { AddedEndpoint } from '../added-endpoint.ts'
+import { mergeEndpoints } from '../merge-endpoints.ts'
 import { ConfigurationRefused } from '../start-refused.ts'
 import { copyZone, findLostNames } from './copy-zones.ts'
+import { type LeavingZone, leavingZone } from './leaving-zone.ts'
 import { runTimeRecordsWith } from './run-time-records.ts'
 import { readSerials } from './zone-serials.ts'
 
@@ -24,17 +32,11 @@ export async function* exportZone(
   readAdded: (stateDir: string) => readonly AddedEndpoint[] = () => [],
   readRevision: (stateDir: string) => RevisionFiles | undefined = () => undefined,
 ): AsyncGenerator<string, undefined> {
-  const wanted = name.toLowerCase().replace(/\.?$/, '.')
-  const alone = await readServed(file, wanted, readAdded, readRevision)
-  const { configuration, zones, problems, added } = standsAlone(alone)
-    ? alone
-    : await readServed(file, undefined, readAdded, readRevision)
-  if (configuration === undefined) throw new ConfigurationRefused(problems)
+  const { configuration, zone, added } = await readZone(file, name, readAdded, readRevision)
   const { services, stateDir } = configuration
-  const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
-  if (zone === undefined) {
-    const known = zones.map(({ apex }) => printName(apex)).join(', ')
-    throw new Error(`no zone ${wanted} in ${file}: expected one of ${known}`)
+  if (zone.hasDnssec && zone.signing === undefined) {
+    const remedy = 'run this on a server, or add --to for a provider that takes the zone over'
+    throw new Error(`only the servers have the keys that sign ${name}: ${remedy}`)
   }
   const lost = findLostNames(zone, services)
   if (lost.length > 0) warn(lost)
@@ -47,6 +49,45 @@ export async function* exportZone(
   return undefined
 }
 
+/** The zone for a provider with these name servers. Throws as `exportZone` does, but needs no keys. */
+export async function exportLeavingZone(
+  file: string,
+  name: string,
+  nameServers: readonly Name[],
+  readAdded: (stateDir: string) => readonly AddedEndpoint[],
+  readRevision: (stateDir: string) => RevisionFiles | undefined,
+): Promise<LeavingZone & { readonly zone: ConfiguredZone }> {
+  const { configuration, zone, added } = await readZone(file, name, readAdded, readRevision)
+  const { records, notes } = leavingZone(
+    zone,
+    mergeEndpoints(configuration, added, new Map()).configuration,
+    nameServers,
+  )
+  const unseen = configuration.settings.isFleetFile ? [ONLY_FILES] : []
+  return { zone, records, notes: [...notes, ...unseen] }
+}
+
+const ONLY_FILES =
+  'names and addresses from the API, sources or teams are not in these files: if you have any, run this on a server'
+
+async function readZone(
+  file: string,
+  name: string,
+  readAdded: (stateDir: string) => readonly AddedEndpoint[],
+  readRevision: (stateDir: string) => RevisionFiles | undefined,
+): Promise<{ configuration: Configuration; zone: ConfiguredZone; added: readonly AddedEndpoint[] }> {
+  const wanted = name.toLowerCase().replace(/\.?$/, '.')
+  const alone = await readServed(file, wanted, readAdded, readRevision)
+  const { configuration, zones, problems, added } = standsAlone(alone)
+    ? alone
+    : await readServed(file, undefined, readAdded, readRevision)
+  if (configuration === undefined) throw new ConfigurationRefused(problems)
+  const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
+  if (zone !== undefined) return { configuration, zone, added }
+  const known = zones.map(({ apex }) => printName(apex)).join(', ')
+  throw new Error(`no zone ${wanted} in ${file}: expected one of ${known}`)
+}
+
 type Served = ReadConfiguration & { readonly added: readonly AddedEndpoint[] }
 
 async function readServed(
@@ -55,12 +96,17 @@ async function readServed(
   readAdded: (stateDir: string) => readonly AddedEndpoint[],
   readRevision: (stateDir: string) => RevisionFiles | undefined,
 ): Promise<Served> {
-  const own = await readConfiguration(file, { toleratesMistakes: true, onlyZone })
+  const own = await readConfiguration(file, { toleratesMistakes: true, allowsFleetFile: true, onlyZone })
   const revision = own.configuration?.takesRevisions ? readRevision(own.configuration.stateDir) : undefined
   const first = revision === undefined ? own : await readConfiguration(file, { revision, onlyZone })
   const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
   const hasHosts = added.length > 0 && first.configuration!.templates.length > 0 && onlyZone === undefined
-  const options = { contents: first.contents, toleratesMistakes: true, hosts: added.map(({ service }) => service) }
+  const options = {
+    contents: first.contents,
+    toleratesMistakes: true,
+    allowsFleetFile: true,
+    hosts: added.map(({ service }) => service),
+  }
   return { ...(hasHosts ? await readConfiguration(file, options) : first), added }
 }
 

@@ -1,0 +1,113 @@
+import type { Configuration, ConfiguredZone } from '@windrose/config'
+import {
+  equalNames,
+  isMadeBySigner,
+  isWithin,
+  type Name,
+  nameInRdata,
+  nameKey,
+  printName,
+  printRr,
+  type Rr,
+  Rtype,
+} from '@windrose/dns'
+import type { Service } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
+import { isChallenge, zoneRecords } from '@windrose/zone'
+import { frozenRecords } from './freeze-zone.ts'
+import { usualEndpoints } from './run-time-records.ts'
+
+/** A zone for a DNS provider that takes it over. */
+export interface LeavingZone {
+  /** The lines of a master file, with absolute names. */
+  readonly records: readonly string[]
+  /** What differs from the answers of windrose, and what to do about it. */
+  readonly notes: readonly string[]
+}
+
+/**
+ * The zone without steering and without DNSSEC, with the SOA and NS records of these name servers. Unlike the copy for secondaries,
+ * it has no addresses of a site that only stands by.
+ */
+export function leavingZone(
+  zone: ConfiguredZone,
+  configuration: Pick<Configuration, 'services'>,
+  nameServers: readonly Name[],
+): LeavingZone {
+  const { apex } = zone
+  const services = configuration.services.map(withoutStandbys)
+  const isOwnNs = ({ owner, rtype }: Rr): boolean => rtype === Rtype.NS && equalNames(owner, apex)
+  const written = [...zoneRecords(zone)]
+  const fixed = written.filter((one) => !isOwnNs(one) && !isMadeBySigner(one.rtype) && !LEFT_OUT.includes(one.rtype))
+  const steered = zone.steered.filter((name) => !isChallenge(name))
+  const frozen = frozenRecords({ ...zone, steered }, services)
+  const answers = Map.groupBy(frozen, ({ owner }) => nameKey(owner))
+
+  const list = (names: readonly Name[], text: string): string[] =>
+    names.length === 0 ? [] : [`${printFirst([...new Set(names.map((name) => printName(name)))], 20)}: ${text}`]
+  const owners = steered.map(({ owner }) => owner)
+  const formerServers = written.filter(isOwnNs).map(({ rtype, rdata }) => nameInRdata(rtype, rdata)!)
+  const notes = [
+    ...list(
+      owners.filter((owner) => answers.has(nameKey(owner))),
+      'now plain records, the same for all clients, without health checks, weights or standbys',
+    ),
+    ...steered.flatMap(({ owner, service }) => {
+      const own = answers.get(nameKey(owner)) ?? []
+      const targets = services[service] === undefined ? [] : usualEndpoints(services[service])
+      const isLost = (target: Name): boolean => !own.some(({ rdata }) => equalNames(rdata, target))
+      const lost = targets.filter(({ kind, target }) => kind === 'name' && isLost(target))
+      const names = [...new Set(lost.map(({ target }) => printName(target)))].join(', ')
+      if (own.length > 0) return names === '' ? [] : list([owner], `no longer leads to ${names}`)
+      const remedy =
+        names === '' ? 'these files have no address for it' : `add an ALIAS record to ${names} at the provider`
+      return list([owner], `NOT EXPORTED: ${remedy}`)
+    }),
+    ...list(
+      fixed.filter(({ ttl }) => ttl < TTL_MIN).map(({ owner }) => owner),
+      `the TTL is now ${TTL_MIN} seconds`,
+    ),
+    ...list(
+      formerServers.filter((name) => isWithin(name, apex) && !nameServers.some((one) => equalNames(one, name))),
+      'delete the addresses of these former name servers when you have switched them off',
+    ),
+    ...list(
+      zone.steered.filter(isChallenge).map(({ owner }) => owner),
+      'your ACME client must set these records at the provider from now on',
+    ),
+  ]
+  const [head, primary] = [`${printName(apex)} 3600 IN`, printName(nameServers[0]!)]
+  const [, mailbox, serial] = printRr(written.find(({ rtype }) => rtype === Rtype.SOA)!)
+    .split(' ')
+    .slice(4)
+  const records = [
+    `${head} SOA ${primary} ${mailbox} ${serial} 7200 900 1209600 ${TTL_MIN}`,
+    ...nameServers.map((name) => `${head} NS ${printName(name)}`),
+    ...[...frozen, ...fixed].map((record) => printRr({ ...record, ttl: Math.max(record.ttl, TTL_MIN) })),
+  ]
+  return { records, notes }
+}
+
+/** Seconds. A short TTL serves only steering, and some providers refuse one. */
+const TTL_MIN = 300
+
+/** The provider makes these itself, and with its own keys. */
+const LEFT_OUT: readonly number[] = [Rtype.SOA, Rtype.DNSKEY, Rtype.CDS, Rtype.CDNSKEY, Rtype.ZONEMD]
+
+/**
+ * The service with the endpoints that its clients get while all is healthy: the first tier of a failover, and that of the default
+ * area.
+ */
+function withoutStandbys(service: Service): Service {
+  const pools = service.pools.map(({ nested, ...pool }) =>
+    nested === undefined ? pool : { ...pool, nested: { ...nested, service: withoutStandbys(nested.service) } },
+  )
+  let chosen = [...pools.keys()].filter((i) => usualEndpoints({ ...service, pools: [pools[i]!] }).length > 0)
+  const steps = [...service.steps]
+  for (let step = steps.shift(); step?.kind === 'failover' || step?.kind === 'geo'; step = steps.shift()) {
+    const { tiers } = step.kind === 'geo' ? step.areas[0]! : step
+    if (step.kind === 'geo' && step.areas[0]!.steps) steps.splice(0, steps.length, ...step.areas[0]!.steps)
+    chosen = tiers.map((tier) => tier.filter((i) => chosen.includes(i))).find(({ length }) => length > 0) ?? chosen
+  }
+  return { ...service, pools: chosen.map((i) => pools[i]!) }
+}
