@@ -74,7 +74,7 @@ test('a zone that leaves says what it loses, in the file and on the terminal', a
       /^me.example.org.: NOT EXPORTED/,
       /^sub.example.org.: the TTL is now 300/,
       /^ns1.example.org.: delete the addresses/,
-      /^_acme-challenge.db.example.org.: your ACME client/,
+      /point your ACME client at the new provider/,
     ].map((pattern) => expect.stringMatching(pattern)),
   )
   expect(out.startsWith(said.replace(/^(?=.)/gm, '; '))).toBe(true)

@@ -23,7 +23,7 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
     if (routing !== undefined)
       return `a zone file cannot hold the ${routing} routing of Route 53: convert the zone with "windrose import route53", or keep only the records that all clients should get, without their comments`
     if (standsFor === 'service')
-      return 'this is a service of the provider, and the file lacks its addresses: write an A record, or delete the line'
+      return 'this is a service of the provider, and the file lacks its addresses: write an A record, delete the line, or steer the name to your sites by giving its URL to --check'
     // The reader takes a name for a slip, or a TTL for invalid. A missing TTL gets a warning later.
     const slip = record.warnings.find(({ message }) => !message.includes('no $TTL'))
     if (slip !== undefined) return [slip.message, slip.hint ?? []].flat().join(': ')

@@ -134,7 +134,7 @@ function warnOfChanges(
     ...warn(
       flattened,
       (names) =>
-        `a service replaces the alias of ${names}: each server looks the target up, and answers with its addresses`,
+        `a service replaces the alias of ${names}: each server looks the target up, and answers with its addresses, unchecked until you give the service a check`,
     ),
     ...warn(
       [...plain, ...flattened].filter(({ remarks }) => remarks.isProxied),

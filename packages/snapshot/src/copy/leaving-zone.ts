@@ -71,10 +71,7 @@ export function leavingZone(
       formerServers.filter((name) => isWithin(name, apex) && !nameServers.some((one) => equalNames(one, name))),
       'delete the addresses of these former name servers when you have switched them off',
     ),
-    ...list(
-      zone.steered.filter(isChallenge).map(({ owner }) => owner),
-      'your ACME client must set these records at the provider from now on',
-    ),
+    ...(zone.steered.some(isChallenge) ? [CERTIFICATES] : []),
   ]
   const [head, primary] = [`${printName(apex)} 3600 IN`, printName(nameServers[0]!)]
   const [, mailbox, serial] = printRr(written.find(({ rtype }) => rtype === Rtype.SOA)!)
@@ -87,6 +84,8 @@ export function leavingZone(
   ]
   return { records, notes }
 }
+
+const CERTIFICATES = 'if you get certificates with the DNS challenge, point your ACME client at the new provider'
 
 /** Seconds. A short TTL serves only steering, and some providers refuse one. */
 const TTL_MIN = 300
