@@ -2,7 +2,6 @@
  * What the history of availability costs with 1,000 services at three sites. The server's own code records one day, whose file is then
  * copied for all days that are kept. Exits with 1 if a figure misses its goal.
  */
-import '../scripts/bench-node.mjs'
 import { copyFileSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -2,12 +2,11 @@
  * What one A query costs before and after any socket: read, answered, written. Ours against dns2, on the same octets in
  * the same process.
  *
- *   node bench/codec.mjs            after npm run build
+ *   npm run bench -- --codec
  *
  * Rows that can be compared stand together: `respond` does all that a name server does (parse, look up, decide, compose),
  * dns2 only parses the query and writes a response that was made in advance of the question's content.
  */
-import '../scripts/bench-node.mjs'
 import { createRequire } from 'node:module'
 import { cpus } from 'node:os'
 import {

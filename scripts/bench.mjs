@@ -1,5 +1,17 @@
+// @ts-check
 /** Builds, and runs the benchmark; arguments go to it. It says which programs of others it wants, and installs none. */
 import './bench-node.mjs'
 import { run } from './run.mjs'
 
-run(process.execPath, ['bench/dist/main.js', ...process.argv.slice(2)])
+/** The measurements that have a program and options of their own, by the option that chooses them. */
+const PROGRAMS = new Map([
+  ['--nearest', ['bench/dist/nearest/main.js']],
+  // Its own garbage collection would wait for helpers of a low priority, and the answers with it.
+  ['--takeover', ['--single-threaded-gc', 'bench/dist/takeover/main.js']],
+  ['--availability', ['bench/availability.mjs']],
+  ['--codec', ['bench/codec.mjs']],
+])
+
+const args = process.argv.slice(2)
+const chosen = args.find((arg) => PROGRAMS.has(arg)) ?? ''
+run(process.execPath, [...(PROGRAMS.get(chosen) ?? ['bench/dist/main.js']), ...args.filter((arg) => arg !== chosen)])

@@ -38,6 +38,13 @@ On the PATH, kubernetes needs kube-apiserver and etcd, and terraform needs tofu.
   --against FOLDER   a built checkout of another version, for the suites cost, latency, cold, memory, pool, proof, losses, unreliable, large,
                      main, front, busy, probes, fleet, watching, teams and commands
   --write            replace each suite's section of its page in bench/, as soon as it has run; not with --against
+
+These choose another measurement instead. The first two have their own --help:
+
+  --nearest          how near the answers are, and what many sets of sites cost
+  --takeover         replace a server again and again under load
+  --availability     the size of the history of availability, and the time of its reports
+  --codec            the wire codec beside dns2
 `
 
 async function main(): Promise<number> {

@@ -81,7 +81,7 @@ async function main(args: readonly string[]): Promise<number> {
     rmSync(bench.folder, { recursive: true, force: true })
   }
   if (goals.length > 0) console.log(printGoals(goals))
-  console.log(describeRun(['npm run bench:nearest --', ...args].join(' '), []))
+  console.log(describeRun(['npm run bench -- --nearest', ...args].join(' '), []))
   return 0
 }
 

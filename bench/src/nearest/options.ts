@@ -18,7 +18,7 @@ const NEEDS = {
 
 export type Part = keyof typeof NEEDS
 
-export const USAGE: string = `Usage: npm run bench:nearest -- OPTIONS
+export const USAGE: string = `Usage: npm run bench -- --nearest OPTIONS
 
 Measures how near the real server's answers are, and what they cost. bench/NEAREST.md says what the files contain.
 

@@ -112,8 +112,12 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
   }
 
   /** It answers with all healthy addresses of a pool, as the others do. */
-  async powerdns({ intervalS, ttlS }: { readonly intervalS: number; readonly ttlS: number }): Promise<Rival> {
-    const url = `http://${ZONE}:${ORIGIN_PORT}/powerdns`
+  async powerdns(
+    title: string,
+    { intervalS, ttlS }: { readonly intervalS: number; readonly ttlS: number },
+  ): Promise<Rival> {
+    const path = `/powerdns-${intervalS}`
+    const url = `http://${ZONE}:${ORIGIN_PORT}${path}`
     const port = await this.#start('powerdns', (folder, port) => {
       writeFileSync(
         join(folder, 'zone'),
@@ -131,7 +135,7 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
       ]
       return { program: 'pdns_server', args: settings.map((one) => `--${one}`) }
     })
-    return this.#behindResolver({ title: 'PowerDNS `ifurlup`', path: '/powerdns', places: 1, port })
+    return this.#behindResolver({ title, path, places: 1, port })
   }
 
   async stop(): Promise<void> {

@@ -18,7 +18,7 @@ export const outage: Suite = async (bench) => {
     for (const rival of [
       await rivals.windrose('windrose', '/init'),
       // windrose also probes every 5 s, and needs three failures.
-      await rivals.powerdns({ intervalS: 5, ttlS: INIT_TTL_S }),
+      await rivals.powerdns('PowerDNS `ifurlup`', { intervalS: 5, ttlS: INIT_TTL_S }),
       await rivals.gdnsd('gdnsd, `interval` 5, `down_thresh` 3', { interval: 5, down_thresh: 3 }, INIT_TTL_S),
       await rivals.gdnsd('gdnsd, defaults'),
     ]) {

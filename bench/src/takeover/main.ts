@@ -17,7 +17,7 @@ import { STEERED } from '../suites/workloads.ts'
 import { WORLD, ZONE } from '../world/world.ts'
 import { askOverTcp, type TcpResult } from './tcp-clients.ts'
 
-const USAGE = `Usage: npm run bench:takeover [-- OPTIONS]
+const USAGE = `Usage: npm run bench -- --takeover [OPTIONS]
 
 Replaces a server again and again while clients ask it, and counts what is lost.
 

@@ -90,8 +90,8 @@ export function reportTrials(run: Run): Section {
   const printFailed = (title: string, scene: Scene): string => printEstimate(estimate(failed(title, scene)), 2)
   return {
     title: 'How many requests fail',
-    text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. All balancers probe every ${intervalS} s,
-and windrose has no tuning key.
+    text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. windrose has no tuning key,
+and probes every ${intervalS} s. So does gdnsd where its column names a threshold.
 Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
 The column \`${FIXED}\` shows what happens without steering. A small standby carries ${100 * STANDBY_CAPACITY} % of the load, and sheds the excess.
 Seconds lost are the share of the requests that fail, summed over ${WATCHED * seconds} s.

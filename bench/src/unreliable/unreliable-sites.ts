@@ -31,11 +31,14 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     if (against !== undefined && trials !== BATCHES[1])
       rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
     const ttlS = await ttlOf(rivals[0]!, trials)
-    const powerdns = await starter.powerdns({ intervalS, ttlS })
-    // PowerDNS starts to check an address when it is first asked for it.
-    for (const { name } of trials) await lookups.ask(powerdns.port, name)
-    rivals.push(powerdns)
-    for (const failures of [1, 2, 3])
+    for (const [title, seconds] of POWERDNS) {
+      const powerdns = await starter.powerdns(title, { intervalS: seconds, ttlS })
+      // PowerDNS starts to check an address when it is first asked for it.
+      for (const { name } of trials) await lookups.ask(powerdns.port, name)
+      rivals.push(powerdns)
+    }
+    rivals.push(await starter.gdnsd('gdnsd, defaults', {}, ttlS))
+    for (const failures of [1, 3])
       rivals.push(await starter.gdnsd(gdnsdTitle(failures), { interval: intervalS, down_thresh: failures }, ttlS))
     return { trials, rivals }
   }
@@ -74,3 +77,5 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
 }
 
 const SETTLE_MS = 10_000
+/** The interval is all that its checks let you tune. */
+const POWERDNS = Object.entries({ 'PowerDNS, defaults': 5, 'PowerDNS, interval 1': 1 })

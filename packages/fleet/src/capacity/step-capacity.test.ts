@@ -207,6 +207,8 @@ const anyDay: fc.Arbitrary<Day> = fc
       .map((clients) => ({ limits, clients, capacity: [true, true] }))
   })
 
+// It is known to fail with "npm run fuzz -- --laws 4 --seed 1648182918": a small site beside five larger ones is up to 7 % above its
+// limit, for 15 s longer than the law allows.
 test('two minutes after any change of demand or health no site is more than 5 % above its limit while others have room', async () => {
   const anyPhase = fc.record({
     sizes: fc.array(fc.double({ min: 0, max: 2, noNaN: true }), { minLength: 8, maxLength: 8 }),
