@@ -1,4 +1,12 @@
-import { copyRecord, type FileRr, type Name, type Problem, readName, scanMasterFile } from '@windrose/dns'
+import {
+  copyRecord,
+  type FileRr,
+  findUnreadableInMaster,
+  type Name,
+  type Problem,
+  readName,
+  scanMasterFile,
+} from '@windrose/dns'
 import { type Remarks, respellExport } from './respell-export.ts'
 
 /** A record of an export, with the warnings of its lines. */
@@ -25,6 +33,9 @@ export function readExport(
     const line = original.slice(0, escapeAt).split('\n').length
     return refuse(line, 'the line has colour codes of a terminal', 'save the export itself, not a copy of the screen')
   }
+  // Rewriting a record could hide such a character from the reader.
+  const unreadable = findUnreadableInMaster(original)
+  if (unreadable !== undefined) return refuse(unreadable.line, unreadable.message, unreadable.hint)
   const { text, remarks } = respellExport(original.replace(/^\ufeff/, ''), zone)
   const read: FileRr[] = []
   const source = { file, text, origin: readName(`${zone}.`) as Name }

@@ -60,6 +60,7 @@ test.each([
   ['db A 192.0.2.1 ; AWS routing="WEIGHTED" weight=0', 'db.example.org: a zone file cannot hold the weighted routing'],
   ['db AWS ALIAS A a.example.net. Z1 true ; AWS routing="LATENCY"', 'the latency routing'],
   ['a AWS ALIAS MX b $self false', 'an alias of the type MX: write the records of b here'],
+  ['a AWS ALIAS A\u00a0b.example.net. Z1 false', /^old.zone:2: .*no-break space/],
   ['old A Parked', 'old.example.org: this is a service of the provider'],
   ['go URL301 https://example.net/', 'go.example.org: this is a service of the provider'],
   ['a ALIAS b.example.net.\na A 192.0.2.1', 'keep one of them'],

@@ -102,10 +102,10 @@ function withoutStandbys(service: Service): Service {
     nested === undefined ? pool : { ...pool, nested: { ...nested, service: withoutStandbys(nested.service) } },
   )
   let chosen = [...pools.keys()].filter((i) => usualEndpoints({ ...service, pools: [pools[i]!] }).length > 0)
-  const steps = [...service.steps]
+  let steps = [...service.steps]
   for (let step = steps.shift(); step?.kind === 'failover' || step?.kind === 'geo'; step = steps.shift()) {
     const { tiers } = step.kind === 'geo' ? step.areas[0]! : step
-    if (step.kind === 'geo' && step.areas[0]!.steps) steps.splice(0, steps.length, ...step.areas[0]!.steps)
+    if (step.kind === 'geo' && step.areas[0]!.steps) steps = [...step.areas[0]!.steps]
     chosen = tiers.map((tier) => tier.filter((i) => chosen.includes(i))).find(({ length }) => length > 0) ?? chosen
   }
   return { ...service, pools: chosen.map((i) => pools[i]!) }
