@@ -69,7 +69,7 @@ const tlsSchema = z
         ca: localFileSchema
           .optional()
           .describe(
-            'A PEM file with root, intermediate or endpoint certificates. The check trusts only the certificates in this file. Default: the certificate authorities that Node.js trusts.',
+            'A PEM file with root, intermediate or endpoint certificates. The check trusts only the certificates in this file. Default: the root authorities of Node.js and of the machine.',
           ),
         cert: localFileSchema
           .optional()

@@ -17,7 +17,7 @@ export const storeSchema = z
         ca_file: pathSchema
           .optional()
           .describe(
-            'A PEM file with CA certificates. For this store, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts.',
+            'A PEM file with CA certificates. For this store, the server trusts only these certificate authorities. Default: the root authorities of Node.js and of the machine.',
           ),
         cert_file: pathSchema
           .optional()

@@ -4,8 +4,10 @@ import {
   ADDRESS_ATTEMPT_MS,
   allowDistantHosts,
   type Machine,
+  readRedisUrl,
   realClock,
   type StoreAccess,
+  trustMachineAuthorities,
   within,
 } from '@windrose/system'
 
@@ -15,7 +17,13 @@ export function openStore(
   access: StoreAccess,
   options: { readonly namespace: string; readonly name: string },
 ): Store {
+  if (access.caFile === undefined && usesTls(access)) trustMachineAuthorities()
   return openRedis(machine, access, { ...options, handshake })
+}
+
+function usesTls({ url, certFile, serverName }: StoreAccess): boolean {
+  const at = readRedisUrl(url)
+  return ('isTls' in at && at.isTls) || certFile !== undefined || serverName !== undefined
 }
 
 /**

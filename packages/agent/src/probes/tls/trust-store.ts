@@ -1,6 +1,6 @@
-import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
+import { createSecureContext, getCACertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
-import { findTextProblem } from '@windrose/system'
+import { findTextProblem, trustMachineAuthorities } from '@windrose/system'
 import type { CheckFiles } from '../check-files.ts'
 import { type Authority, readAuthorities, withoutCircles } from './authorities.ts'
 import { Chains } from './certificate-chain.ts'
@@ -38,6 +38,7 @@ export function createTrustStore(localFiles: CheckFiles): TrustStore {
         return localFiles.textOf(name)
       })
       if (known?.texts.every((text, i) => text === texts[i])) return known.made
+      if (caFile === undefined) trustMachineAuthorities()
       let context = createSecureContext(options)
       let own: readonly Authority[] | undefined
       // Use one file at a time, so that the error names the right one.
@@ -76,8 +77,8 @@ function trusting(authorities: readonly Authority[]): SecureContextOptions {
 
 let builtIn: readonly Authority[] | undefined
 
-/** Parsing the authorities of Node takes up to 50 ms, so it is done once, when a probe needs them. */
+/** Parsing the default authorities takes up to 50 ms, so it is done once, when a probe needs them. */
 function readBuiltIn(): readonly Authority[] {
-  builtIn ??= readAuthorities(rootCertificates.join('\n'))
+  builtIn ??= readAuthorities(getCACertificates().join('\n'))
   return builtIn
 }
