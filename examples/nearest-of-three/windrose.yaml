@@ -1,7 +1,6 @@
 # Each client gets the nearest of three sites, over IPv4 and IPv6. If that site is down, it gets the next nearest.
 #
-# Each site has a name server and a Redis. All three servers use this file, and each names its own site in the
-# environment: WINDROSE_VANTAGE=fra.
+# To run a name server at each site, add a health section with stores and keys: see docs/how-to/own-redis.md.
 sites:
   fra: { title: Frankfurt, at: [50.11, 8.68], country: DE }
   iad: { title: Ashburn, at: [38.95, -77.45], country: US }
@@ -24,13 +23,3 @@ zones:
     records: zones/gslb.example.com.zone
     # To see how the server locates you: dig TXT whoami.gslb.example.com
     steer: { "@": web, www: web, whoami: whoami }
-
-health:
-  # Each vantage has one vote, so two of them outvote one that has a broken link.
-  vantages: { fra: {}, iad: {}, sin: {} }
-  # The servers share check results and drains here. The stores do not replicate, and any one of them is enough.
-  # Before production, add a login (docs/how-to/set-up-redis.md) and fleet keys (docs/how-to/run-agents.md).
-  stores:
-    - rediss://redis.fra.example.com:6380
-    - rediss://redis.iad.example.com:6380
-    - rediss://redis.sin.example.com:6380

@@ -203,6 +203,8 @@ describe('what may be lost together with a site', () => {
     [`{ ${TWO} }`, /two vantages \(fra, iad\) cannot tell.*\n.*\n.*\n.*run "windrose agent" at any third location/],
     [`{ ${TWO}, vantages: { eu: {}, us: {} } }`, /two vantages \(eu, us\)/],
     [`{ ${TWO}, vantage: iad }`, /two vantages \(fra, iad\)/],
+    [`{ ${TWO} }`, /health.vantage is missing: each server gets its own vote/],
+    [`{ ${TWO}, vantage: fra }`, /health.keys is missing: anyone who can write to a store/],
   ])('%s is a warning', async (health, warning) => {
     expect(await listProblems(withHealth(health))).toMatch(warning)
     expect(await listProblems(`listen: 127.0.0.1:53\n${withHealth(health)}`)).not.toMatch(warning)
@@ -215,6 +217,19 @@ describe('what may be lost together with a site', () => {
     '{ stores: ["redis+sentinel://a,b,c/main"], vantage: sin }',
   ])('%s is fine', async (health) => {
     expect(await listProblems(withHealth(health))).not.toMatch(/single store|two vantages/)
+  })
+
+  test.each([
+    ['sin/probe', /^$/],
+    ['fra/probe', /two vantages \(fra, iad\)/],
+  ])('the agent %s in health.keys counts for its vantage', async (agent, warning) => {
+    const key = `[${Buffer.alloc(32, 1).toString('base64')}]`
+    const { problems } = await readWritten({
+      'windrose.yaml': withHealth(`{ ${TWO}, vantage: fra, keys: fleet.yaml, signing_key: ns1.pem }`),
+      'fleet.yaml': `{ servers: { fra/ns1: ${key}, iad/*: ${key} }, agents: { ${agent}: ${key} } }`,
+    })
+    const messages = problems.map(({ message }) => message)
+    expect(messages.filter((message) => message.startsWith('health.stores')).join()).toMatch(warning)
   })
 })
 

@@ -1,5 +1,5 @@
 import { readAddress } from '@windrose/ip'
-import { readFleetKeys, readPrivateKey, readRedisUrl } from '@windrose/system'
+import { type FleetKeys, readFleetKeys, readPrivateKey, readRedisUrl } from '@windrose/system'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localDirOf } from '../files/local-file.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
@@ -20,7 +20,8 @@ export function compileHealth(
 ): HealthConfiguration {
   const { health, server } = compilation.settings
   const isTest = listen.every(isLoopback) && server.proxy_protocol === undefined
-  if (!isTest) warnOfSinglePoints(compilation)
+  const { members, ...keyFiles } = compileKeys(compilation)
+  if (!isTest) warnOfWeakFleet(compilation, members)
   else if (health.control === undefined) warnOfMissingControl(compilation)
   return {
     stores: compileStores(compilation),
@@ -29,7 +30,7 @@ export function compileHealth(
     name: health.name,
     control:
       health.control?.flatMap((text, i) => compileControlServer(compilation, text, i)) ?? (isTest ? [] : ROOT_SERVERS),
-    ...compileKeys(compilation),
+    ...keyFiles,
     ...withoutUndefined({ localDir: localDirOf(compilation) }),
     rampMs: health.ramp,
     vantages,
@@ -37,8 +38,12 @@ export function compileHealth(
   }
 }
 
-function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysFile' | 'signingKeyFile'> {
+/** `members` is the content of `health.keys`, if that can be read. */
+function compileKeys(
+  compilation: Compilation,
+): Pick<HealthConfiguration, 'keysFile' | 'signingKeyFile'> & { readonly members: FleetKeys | undefined } {
   const { keys, signing_key: signingKey } = compilation.settings.health
+  let members: FleetKeys | undefined
   const read = (key: 'keys' | 'signing_key', name: string, readText: (text: string) => object): string => {
     const path = ['health', key]
     const { file, text } =
@@ -47,6 +52,7 @@ function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysF
         : readSecretFile(compilation, path, name, 'error if it exists')
     const content = text === undefined ? {} : readText(text)
     if ('problem' in content) reportError(compilation, path, `${file}: ${content.problem}`)
+    else if (content instanceof Map) members = content
     return file
   }
   if (keys !== undefined && signingKey === undefined) {
@@ -70,6 +76,7 @@ function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysF
   return {
     ...(keys === undefined ? {} : { keysFile: read('keys', keys, readFleetKeys) }),
     ...(signingKey === undefined ? {} : { signingKeyFile: read('signing_key', signingKey, readPrivateKey) }),
+    members,
   }
 }
 
@@ -102,13 +109,22 @@ function isOwnHost(host: string): boolean {
   return host === 'localhost' || (readAddress(host) !== undefined && isLoopback({ address: host }))
 }
 
-/** Warns of parts that could be lost together with one site, as far as the file shows it. */
-function warnOfSinglePoints(compilation: Compilation): void {
+/** Warns of what makes a fleet with stores unsafe, as far as the files show it. */
+function warnOfWeakFleet(compilation: Compilation, members: FleetKeys | undefined): void {
   const { health, sites } = compilation.settings
   const warn = (message: string, hint: string): void =>
     reportAtKey(compilation, { severity: 'warning', path: ['health', 'stores'], message, hint })
   const [first] = health.stores
   if (first === undefined) return
+  if (health.vantage === undefined) {
+    const message = 'health.vantage is missing: each server gets its own vote, so one site can outvote the others'
+    warn(message, 'set it to the place of this server, such as the name of its site')
+  }
+  // With revisions, the lack of keys is an error.
+  if (health.keys === undefined && !compilation.settings.revisions) {
+    const message = 'health.keys is missing: anyone who can write to a store can steer the answers'
+    warn(message, 'make keys with "windrose keys fleet", and set health.keys and health.signing_key')
+  }
   // Sentinels and clusters may be spread over several sites.
   if (health.stores.length === 1 && /^rediss?:/.test(first.url)) {
     const message = 'a single store: if it is lost together with a site, each server has only its own checks'
@@ -117,8 +133,12 @@ function warnOfSinglePoints(compilation: Compilation): void {
   const named = Object.keys(health.vantages)
   const places = new Set(named.length > 0 ? named : Object.keys(sites))
   if (health.vantage !== undefined) places.add(health.vantage)
+  for (const member of members?.keys() ?? []) places.add(member.replace(/^\w+:|\/.*/g, ''))
   if (places.size === 2) {
     const message = `two vantages (${[...places].join(', ')}) cannot tell a wrong report from a broken site: where they disagree, the site in doubt gets no clients`
-    warn(message, 'run "windrose agent" at any third location, and list all three in health.vantages')
+    warn(
+      message,
+      'run "windrose agent" at any third location, and add its key to health.keys, or list all three in health.vantages',
+    )
   }
 }
