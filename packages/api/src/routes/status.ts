@@ -61,6 +61,14 @@ export type KnownServerBody = BodyOf<typeof KnownServerBody>
 export const KnownServerBody = named('KnownServerBody', () =>
   witness().extend({
     revision: z.string(),
+    sameConfig: z
+      .boolean()
+      .nullable()
+      .describe('same fleet settings and zone files as this server, apart from comments; null while unreachable'),
+    heartbeat: z
+      .number()
+      .nullable()
+      .describe('changes with each heartbeat that arrives; null for this server, or while unreachable'),
     answersAlike: z
       .boolean()
       .nullable()
@@ -251,6 +259,10 @@ export const StatusBody = named('StatusBody', () =>
     losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
     views: views().optional().describe('absent without health.views, and in events'),
     servers: z.array(KnownServerBody()).describe('all known servers, this one first'),
+    unheardServers: z
+      .array(z.string())
+      .optional()
+      .describe('servers that health.keys lists, but that were never heard, as VANTAGE/NAME; absent if none'),
     agents: z.array(KnownAgentBody()),
     stores: z.array(store()),
     basis: z

@@ -73,6 +73,15 @@ test('status begins with "all healthy" where nothing is wrong, and with the loss
   expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
 })
 
+test('status names a server with another configuration at once, and only once', () => {
+  const own = { vantage: 'fra', name: 'ns1', revision: 'abc', sameConfig: true }
+  const servers = [own, { vantage: 'iad', name: 'ns2', revision: 'def', sameConfig: false }]
+  const message = 'server iad/ns2 has configuration def, this one abc'
+  expect(firstLines({ ...HEALTHY, servers })[0]).toBe(message)
+  const problems = [{ kind: 'servers_differ', level: 'warn', since: NOW, message, about: {} }]
+  expect(firstLines({ ...HEALTHY, servers, problems }).filter((line) => line.includes(message))).toHaveLength(1)
+})
+
 test('status says that a failover moves only new connections, and warns instead if the site responds with errors', () => {
   const incidents = [incidentAt('fra', { services: [{ service: 'web', moved: null, leftAt: NOW }] })]
   const site = { name: 'fra', title: 'Frankfurt', load: null, endpoints: { total: 1, up: 0, down: 1, failing: 1 } }

@@ -8,6 +8,7 @@ import { NotFound } from '../client/request-failures.ts'
 import { printTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
+import { compareServers } from './compare-servers.ts'
 import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
 import { incidentLine, reportHint } from './incident-rows.ts'
 import { movedLines } from './moved-lines.ts'
@@ -19,6 +20,10 @@ import { shortStatusText, statusText } from './status-text.ts'
 export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCode> {
   const client = clientOf(input)
   const { name, team, down = false, all = false, check = false, json = false } = input
+  if (input.sameConfig) {
+    if (name === undefined) return compareServers(client, json)
+    throw new CommandFailure(`--same-config compares whole servers: remove "${name}"`, ExitCode.usage)
+  }
   if (input.follow) await followStatus(client, team)
   const { service, site } = name === undefined ? {} : await findSubject(client, name, team)
   const ask = (verdict?: 'down' | 'flapping'): Promise<StatusBody> =>

@@ -3,6 +3,7 @@ import { describeUnconfirmed, failingNotes, printBuild, shownVerdict } from '@wi
 import { age, paint } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import { printTime } from '../times.ts'
+import { differenceLines } from './compare-servers.ts'
 import { endpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'
 import { movedLines } from './moved-lines.ts'
@@ -53,7 +54,10 @@ function urgencyOf(endpoint: EndpointBody): number {
 }
 
 function summaryText(status: StatusBody): string {
-  const wrong = wrongLines(status)
+  // Servers are reloaded one after the other, so a difference becomes a problem only when it lasts.
+  const isReported = status.problems.some(({ kind }) => kind === 'servers_differ')
+  const differing = isReported || status.team !== undefined ? [] : differenceLines(status.servers)
+  const wrong = [...wrongLines(status), ...differing.map((line) => paint('yellow', line))]
   return [
     ...(wrong.length > 0 || failingNotes(status).length > 0 ? wrong : [paint('green', 'all healthy')]),
     ...connectionLines(status),

@@ -22,6 +22,10 @@ export const STATUS = defineVerb({
     '--all': 'also list all servers, agents, stores and healthy endpoints',
     '--down': 'show only endpoints that are down',
     '--check': 'exit with 1 if there is a problem; with a name or --down, if a listed endpoint is not up',
+    '--same-config': {
+      help: 'only compare the configurations of all servers; exit with 1 if one differs, and with 3 if a server is not heard',
+      conflicts: ['team', 'all', 'down', 'check', 'follow'],
+    },
     '--follow': {
       help: 'keep running, and print a line whenever a failure starts or stops affecting users',
       conflicts: ['all', 'check'],
@@ -29,7 +33,7 @@ export const STATUS = defineVerb({
     },
     ...JSON_AND_FLEET,
   },
-  examples: ['', 'fra', 'web --down', '--check', '--team shop'],
+  examples: ['', 'fra', 'web --down', '--check', '--same-config', '--team shop'],
 })
 
 export const EXPLAIN = defineVerb({

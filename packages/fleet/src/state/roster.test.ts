@@ -22,3 +22,13 @@ test('a malformed entry of the roster is dropped, and a time in the future gives
   expect(missed({ 'agent:sin/a': { at: 'Friday' }, 'agent:sin/b': { at: 9000 } })).toEqual(['agent:sin/b 0'])
   expect(missed(undefined)).toEqual([])
 })
+
+test('the unheard servers are the others that the keys list by name, and that nobody remembers', () => {
+  const listed = ['server:ams/ns1', 'server:fra/ns2', 'server:iad/ns3', 'server:sin/*', 'agent:sin/a']
+  const keys = new Map(listed.map((key) => [key, []]))
+  const saved = { roster: { 'server:fra/ns2': LOST } }
+  const options = { self: { vantage: 'ams', name: 'ns1' }, stores: [{}], trust: () => keys, saved }
+  const roster = new Roster(options, { share: () => ({ publish: () => undefined }) })
+  roster.update(new Map(), [], 0, 5000)
+  expect(roster.unheardServers).toEqual(['iad/ns3'])
+})

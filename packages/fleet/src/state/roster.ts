@@ -59,6 +59,18 @@ export class Roster {
     return this.#members
   }
 
+  /** The other servers that the keys list by name, but that are not among the members, as `vantage/name`. */
+  get unheardServers(): readonly string[] {
+    const known = new Set([
+      writerKey({ kind: 'server', ...this.#options.self }),
+      ...this.#members.map(({ key }) => key),
+    ])
+    return [...(this.#keys?.keys() ?? [])].flatMap((key) => {
+      const writer = readWriterKey(key)
+      return writer?.kind === 'server' && !known.has(key) ? `${writer.vantage}/${writer.name}` : []
+    })
+  }
+
   get saved(): SavedRoster {
     return Object.fromEntries(this.#heard)
   }

@@ -1,4 +1,5 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
+import { hasSameSettings } from '@windrose/config'
 import {
   findGaps,
   inputsOfLosses,
@@ -65,7 +66,7 @@ export function serverBodies(
   { host, fleet, self, served, queryRates }: Server,
   dashboards: Dashboards,
 ): readonly KnownServerBody[] {
-  const { revision } = fleet.endpointIndex.configuration
+  const { configuration } = fleet.endpointIndex
   const { version, commit } = host.process
   const differing = new Set(findDiffering(fleet))
   const own: KnownServerBody = {
@@ -75,7 +76,9 @@ export function serverBodies(
     commit,
     heardSecondsAgo: null,
     ...findDissent(fleet, fleet.prober.states(fleet.endpointIndex.list)),
-    revision,
+    revision: configuration.revision,
+    sameConfig: true,
+    heartbeat: null,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
     dashboard: openDashboardUrl(served.current.compiled.configuration.control),
@@ -83,6 +86,8 @@ export function serverBodies(
   const others = byName(fleet.roster.members, 'server').map((peer) => ({
     ...peerBody(fleet, peer),
     revision: peer.body.revision,
+    sameConfig: peer.isAlive ? hasSameSettings(peer.body, configuration) : null,
+    heartbeat: peer.isAlive ? peer.body.lived : null,
     answersAlike: peer.isAlive ? !differing.has(peer) : null,
     queriesPerSecond: (peer.isAlive ? peer.body.queries : undefined) ?? null,
     dashboard: dashboards.of(peer.key)?.url ?? null,

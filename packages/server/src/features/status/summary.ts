@@ -38,6 +38,7 @@ export function buildSummary(
   const transport = answering?.transport
   const { running, results, skipped, checks } = fleet.prober.stats()
   const problems = fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
+  const { unheardServers } = fleet.roster
   const facts = {
     incidents: incidents.map(printWithCourse),
     servers: serverBodies(server, dashboards),
@@ -52,6 +53,7 @@ export function buildSummary(
     problems: problems.map(({ notVoting: _, isSymptom: __, ...problem }) => ({ ...problem, team: problem.about.team })),
     notes: server.notes.all.map(noteBody),
     ...facts,
+    ...(unheardServers.length > 0 && { unheardServers }),
     // This is the most expensive part, and the headline of a notification does not read it.
     get losses() {
       return lossBodies(server)
