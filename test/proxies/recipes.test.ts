@@ -6,7 +6,7 @@ import { eventually } from '../support/processes.ts'
 import { verdictOf } from '../support/status.ts'
 import { ADDRESSES, type Asked, CLIENT, useSites } from './sites.ts'
 
-const { folder, received, failing, start, ask, deadNameServer, server } = useSites()
+const { folder, received, start, ask, deadNameServer, server } = useSites()
 const FORGED = { 'x-forwarded-for': '203.0.113.66', 'x-real-ip': '203.0.113.66' }
 const until = (wanted: unknown, asked?: Asked) =>
   eventually(
@@ -180,28 +180,29 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
     await until('fra', { isHttp2: true })
   })
 
-  if (recipe === 'nginx') {
-    test('the errors of a running application reach the client, because nginx has no health check', async () => {
-      await start('fra', { recipe, asks: 'iad' })
-      await start('iad', { recipe })
-      failing.add('fra')
-      expect(await ask()).toBe(500)
-    })
-    return
-  }
-
-  test('a site relays while its application fails the health check of the proxy', async () => {
-    await start('fra', { recipe, asks: 'iad' })
-    await start('iad', { recipe })
-    failing.add('fra')
-    await until('iad')
+  test('a client connects over IPv6, and the application gets its address, also through a relay', async () => {
+    const { fra } = await failOver({ ipv6Address: '::1' })
+    expect(await ask({ isIpv6: true })).toBe('iad')
+    await fra.startApplication()
+    await until('fra', { isIpv6: true, isHttp2: true })
+    expect(new Set(received.map(({ site, client }) => `${site} ${client}`))).toEqual(new Set(['iad ::1', 'fra ::1']))
   })
 
-  test('an application that fails the health check still gets the requests while windrose answers with its site', async () => {
-    await start('fra', { recipe, asks: 'fra' })
-    failing.add('fra')
-    await pause(4000)
-    expect(await ask({ body: 'order=1' })).toBe(500)
-    expect(received).toEqual([{ site: 'fra', method: 'POST', client: CLIENT, body: 'order=1' }])
+  test('the application learns that the client used HTTPS, also through a relay, whatever the client claims', async () => {
+    const { fra } = await failOver()
+    const claim = { headers: { 'x-forwarded-proto': 'http' } }
+    expect(await ask(claim)).toBe('iad')
+    await fra.startApplication()
+    await until('fra', claim)
+  })
+
+  test(`a body of 10 MiB is relayed, and a larger one ${recipe === 'nginx' ? 'gets status 413' : 'too'}`, async () => {
+    await failOver()
+    const body = 'x'.repeat(10 * 2 ** 20)
+    await eventually(
+      () => ask({ body }).catch(() => 'reset'),
+      (got) => got === 'iad',
+    )
+    expect(await ask({ body: `${body}x`, isHttp2: true })).toBe(recipe === 'nginx' ? 413 : 'iad')
   })
 })

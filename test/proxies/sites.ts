@@ -28,20 +28,27 @@ export interface Asked {
   /** The body has no Content-Length. */
   isStreamed?: boolean
   isHttp2?: boolean
+  /** It goes to ::1, and comes from there. */
+  isIpv6?: boolean
 }
 
 /**
  * Sites with real proxies, and a windrose. `www` fails over from fra to iad by its check of `/`. The names `fra`, `iad` and `sin` always
  * have that site. An application responds with its site; it dies at `/crash`, after it has read the request.
+ * Like many frameworks, it redirects a request that it takes for plain HTTP.
  */
 export function useSites() {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-proxies-'))
   const certificates = makeCertificates(folder, HOST)
-  const trust = { ca: readFileSync(certificates.authority), servername: HOST, localAddress: CLIENT }
+  const trust = { ca: readFileSync(certificates.authority), servername: HOST }
   /** What the applications got, without probes and health checks. */
   const received: { site: string; method: string; client: unknown; body: string }[] = []
-  /** The applications that respond with status 500. */
-  const failing = new Set<SiteName>()
+  /** The applications that respond to everything with this status. */
+  const failing = new Map<SiteName, number>()
+  /** The applications whose health page alone has this status, or hangs. */
+  const health = new Map<SiteName, number | 'hangs'>()
+  /** The path of each request that the applications got, without probes. */
+  const paths: string[] = []
   let stops: (() => unknown)[] = []
   let [server, port, agent] = [undefined as unknown as TestServer, 0, new Agent()]
 
@@ -67,7 +74,9 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     agent = new Agent({ ...trust, keepAlive: true })
     stops = [() => agent.destroy()]
     received.length = 0
+    paths.length = 0
     failing.clear()
+    health.clear()
   })
   afterEach(() => Promise.all(stops.map((stop) => stop())))
   afterAll(async () => {
@@ -78,6 +87,8 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
   /** `asks` is the name that its proxy looks up. */
   async function start(name: SiteName, { asks = 'www', ...more }: Partial<ProxySettings> & { asks?: string }) {
     const nameServer = `127.0.0.1:${server.port}`
+    // nginx would find the health of the last test in its cache.
+    rmSync(join(folder, name), { recursive: true, force: true })
     const site = new Site(
       {
         ...{ folder: join(folder, name), address: ADDRESSES[name], port, hasHttp2: true, host: HOST, certificates },
@@ -87,12 +98,15 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
         ...more,
       },
       async (incoming, response) => {
-        const { url, method = '', headers, socket } = incoming
+        const { url = '', method = '', headers, socket } = incoming
         const body = await text(incoming).catch(() => 'cut off')
         if (url !== '/healthz' && headers['user-agent'] !== 'windrose-agent')
           received.push({ site: name, method, client: headers['x-forwarded-for'], body })
+        if (headers['user-agent'] !== 'windrose-agent') paths.push(url)
+        const status = (url === '/healthz' ? health.get(name) : undefined) ?? failing.get(name) ?? 200
         if (url === '/crash') socket.destroy()
-        else response.writeHead(failing.has(name) ? 500 : 200).end(name)
+        else if (headers['x-forwarded-proto'] !== 'https') response.writeHead(301, { location: url }).end()
+        else if (status !== 'hangs') response.writeHead(status, { 'cache-control': 'no-store' }).end(name)
       },
     )
     stops.push(() => site.stop())
@@ -100,24 +114,30 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     return site
   }
 
-  /** Sends a request to fra. Resolves with the site that served it, or with the status of an error. Over HTTP/1.1 it keeps its connection. */
-  async function ask({ body, method = body ? 'POST' : 'GET', path = '/', isStreamed, isHttp2, ...more }: Asked = {}) {
+  /** Sends a request to fra. Over HTTP/1.1 it keeps its connection. */
+  async function send({ body, method = body ? 'POST' : 'GET', path = '/', isStreamed, isHttp2, ...more }: Asked = {}) {
     const headers = { ...more.headers, ...(body && !isStreamed && { 'content-length': String(body.length) }) }
-    const session = isHttp2 && connectHttp2(`https://${ADDRESSES.fra}:${port}`, trust)
+    const [host, localAddress] = more.isIpv6 ? ['::1', '::1'] : [ADDRESSES.fra, CLIENT]
+    const session = isHttp2 && connectHttp2(`https://${HOST}:${port}`, { ...trust, host, localAddress })
     const sent = session
       ? session.request({ ...headers, ':method': method, ':path': path, ':authority': HOST })
-      : request({ agent, host: ADDRESSES.fra, port, method, path, headers: { ...headers, host: HOST } })
+      : request({ agent, host, localAddress, port, method, path, headers: { ...headers, host: HOST } })
     // A proxy may respond with an error before it has read the body.
     sent.on('error', () => undefined)
     if (body) sent.write(body)
     sent.end()
     try {
       const [response] = await once(sent, 'response')
-      const [status, site] = [response.statusCode ?? response[':status'], await text(session ? sent : response)]
-      return status === 200 ? site : status
+      return { status: response.statusCode ?? response[':status'], body: await text(session ? sent : response) }
     } finally {
       if (session) session.destroy()
     }
+  }
+
+  /** Resolves with the site that served the request, or with the status of an error. */
+  async function ask(asked?: Asked) {
+    const { status, body } = await send(asked)
+    return status === 200 ? body : status
   }
 
   /** The `address:port` of a name server that is gone: it refuses connections, or its machine is silent. */
@@ -140,5 +160,17 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     return `127.0.0.1:${dead}`
   }
 
-  return { folder, received, failing, start, ask, deadNameServer, server: () => server, agent: () => agent }
+  return {
+    folder,
+    received,
+    paths,
+    failing,
+    health,
+    start,
+    send,
+    ask,
+    deadNameServer,
+    server: () => server,
+    agent: () => agent,
+  }
 }

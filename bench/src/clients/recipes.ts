@@ -11,6 +11,8 @@ export interface ProxySettings {
   readonly recipe?: Recipe | undefined
   readonly folder: string
   readonly address: string
+  /** Without one, the recipe loses its line for IPv6, as on a machine that has none. */
+  readonly ipv6Address?: string | undefined
   /** All sites have the same. */
   readonly port: number
   readonly hasHttp2: boolean
@@ -50,6 +52,9 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
     '443': String(port),
   }
   const trust = { '/etc/ssl/certs/ca-certificates.crt': authority }
+  const ipv6 = settings.ipv6Address === undefined ? '' : `[${settings.ipv6Address}]`
+  const withIpv6 = (text: string): string =>
+    ipv6 === '' ? text.replace(/^ *# Delete the next line .*\n.*\n/m, '') : text.replace('[::]', ipv6)
   if (recipe === 'HAProxy') {
     const text = fillIn('haproxy.cfg', {
       ...common,
@@ -60,13 +65,13 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
     })
     // -dW makes a warning an error. Without a limit, HAProxy reserves memory for as many connections as it may have open files.
     return {
-      text: `global\n    maxconn 1000\n    log stderr local0 err\n${text}`,
+      text: `global\n    maxconn 1000\n    log stderr local0 err\n${withIpv6(text)}`,
       program: 'haproxy',
       args: ['-db', '-dW', '-f', file],
     }
   }
   if (recipe === 'Caddy') {
-    const site = `${host}:${port} {\n\tbind ${address}`
+    const site = `${host}:${port} {\n\tbind ${address} ${ipv6}`
     const options = `admin off\nauto_https off\nservers {\nprotocols h1${hasHttp2 ? ' h2' : ''}\n}`
     const home = ['HOME', 'XDG_DATA_HOME', 'XDG_CONFIG_HOME'].map((name) => `${name}=${folder}`)
     return {
@@ -76,17 +81,18 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
     }
   }
   const listen = `listen ${address}:${port} ssl${hasHttp2 ? ' http2' : ''}`
+  const own = { 'listen 443 ssl http2': listen, ' http2': hasHttp2 ? ' http2' : '', '/run/': `${folder}/` }
   const server =
     recipe === 'nginx'
-      ? fillIn('nginx.conf', { ...common, ...trust, 'listen 443 ssl http2': listen })
+      ? withIpv6(fillIn('nginx.conf', { ...common, ...trust, ...own }))
       : `server { ${listen}; ssl_certificate ${certificates.server}; ssl_certificate_key ${certificates.server};
            ${settings.closesConnections ? 'keepalive_timeout 0;' : ''}
-           location / { proxy_pass http://${settings.application}; } }`
+           location / { proxy_pass http://${settings.application}; proxy_set_header X-Forwarded-Proto https; } }`
   const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (one) => `${one}_temp_path ${folder}/${one};`,
   )
   const text = `user root; pid ${folder}/pid; daemon off; events {}
-http { access_log off; client_max_body_size 10m; ${folders.join(' ')}\n${server} }\n`
+http { access_log off; ${folders.join(' ')}\n${server} }\n`
   return { text, program: 'nginx', args: ['-e', 'stderr', '-c', file] }
 }
 
