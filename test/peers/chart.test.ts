@@ -365,7 +365,7 @@ test.each([
   await expect(template(values)).rejects.toThrow(message)
 })
 
-test('Kubernetes refuses files of more than 1 MiB, as docs/how-to/install.md says', async () => {
+test('Kubernetes refuses files of more than 1 MiB', async () => {
   const manifests = await template({ zones: { large: `${'; '.padEnd(1023, 'x')}\n`.repeat(1024) } })
   const created = cluster.run('kubectl', ['create', '--dry-run=server', '--filename=-'], manifests)
   await expect(created).rejects.toThrow('1048576 bytes')

@@ -49,6 +49,7 @@ fleet:
 # Of the other values, it uses imagePullSecrets, nodeSelector, tolerations, priorityClassName and podLabels.
 store:
   enabled: false
+  # This tag is Redis 7.4, under the licence RSALv2 or SSPLv1. The tag 7.2 is the last under the BSD licence.
   image: docker.io/library/redis:7
   resources: { requests: { cpu: 50m, memory: 64Mi } }
   # As in "service".
@@ -108,13 +109,12 @@ envFrom: []
 
 service:
   type: LoadBalancer
-  # The AWS Load Balancer Controller needs
-  # service.beta.kubernetes.io/aws-load-balancer-enable-tcp-udp-listener: "true"
+  # On AWS, a load balancer is private without them: docs/how-to/clusters.md has a whole example.
   annotations: {}
   # A second Service for TCP, if the load balancer refuses mixed protocols. Both get all other values of "service",
   # and must get the same address.
   separateTCP: false
-  # A fixed address, for the glue records of the parent zone.
+  # A fixed address, for the glue records of the parent zone. Leave it empty on AWS.
   loadBalancerIP: ""
   loadBalancerClass: ""
   # The networks that may ask. All, if empty.
@@ -126,6 +126,7 @@ service:
 # Drains, verdicts and keys of each pod.
 storage:
   size: 1Gi
+  # The cluster's default StorageClass, if empty.
   className: ""
 
 # Looks for DB-IP's monthly file every week. A failure is only logged. An update needs about 600 MB for a minute.

@@ -60,6 +60,12 @@ const everything = () =>
     one.isFile() ? [[one.name, readFileSync(join(one.parentPath, one.name), 'utf8')]] : [],
   )
 
+async function warningsOfSync() {
+  const stderr = new PassThrough()
+  await withSurroundings({ stdout: new PassThrough().resume(), stderr }, () => sync({ dir }))
+  return text(stderr.end())
+}
+
 function put(path, content) {
   mkdirSync(dirname(join(dir, path)), { recursive: true })
   writeFileSync(join(dir, path), content)
@@ -116,6 +122,44 @@ test('a store that gets another address gets a certificate for it, and the other
   await synced()
   expect(storesOf('iad')).toContain('rediss://192.0.2.54:6380')
   expect(new X509Certificate(secretOf('fra')['store.crt']).checkIP('192.0.2.54')).toBeDefined()
+})
+
+const NO_BALANCER_ADDRESS = /(?<=^store:.*), service: .*(?= })/m
+const setStoreAddress = (address) =>
+  edit('operator/clusters.yaml', 'store: true', `store: true, store_address: ${address}`)
+
+test.each(['', ', service: { loadBalancerIP: "" }', ', service: { loadBalancerIP: null }', ', service: null'])(
+  'a store with the values "%s" has the address in clusters.yaml, and keeps it when the fleet grows',
+  async (service) => {
+    edit('fra/values.yaml', NO_BALANCER_ADDRESS, service)
+    setStoreAddress('192.0.2.54')
+    await add({ agent: 'syd' })
+    expect(await warningsOfSync()).not.toContain('store_address')
+    expect(storesOf('iad')).toContain('rediss://192.0.2.54:6380')
+    expect(read('agent-syd/windrose-agent')).toContain('--store rediss://192.0.2.54:6380')
+    expect(new X509Certificate(secretOf('fra')['store.crt']).checkIP('192.0.2.54')).toBeDefined()
+    expect(valuesOf('fra').store.service?.loadBalancerIP).toBeFalsy()
+  },
+)
+
+test('a store without any address is taken to share that of the name servers, and sync says so', async () => {
+  edit('fra/values.yaml', NO_BALANCER_ADDRESS, '')
+  expect(await warningsOfSync()).toMatch(/store of fra .* at 192.0.2.53, .*store_address in operator.clusters.yaml/)
+  expect(storesOf('iad')).toContain('rediss://192.0.2.53:6380')
+})
+
+test('the address of a store may be in both files, in any spelling', async () => {
+  edit('fra/values.yaml', /(?<=^store:.*)192\.0\.2\.53/m, '"2001:DB8:0::54"')
+  setStoreAddress('"2001:db8::54"')
+  await synced()
+  expect(storesOf('iad')).toContain('rediss://[2001:db8::54]:6380')
+})
+
+test('sync warns of files that Helm or Argo CD may refuse', async () => {
+  put('gslb/large.zone', ';'.repeat(240 * 1024))
+  expect(await warningsOfSync()).not.toContain('KiB')
+  put('gslb/large.zone', ';'.repeat(250 * 1024))
+  expect(await warningsOfSync()).toMatch(/have 25\d KiB. Above 250 KiB, Helm may refuse/)
 })
 
 test('a new cluster gets a site, pools and a name server, and only the first three have a store', async () => {
@@ -191,9 +235,7 @@ test('a renewal needs no old key, changes nothing if the configuration is invali
 test("a controller's token gets the networks in its values, and sync asks for them if a check has a secret", async () => {
   edit('gslb/gslb.yaml', 'type: https', 'type: https, auth: { token: api-token }')
   edit('fra/values.yaml', 'privateCA: true', 'privateCA: true\n  networks: [192.0.2.0/24]')
-  const stderr = new PassThrough()
-  await withSurroundings({ stdout: new PassThrough().resume(), stderr }, () => sync({ dir }))
-  expect((await text(stderr.end())).match(/controller\.networks in \w+/g)).toEqual(['controller.networks in iad'])
+  expect((await warningsOfSync()).match(/controller\.networks in \w+/g)).toEqual(['controller.networks in iad'])
   const tokens = parse(secretOf('iad')['tokens.yaml'])
   expect([tokens['controller-fra'].networks, tokens['controller-iad'].networks]).toEqual([['192.0.2.0/24'], undefined])
 })
@@ -226,6 +268,17 @@ test.each([
   ['a damaged key', () => edit('iad/secret.yaml', /(?<="fleet.key": ").*(?=")/, 'AAAA'), /is not a private key/],
   ['values that are not YAML', () => put('iad/values.yaml', 'a: ['), /values.yaml: .*Correct it first/],
   ['values without the store', () => edit('iad/values.yaml', /^store:.*/m, ''), /invalid store/],
+  ['two addresses of a store', () => setStoreAddress('192.0.2.54'), /store of fra has two addresses: .*54.*53/],
+  ...['store.example.com', '192.0.2.54:6380', '[192.0.2.53]', '"fe80::1%eth0"', '""'].map((value) => [
+    `the store_address ${value}`,
+    () => setStoreAddress(value),
+    /clusters.yaml: invalid store_address .*expected one IP address/,
+  ]),
+  [
+    'a host name as loadBalancerIP',
+    () => edit('fra/values.yaml', /(?<=^store:.*)192\.0\.2\.53/m, 'store.example.com'),
+    /invalid store.service.loadBalancerIP: expected an IP address, or ""/,
+  ],
   [
     'an address as a network',
     () => edit('iad/values.yaml', 'privateCA: true', 'networks: [192.0.2.1/24]'),

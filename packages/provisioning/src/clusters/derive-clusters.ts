@@ -31,6 +31,7 @@ import { checkCluster } from './check-cluster.ts'
 import { type Cluster, type ClusterFleet, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
 import { readFleetFiles } from './read-fleet-files.ts'
 import { type OwnSecrets, printSecret, readSecret, type SecretFiles } from './secret-file.ts'
+import { findStoreAddress } from './store-address.ts'
 import { CONTROL_HOST, readValues, STORE_HOST, type Values, withDerived } from './values-file.ts'
 
 /** The files that follow from gslb/, shared/ and the keys of the members, and the warnings of `windrose check`. */
@@ -43,6 +44,7 @@ interface ReadCluster extends Cluster {
   readonly secret: OwnSecrets
   readonly text: string
   readonly values: Values
+  readonly store: ReturnType<typeof findStoreAddress>
 }
 
 /**
@@ -59,7 +61,7 @@ export async function deriveClusters(
   refuseCopies(clusters)
   const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
   const keys = printKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
-  const { settings, shared } = readFleetFiles(dir)
+  const { settings, shared, warning: ofSize } = readFleetFiles(dir)
   const receivers = readReceivers(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
   if (receivers === undefined) throw missing(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
   const common = { 'ca.crt': authority.cert, 'fleet.yaml': keys, [TOKENS_FILE]: printTokens(dir, clusters) }
@@ -69,7 +71,7 @@ export async function deriveClusters(
   )
   const stores = clusters.filter(({ hasStore }) => hasStore)
   const files = fleet.agents.flatMap((vantage) => agentFiles(dir, vantage, stores.map(storeUrlOf), common))
-  const warnings = new Set<string>()
+  const warnings = new Set([ofSize, ...clusters.map(({ store }) => store.warning)].flatMap((one) => one ?? []))
   const issuers = readCertificates(AUTHORITY.cert, authority.cert).filter((one) => !isAmong(one, retiring))
   for (const cluster of clusters) {
     const { vantage: site, hasStore, secret: before } = cluster
@@ -79,7 +81,7 @@ export async function deriveClusters(
       ...shared,
       ...asOctets({ ...common, ...(hasStore && { 'redis.conf': redis }) }),
       ...(await certify('api', [CONTROL_HOST])),
-      ...(hasStore && (await certify('store', [STORE_HOST, storeAddressOf(cluster)]))),
+      ...(hasStore && (await certify('store', [STORE_HOST, cluster.store.address]))),
       'fleet.key': before['fleet.key'],
       'redis.password': before['redis.password'],
       token: before.token,
@@ -114,7 +116,8 @@ export async function deriveClusters(
 function readCluster(dir: string, cluster: Cluster): ReadCluster {
   const file = join(dir, cluster.vantage, VALUES_FILE)
   const [secret, text] = [readSecret(join(dir, cluster.vantage, SECRET_FILE)), readTextFile(file)]
-  return { ...cluster, secret, text, values: readValues(file, text) }
+  const values = readValues(file, text)
+  return { ...cluster, secret, text, values, store: findStoreAddress(cluster, values) }
 }
 
 /** Throws a CommandFailure if a cluster has the files of another. */
@@ -187,12 +190,8 @@ function missing(file: string): CommandFailure {
   return new CommandFailure(`${file} is missing or empty. Restore it; nothing has changed`)
 }
 
-function storeAddressOf({ values }: ReadCluster): string {
-  return values.store.service.loadBalancerIP
-}
-
 function storeUrlOf(cluster: ReadCluster): string {
-  return `rediss://${withPort(storeAddressOf(cluster), STORE_PORT)}`
+  return `rediss://${withPort(cluster.store.address, STORE_PORT)}`
 }
 
 /** Keeps the certificate in `before` if it has these names, and is from one of the `issuers`. */

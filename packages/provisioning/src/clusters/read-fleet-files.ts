@@ -17,8 +17,17 @@ const TAKEN = [
   ...['api.crt', 'api.key', 'store.crt', 'store.key', 'redis.conf', 'checksum'],
 ]
 
+/** Helm keeps three compressed copies of the files in a Secret of 1 MiB, and `kubectl apply` keeps one in an annotation of 256 KiB. */
+const FILES_KIB_SAFE = 250
+
+interface FleetFiles {
+  readonly settings: Record<string, string>
+  readonly shared: SecretFiles
+  readonly warning: string | undefined
+}
+
 /** The files of gslb/ and of shared/, by name. Throws a CommandFailure. */
-export function readFleetFiles(dir: string): { settings: Record<string, string>; shared: SecretFiles } {
+export function readFleetFiles(dir: string): FleetFiles {
   const taken = new Set(TAKEN)
   const admit = (path: string): string => {
     const name = path.slice(path.indexOf('/') + 1)
@@ -36,12 +45,17 @@ export function readFleetFiles(dir: string): { settings: Record<string, string>;
     if (!isUtf8(content)) throw refusal(path, 'the values can only hold text: move it to shared/')
     return [admit(path), Buffer.from(content).toString()] as const
   })
-  if (settings.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0) > FILES_KIB_MAX * 1024)
+  const kib = Math.ceil(settings.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0) / 1024)
+  if (kib > FILES_KIB_MAX)
     throw refusal(`${FLEET_FOLDER}/`, `its files have more than ${FILES_KIB_MAX} KiB, which a ConfigMap cannot hold`)
   const shared = listShared(dir).map(
     ({ name, path }) => [admit(name), Buffer.from(installable(path, readFileSync(join(dir, name)), false))] as const,
   )
-  return { settings: Object.fromEntries(settings), shared: Object.fromEntries(shared) }
+  const warning =
+    kib > FILES_KIB_SAFE
+      ? `the files in ${FLEET_FOLDER}/ have ${kib} KiB. Above ${FILES_KIB_SAFE} KiB, Helm may refuse the release, which holds them three times in 1 MiB, and Argo CD needs ServerSideApply=true; shorten the zone files if the upgrade fails`
+      : undefined
+  return { settings: Object.fromEntries(settings), shared: Object.fromEntries(shared), warning }
 }
 
 function refusal(path: string, reason: string): CommandFailure {

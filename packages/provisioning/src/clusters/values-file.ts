@@ -5,7 +5,7 @@ import { type Document, parseDocument, Scalar, YAMLMap } from 'yaml'
 import * as z from 'zod'
 import { followReceivers, type Receiver } from '../folder/derived/derive-receivers.ts'
 import { replaceValue, scalar } from '../folder/edits/edit-yaml.ts'
-import { FLEET_FOLDER } from '../folder/layout.ts'
+import { CLUSTERS_FILE, FLEET_FOLDER } from '../folder/layout.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type Cluster, OBJECT_NAME } from './cluster-folder.ts'
 
@@ -30,7 +30,8 @@ env: [{ name: WINDROSE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name }
 listen: "${any}:53"
 metrics: "${any}:9153"
 service: { loadBalancerIP: ${scalar(address)} }
-# If your load balancer cannot share an address, give the store another one, and run "windrose fleet sync".
+# If your load balancer cannot share an address, give the store another one, and run "windrose fleet sync". If it takes no
+# loadBalancerIP, as on AWS, write that address as store_address in ${CLUSTERS_FILE}.
 store: { enabled: ${hasStore}, service: { loadBalancerIP: ${scalar(address)} } }
 controller:
   enabled: true
@@ -63,12 +64,16 @@ const NETWORK = z
     'expected a prefix without host bits, such as 192.0.2.0/24',
   )
 
+const BALANCER_ADDRESS = z
+  .string()
+  .refine((text) => text === '' || isIP(text), 'expected an IP address, or "" if your load balancer takes none')
+
 const VALUES = z.object({
   configuration: z.string(),
   zones: z.record(z.string(), z.string()).default({}),
   image: z.object({ repository: z.string(), tag: z.string().default('') }).optional(),
   controller: z.object({ site: z.string(), networks: z.array(NETWORK).default([]) }),
-  store: z.object({ service: z.object({ loadBalancerIP: z.string().refine(isIP, 'expected an IP address') }) }),
+  store: z.object({ service: z.object({ loadBalancerIP: BALANCER_ADDRESS.nullish() }).nullish() }),
 })
 
 /** What the folder needs to know of the values of a cluster. */

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import { readSocketAddress } from '@windrose/config'
 import { CommandFailure } from '@windrose/terminal'
 import { parse } from 'yaml'
@@ -10,6 +11,8 @@ export const MEMBERS_FILE = 'operator/members.yaml'
 
 export interface RecordedServer extends DesignedServer {
   readonly hasStore: boolean
+  /** Only for a cluster, whose store has a load balancer of its own. */
+  readonly storeAddress?: string
 }
 
 /** The machines of a fleet, as `init` and `fleet` record them. Their own files may be edited, and so cannot tell. */
@@ -24,11 +27,12 @@ export interface Members {
 const CHARACTERS_MAX = 65_536
 
 export function printMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
-  const lines = servers.map(({ name, vantage, addresses, hasStore }) => {
+  const lines = servers.map(({ name, vantage, addresses, hasStore, storeAddress }) => {
     const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
     const inner = addresses.flatMap((one) => one.private ?? [])
     const behindNat = inner.length === 0 ? '' : `, private: ${list(inner)}`
-    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore} }`
+    const apart = storeAddress === undefined ? '' : `, store_address: ${scalar(storeAddress)}`
+    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore}${apart} }`
   })
   return `# The machines of the fleet, with the addresses that others use. "windrose fleet add" and "windrose fleet remove" rewrite this file.
 zone: ${scalar(zone)}
@@ -54,10 +58,12 @@ export function readMembers(file: string, text: string): Members {
 }
 
 function readServer(name: string, keys: unknown): RecordedServer {
-  const { vantage = '', addresses = [], private: inner = [], store } = mappingOf(name, keys)
+  const { vantage = '', addresses = [], private: inner = [], store, store_address: apart } = mappingOf(name, keys)
   const texts = [addresses].flat().map(String)
   if (texts.length === 0 || typeof store !== 'boolean')
     throw invalid('server', name, 'expected "addresses", and "store" with true or false')
+  if (apart !== undefined && (typeof apart !== 'string' || !isIP(apart) || apart.includes('%')))
+    throw invalid('store_address', String(apart), 'expected one IP address without a port, such as 192.0.2.54')
   return {
     name: readLabel('server name', name),
     vantage: readLabel('vantage', String(vantage)),
@@ -68,6 +74,7 @@ function readServer(name: string, keys: unknown): RecordedServer {
       return withPrivate(address, [inner].flat().map(String).find(isOfFamily))
     }),
     hasStore: store,
+    ...(apart !== undefined && { storeAddress: apart }),
   }
 }
 

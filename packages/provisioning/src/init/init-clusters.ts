@@ -127,7 +127,8 @@ function firstSteps(designed: Design, clusters: readonly Cluster[]): Step[] {
   return [
     step(
       `Open UDP and TCP port 53 of all addresses to everybody, and TCP port ${STORE_PORT} of ${printList(stores, Infinity)} to the other clusters and to agents.\n` +
-        `The store shares its address with the name servers. If your load balancer cannot do that, edit store.service in each ${VALUES_FILE}, and run "windrose fleet sync".`,
+        `The store shares its address with the name servers. If your load balancer cannot do that, edit store.service in each ${VALUES_FILE}, and run "windrose fleet sync".\n` +
+        'On AWS, first follow the example in docs/how-to/clusters.md: without it, the load balancers are private.',
     ),
     installStep(clusters),
     ...agentSteps(designed.agents),
