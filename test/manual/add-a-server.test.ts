@@ -32,6 +32,18 @@ testHowTo('add-a-server', async (lab, page) => {
   await followSteps(lab, await page.through('fleet sync'), SKIPPED)
   await lab.untilShown('ns3', 'windrose status --all', /^syd\/agent +voting/m)
 
+  // The move is planned, so ns1 has both addresses for a while.
+  await page.through('fleet move')
+  await lab.addAddress('ns1', '192.0.2.55')
+  const moved = await page.through('fleet sync')
+  expect(moved).toContain('ns1 also answers on 192.0.2.53:53')
+  await followSteps(lab, moved, SKIPPED)
+  await lab.untilShown('client', 'dig @192.0.2.53 +short ns1.gslb.example.com', /^192.0.2.55\s*$/)
+  expect(lab.on('agent-syd').read('/etc/default/windrose-agent')).toContain('rediss://192.0.2.55:6380')
+  await lab.dropAddress('ns1', '192.0.2.53')
+  expect(await operator.run('windrose fleet sync --yes')).toMatch(/Restart ns1 without a former address.*1 step done/s)
+  await lab.untilShown('operator', 'windrose status', /all healthy/)
+
   // ns1 is stolen, and goes on running.
   await followSteps(lab, await page.through('fleet sync'), SKIPPED)
   await lab.untilShown('ns1', 'windrose status --all', /(^rediss:\S+ +(?!up| ).*\n){2}/m)

@@ -12,6 +12,7 @@ export async function followSteps(lab: Lab, printed: string, skipped: readonly s
     const lines = step.match(/(?<=^ {5}).*/gm) ?? []
     if (/^\d+\. Add these records/.test(step)) await lab.addToParent(lines.join('\n'))
     else if (/^\d+\. Remove these records/.test(step)) await lab.removeFromParent(lines)
+    else if (/^\d+\. At your registrar/.test(step)) await lab.replaceInParent(lines)
     else {
       for (const line of lines.filter((one) => !skipped.some((text) => one.includes(text)))) {
         // A person would confirm the plan.

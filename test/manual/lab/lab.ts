@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '../../support/processes.ts'
 import { programIn } from '../../support/release-build.ts'
-import { bootInternet, connect, PARENT, PARENT_ZONE, restartParent, translate } from './internet.ts'
+import { bootInternet, connect, PARENT, PARENT_ZONE, RESOLVER, restartParent, translate } from './internet.ts'
 import { bootMachine, type Machine } from './machine.ts'
 import { nameHost, prepareSsh } from './ssh.ts'
 
@@ -51,6 +51,19 @@ export class Lab {
     if (inner !== undefined) await translate(this.on('internet'), name, outer, inner)
     nameHost(this.folder, name, outer)
     return this.on(name)
+  }
+
+  /** Gives a running machine a further address, as its provider would. The files of ssh stay as they are. */
+  async addAddress(name: string, address: string): Promise<void> {
+    await this.on('internet').run(`ip route add ${address} dev ${name}`)
+    await this.on(name).run(`ip address add ${address} dev eth0`)
+  }
+
+  /** Takes the first address away from a machine that has got a further one. Nothing answers there any more. */
+  async dropAddress(name: string, address: string): Promise<void> {
+    await this.cutOff(`${address}/32`)
+    await this.on(name).run(`ip route replace default via ${RESOLVER} dev eth0 onlink &&
+      ip address delete ${address} peer ${RESOLVER} dev eth0`)
   }
 
   /** Runs `init --servers` in the operator's home, does what it prints, and applies one change. */
@@ -149,6 +162,15 @@ export class Lab {
       .filter((line) => !records.includes(line))
     internet.write(PARENT_ZONE, kept.join('\n'))
     await restartParent(internet)
+  }
+
+  /** Each record takes the place of those with its name and type. */
+  async replaceInParent(records: readonly string[]): Promise<void> {
+    const keyOf = (line: string): string => line.replace(/\S+$/, '')
+    const internet = this.on('internet')
+    const lines = internet.read(PARENT_ZONE).split('\n')
+    internet.write(PARENT_ZONE, lines.filter((line) => !records.map(keyOf).includes(keyOf(line))).join('\n'))
+    await this.addToParent(records.join('\n'))
   }
 
   /** Makes an endpoint answer with status 503, or with 200 again. */

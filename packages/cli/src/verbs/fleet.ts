@@ -31,6 +31,20 @@ export const FLEET_REMOVE = defineVerb({
   examples: ['ns3', 'agent-syd', 'ns1 --lost'],
 })
 
+export const FLEET_MOVE = defineVerb({
+  name: 'move',
+  description: 'give a machine a new IP address in its certificates, the stores, the pools and the records',
+  arguments: {
+    '<machine>': 'the name of its folder',
+    '<address...>': {
+      help: 'its new address, once for each family. Behind NAT, write PUBLIC/PRIVATE if both change. For an agent, or an address on which the name server does not listen, write OLD=NEW',
+      as: 'address',
+    },
+  },
+  options: { ...FOLDER_OPTION, ...JSON_OPTION },
+  examples: ['ns1 192.0.2.54', 'ns1 192.0.2.54 2001:db8::54', 'agent-syd 203.0.113.41=203.0.113.42'],
+})
+
 export const FLEET_SYNC = defineVerb({
   name: 'sync',
   description: 'set up, change and upgrade the machines over ssh, until they are what the folder records',

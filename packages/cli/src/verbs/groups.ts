@@ -53,11 +53,12 @@ const NOTIFY: Verb = {
 
 const FLEET: Verb = {
   name: 'fleet',
-  description: 'set up, upgrade, add and remove servers and agents',
+  description: 'set up, upgrade, add, move and remove servers and agents',
   verbs: [
     runs(fleet.FLEET_SYNC, loadSync),
     runs(fleet.FLEET_ADD, async () => (await import('@windrose/provisioning')).addMachine),
     runs(fleet.FLEET_REMOVE, async () => (await import('@windrose/provisioning')).removeMachine),
+    runs(fleet.FLEET_MOVE, async () => (await import('@windrose/provisioning')).moveMachine),
     runs(fleet.FLEET_RECOVER, async () => (await import('@windrose/provisioning')).recover),
     runs(fleet.FLEET_RENEW, async () => (await import('@windrose/provisioning')).renew),
     runs(fleet.FLEET_TRUST, async () => (await import('@windrose/provisioning')).trust),

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import type { WrittenSettings } from './edits/edits.ts'
 
 /* Where the folder of `init --servers` has its files. */
 
@@ -29,4 +30,11 @@ export const INSTALLED = '/etc/windrose'
 export function pathOf(named: string | undefined): string | undefined {
   const file = posix.resolve(INSTALLED, String(named ?? ''))
   return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
+}
+
+/** Of a server's certificate and its key, below /etc. Empty if either is outside the folders of windrose. */
+export function certificatePaths({ control }: WrittenSettings, use: 'store' | 'api'): readonly string[] {
+  if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
+  const [cert, key] = [pathOf(control?.cert_file), pathOf(control?.key_file)]
+  return cert === undefined || key === undefined || cert === key ? [] : [cert, key]
 }

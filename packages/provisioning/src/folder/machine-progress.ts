@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { printAddress, readAddress } from '@windrose/ip'
 import { readText, reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
+import type { NewAddresses } from './edits/replace-addresses.ts'
 
 /** In the folder of a machine. */
 const PROGRESS_FILE = 'sync.json'
@@ -24,6 +26,10 @@ export interface Progress {
   readonly earlier: readonly string[]
   /** The ids of the shared receivers, as windrose.yaml last got them. */
   readonly receivers: readonly string[]
+  /** From `fleet move` until no machine and no zone has the former addresses. `AddressChange` explains the two. */
+  readonly moving: { readonly outer: NewAddresses; readonly inner: NewAddresses } | undefined
+  /** The addresses that it once had. The files of ssh may still name them, and the server may still listen on them. */
+  readonly former: NewAddresses
 }
 
 /** Throws a CommandFailure. */
@@ -38,6 +44,8 @@ export function readProgress(folder: string): Progress {
       derived = {},
       earlier = [],
       receivers = [],
+      moving,
+      former = {},
     } = JSON.parse(existsSync(file) ? readText(file) : '{}')
     if (![undefined, ...PHASES].includes(phase)) throw new Error('unknown phase')
     return {
@@ -50,10 +58,21 @@ export function readProgress(folder: string): Progress {
       ),
       earlier: [...earlier],
       receivers: [...receivers],
+      moving: moving && { outer: readPairs(moving.outer), inner: readPairs(moving.inner) },
+      former: readPairs(former),
     }
   } catch (error) {
     throw new CommandFailure(`cannot read ${file} (${reasonOf(error)}): restore it, or delete it`)
   }
+}
+
+/** They become options of ssh, and parts of files. */
+function readPairs(pairs: object): NewAddresses {
+  for (const text of Object.entries(pairs).flat()) {
+    const address = readAddress(String(text))
+    if (address === undefined || printAddress(address) !== text) throw new Error('invalid address')
+  }
+  return { ...pairs }
 }
 
 /** Replaces these fields. Throws a CommandFailure. */

@@ -4,6 +4,7 @@ import { isLoopback } from '@windrose/config'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
+import { findUnfinished, readAddressChanges } from '../folder/address-change.ts'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { AGENT_FILE } from '../folder/agent-file.ts'
 import { derive } from '../folder/derived/derive.ts'
@@ -98,7 +99,8 @@ export async function addMachine(input: AddInput): Promise<void> {
 }
 
 /** `sin=203.0.113.53` or `ns7@sin=203.0.113.53`, and the same again for the other family. */
-function designServer({ dir, servers, isTrial }: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
+function designServer(fleet: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
+  const { dir, servers, isTrial } = fleet
   const given = readServers(texts.join())
   const { label, site } = given[0] ?? {}
   const addresses = given.map(({ address }) => address)
@@ -119,6 +121,8 @@ function designServer({ dir, servers, isTrial }: Fleet, texts: readonly string[]
     const owner = servers.find((other) => other.addresses.some(({ address }) => address === one.address))
     if (owner !== undefined)
       throw new CommandFailure(`${owner.name} has the address ${one.address} already: give each server its own`)
+    const unfinished = findUnfinished(readAddressChanges(fleet), one.address)
+    if (unfinished !== undefined) throw new CommandFailure(unfinished)
     if (isLoopback(one) !== isTrial)
       throw new CommandFailure(`${one.address} cannot join: either all servers have loopback addresses, or none`)
   }

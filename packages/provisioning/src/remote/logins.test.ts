@@ -7,6 +7,7 @@ import { withSurroundings } from '@windrose/terminal'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { offerPackage } from './debian-package.ts'
 import { withLogins } from './logins.ts'
+import { Mark, SshSession } from './ssh-session.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'windrose-ssh-'))
 afterAll(() => rmSync(dir, { recursive: true }))
@@ -119,4 +120,26 @@ test.each([
 ])('a machine with a talkative login refuses a package: %s', async (problem, said) => {
   const work = async (logins) => offerPackage(await logins.open(['ns1']), Buffer.of())
   expect((await withMachine({ flock: `echo ${said}` }, work)).result).toMatchObject({ problem })
+})
+
+test.each([
+  ['ns1', '127.0.0.9', 22, '-oHostName=127.0.0.10 -oHostKeyAlias=127.0.0.9 -- ns1'],
+  ['ns1', '127.0.0.9', 2222, '-oHostName=127.0.0.10 -oHostKeyAlias=[127.0.0.9]:2222 -- ns1'],
+  ['ns1', '127.0.0.10', 22, 'none -oHostKeyAlias=127.0.0.9 -- ns1'],
+  ['127.0.0.10', '127.0.0.10', 22, '-oHostName=127.0.0.10 -oHostKeyAlias=127.0.0.9 -- 127.0.0.9'],
+])('after a move, %s with the HostName %s and port %i is reached by "%s"', async (host, name, port, words) => {
+  const ssh = `case "$*" in
+    -G*) echo hostname ${name}; echo port ${port}; exit ;;
+    *'${words} sh') exec sh ;;
+  esac; echo Host key verification failed >&2; exit 255`
+  const open = (logins) => logins.open([host], [], { '127.0.0.9': '127.0.0.10' })
+  const { result } = await withMachine({ ssh }, async (logins) => String(await (await open(logins)).read('id -u')))
+  expect(result).toBe('0\n')
+})
+
+test('a session whose machine stays silent ends at its limit', async () => {
+  const { result } = await withMachine({ ssh: 'exec sleep 60' }, () =>
+    new SshSession([]).exchange('', new Mark(), 0.001),
+  )
+  expect([result.word, String(result.output)]).toEqual([undefined, expect.stringContaining('no reply within')])
 })

@@ -1,5 +1,3 @@
-import { execFile } from 'node:child_process'
-import { lookup } from 'node:dns/promises'
 import {
   asFailure,
   askSecret,
@@ -9,8 +7,10 @@ import {
   printNote,
   surroundings,
 } from '@windrose/terminal'
+import type { NewAddresses } from '../folder/edits/replace-addresses.ts'
+import { findRoutes, type Route } from './routes.ts'
 import { Shell } from './shell.ts'
-import { lastLines, Mark, quote, type Reply, SshSession } from './ssh-session.ts'
+import { lastLines, Mark, quote, type Reply, SSH_LIMITS, SshSession } from './ssh-session.ts'
 
 /** Runs `work` with connections that last until it ends. */
 export async function withLogins<T>(work: (logins: Logins) => Promise<T>): Promise<T> {
@@ -31,17 +31,24 @@ export class Logins {
 
   /**
    * Logs in to the first of `hosts` that ssh can resolve: as the user of the configuration, and else as root. It leaves out a host that
-   * the configuration leads to one of the `forbidden` addresses. Rejects with a CommandFailure.
+   * the configuration leads to one of the `forbidden` addresses, and never contacts a `former` one. Rejects with a
+   * CommandFailure.
    */
-  async open(hosts: readonly string[], forbidden: readonly string[] = []): Promise<Shell> {
+  async open(hosts: readonly string[], forbidden: readonly string[] = [], former: NewAddresses = {}): Promise<Shell> {
     const known = this.#shells.get(hosts.join(' '))
     if (known?.isOpen) return known
     let reason = `your configuration of ssh leads ${hosts[0]} to a lost machine`
     for (const host of hosts) {
-      if (forbidden.length > 0 && (await addressesOf(host)).some((one) => forbidden.includes(one))) continue
-      const tried = await this.#logIn(host, false)
+      const [first, ...others] = await findRoutes(host, forbidden, former)
+      if (first === undefined) continue
+      let tried = await this.#logIn(first, false)
+      for (const route of others) {
+        if (tried instanceof Shell || !NEEDS_ANSWER.test(tried)) break
+        const next = await this.#logIn(route, false)
+        if (next instanceof Shell) tried = next
+      }
       const mayAsk = typeof tried === 'string' && NEEDS_ANSWER.test(tried) && surroundings().stdin.isTTY
-      const shell = mayAsk ? await this.#logIn(host, true) : tried
+      const shell = mayAsk ? await this.#logIn(first, true) : tried
       if (shell instanceof Shell) {
         this.#shells.set(hosts.join(' '), shell)
         return shell
@@ -62,9 +69,9 @@ export class Logins {
   }
 
   /** Returns the reason if it fails. With `mayAsk`, ssh may put its own questions. */
-  async #logIn(host: string, mayAsk: boolean): Promise<Shell | string> {
+  async #logIn({ host, options }: Route, mayAsk: boolean): Promise<Shell | string> {
     const attempt = (destination: string): Promise<Shell | string> => {
-      const connect = (): Promise<SshSession> => this.#connect(destination, mayAsk)
+      const connect = (): Promise<SshSession> => this.#connect(destination, options, mayAsk)
       return connect().then(
         (session) => new Shell(destination, session, connect),
         (error: unknown) => asFailure(error).message,
@@ -78,11 +85,20 @@ export class Logins {
   }
 
   /** Resolves with a shell of root. Rejects with a CommandFailure. */
-  async #connect(destination: string, mayAsk: boolean): Promise<SshSession> {
+  async #connect(destination: string, options: readonly string[], mayAsk: boolean): Promise<SshSession> {
     const mark = new Mark()
     const start = async () => {
-      const session = new SshSession([...(mayAsk ? [] : ['-oBatchMode=yes']), ...OPTIONS, '--', destination])
-      return { session, reply: await session.exchange(becomeRoot(mark), mark) }
+      const session = new SshSession([
+        ...(mayAsk ? [] : ['-oBatchMode=yes']),
+        ...OPTIONS,
+        ...options,
+        '--',
+        destination,
+      ])
+      return {
+        session,
+        reply: await session.exchange(becomeRoot(mark), mark, mayAsk ? undefined : SSH_LIMITS.loginMinutes),
+      }
     }
     const { session, reply: first } = await (mayAsk ? this.#inTurn(start) : start())
     const needsPassword = first.word === 'refused' && surroundings().stdin.isTTY
@@ -127,15 +143,6 @@ function becomeRoot(mark: Mark): string {
 
 function withSudo(options: string, mark: Mark): string {
   return `exec sudo ${options} sh -c ${quote(`${mark.say('root')}; exec sh`)} 2>&1\n`
-}
-
-/** Empty for a name that only a jump host can resolve. */
-async function addressesOf(host: string): Promise<readonly string[]> {
-  const settings = await new Promise<string>((resolve) =>
-    execFile('ssh', ['-G', '--', host], (_, text) => resolve(text)),
-  )
-  const name = /^hostname (.*)/m.exec(settings)?.[1] ?? host
-  return (await lookup(name, { all: true }).catch(() => [])).map(({ address }) => address)
 }
 
 const OPTIONS = [

@@ -1,5 +1,5 @@
 import { CommandFailure, ExitCode } from '@windrose/terminal'
-import { lastLines, Mark, quote, type SshSession } from './ssh-session.ts'
+import { lastLines, Mark, quote, SSH_LIMITS, type SshSession } from './ssh-session.ts'
 
 /**
  * Runs scripts as root on one machine, one after the other. Other users of the machine can read a script in the list of processes, so
@@ -22,9 +22,9 @@ export class Shell {
     return this.#session.isOpen
   }
 
-  /** Returns the output of a script that changes nothing. */
+  /** Returns the output of a script that changes nothing. One with input carries files, and so may take as long as a change. */
   async read(script: string, input?: Uint8Array): Promise<Buffer> {
-    return (await this.#inTurn(script, input)).stdout
+    return (await this.#inTurn(script, input, input === undefined ? SSH_LIMITS.lookMinutes : undefined)).stdout
   }
 
   /**
@@ -39,17 +39,17 @@ export class Shell {
     this.#session.close()
   }
 
-  #inTurn(script: string, input: Uint8Array = new Uint8Array()): Promise<Outputs> {
-    const outputs = this.#last.then(() => this.#run(script, input))
+  #inTurn(script: string, input: Uint8Array = new Uint8Array(), minutes?: number): Promise<Outputs> {
+    const outputs = this.#last.then(() => this.#run(script, input, minutes))
     this.#last = outputs.catch(() => undefined)
     return outputs
   }
 
-  async #run(script: string, input: Uint8Array): Promise<Outputs> {
+  async #run(script: string, input: Uint8Array, minutes: number | undefined): Promise<Outputs> {
     if (!this.#session.isOpen) this.#session = await this.#logIn()
     const mark = new Mark()
     const exchange = async (sent: string | Uint8Array): Promise<{ word: string; output: Buffer }> => {
-      const { word, output } = await this.#session.exchange(sent, mark)
+      const { word, output } = await this.#session.exchange(sent, mark, minutes)
       if (word === undefined)
         throw new CommandFailure(`"ssh ${this.#name}" failed:${lastLines(output)}`, ExitCode.unreachable)
       return { word, output }

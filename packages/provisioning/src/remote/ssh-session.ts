@@ -1,8 +1,8 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 
-/** For one command. */
-export const SSH_LIMITS = { minutes: 30, megabytes: 512 } as const
+/** For one command, for one that only looks and prints little, and for a login without questions. */
+export const SSH_LIMITS = { minutes: 30, megabytes: 512, lookMinutes: 3, loginMinutes: 1 } as const
 
 /** A word for sh. */
 export function quote(text: string): string {
@@ -67,9 +67,9 @@ export class SshSession {
   }
 
   /** Sends something, and waits for the next mark. */
-  async exchange(sent: string | Uint8Array, mark: Mark): Promise<Reply> {
+  async exchange(sent: string | Uint8Array, mark: Mark, minutes: number = SSH_LIMITS.minutes): Promise<Reply> {
     this.#child.stdin.write(sent)
-    const timer = setTimeout(() => this.close(PAST_LIMITS), SSH_LIMITS.minutes * 60_000)
+    const timer = setTimeout(() => this.close(`no reply within ${minutes} min`), minutes * 60_000)
     try {
       return await this.#readUntil(mark)
     } finally {
@@ -100,7 +100,7 @@ export class SshSession {
           this.#chunks.unshift(all.subarray(start + found[0].length))
           return { word: found[1], output: all.subarray(0, start) }
         }
-        if (size > SSH_LIMITS.megabytes * 2 ** 20) this.close(PAST_LIMITS)
+        if (size > SSH_LIMITS.megabytes * 2 ** 20) this.close(`a command printed more than ${SSH_LIMITS.megabytes} MiB`)
       } else if (this.#isOpen) await new Promise<void>((resolve) => (this.#wake = resolve))
       else return { word: undefined, output: Buffer.concat([...read.slice(-2), Buffer.from(`\n${this.#errors}`)]) }
     }
@@ -120,4 +120,3 @@ export function lastLines(output: Buffer): string {
 
 const MARK_MAX = 64
 const ERRORS_MAX = 65_536
-const PAST_LIMITS = `a command went past ${SSH_LIMITS.minutes} minutes or ${SSH_LIMITS.megabytes} MiB of output`

@@ -7,6 +7,7 @@ import { modelIn, ownFilesOf } from '../folder/new-folder.ts'
 import { withPort } from '../folder/read-answers.ts'
 import { type Fleet, type FolderMember, type FolderServer, isServer, storesOfInit } from '../folder/read-folder.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
+import { toReach } from './moving-steps.ts'
 import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
 import type { Work } from './work.ts'
 
@@ -82,10 +83,9 @@ export function trialAgentCommand(vantage: string, stores: readonly string[]): s
 }
 
 /** A wrong address or a closed firewall must show before the others restart. */
-export function reachNew({ zone, isTrial }: Fleet, { moves }: Work): Step[] {
-  const machines = moves.flatMap(({ member, isJoining, needsApply }) =>
-    isJoining && needsApply && !isTrial && isServer(member) ? member : [],
-  )
+export function reachNew({ zone, isTrial }: Fleet, work: Work): Step[] {
+  const joining = work.moves.flatMap(({ member, isJoining, needsApply }) => (isJoining && needsApply ? member : []))
+  const machines = isTrial ? [] : [...new Set([...joining, ...toReach(work)])].filter(isServer)
   const lines = machines.map(
     ({ addresses: [first] }) => `windrose query ${zone} SOA --server '${withPort(first!.address, first!.port)}'`,
   )
@@ -93,11 +93,13 @@ export function reachNew({ zone, isTrial }: Fleet, { moves }: Work): Step[] {
 }
 
 /** A new server must have the revision in force before resolvers learn of it. */
-export function awaitNew({ isTrial }: Fleet, { bare, stopped, moves, model }: Work): Step[] {
+export function awaitNew({ isTrial }: Fleet, work: Work): Step[] {
+  const { bare, stopped, moves, model } = work
   const machines = [
     ...new Set([
       ...stopped,
       ...bare,
+      ...toReach(work),
       ...moves.flatMap(({ member, isJoining, needsApply }) => (isJoining && needsApply ? member : [])),
     ]),
   ]

@@ -1,6 +1,7 @@
 import { type Fleet, isServer } from '../folder/read-folder.ts'
 import { awaitNew, openPorts, reachNew, setUp } from './joining-steps.ts'
 import { replaceSecrets, retireAgent, retireServer } from './leaving-steps.ts'
+import { changeGlue, moveOthers, moveOwn, publishAddresses } from './moving-steps.ts'
 import { changeParents, checkResult, nameServers, publish } from './publishing-steps.ts'
 import type { Step } from './step.ts'
 import { restart, tell, tellUnknown, toRestartFor } from './trust-steps.ts'
@@ -19,7 +20,9 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
     living.filter(({ member }) => !isServer(member)),
   ]
   const urgent = work.moves.filter(({ member }) => lost.some((one) => one.member === member))
-  const restarting = [...new Set([...work.outdated, ...toRestartFor([...lost, ...work.trusted])])]
+  const restarting = [...new Set([...work.outdated, ...toRestartFor([...lost, ...work.trusted])])].filter(
+    (one) => !work.readdressing.machines.includes(one) && work.mayRestart(one),
+  )
   // A lost machine is replaced before the survivors get a new program.
   const [installsFirst, installsLast] = lost.length === 0 ? [install(work), []] : [[], install(work)]
   return [
@@ -34,12 +37,16 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
     ...openPorts(fleet, work),
     ...work.trusted.flatMap((one) => tell(fleet, one)),
     ...start(work),
+    ...moveOwn(work),
     ...setUp(fleet, work),
     ...reachNew(fleet, work),
+    ...moveOthers(work),
     ...restart(fleet, restarting),
     ...update(work),
     ...awaitNew(fleet, work),
     ...nameServers(fleet, work),
+    ...publishAddresses(work),
+    ...changeGlue(fleet, work.readdressing.changes),
     ...publish(fleet, work),
     ...changeParents(
       fleet,

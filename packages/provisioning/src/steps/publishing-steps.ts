@@ -15,7 +15,9 @@ import type { Work } from './work.ts'
 /** Lets the operator's commands use the servers. */
 export function nameServers(fleet: Fleet, work: Work): Step[] {
   if (work.isFounding) return [nameServersFirst(fleet)]
-  const isNeeded = !fleet.isTrial && work.moves.some(({ member, needsApply }) => isServer(member) && needsApply)
+  const isNeeded =
+    (!fleet.isTrial && work.moves.some(({ member, needsApply }) => isServer(member) && needsApply)) ||
+    work.readdressing.changes.some(({ member }) => isServer(member))
   return isNeeded ? [step('Name the servers for your commands, here and in your scripts:', exportApis(fleet))] : []
 }
 
@@ -91,11 +93,11 @@ export function checkResult(fleet: Fleet, work: Work): Step[] {
       ),
     ]
   }
-  if (isTrial || work.moves.length === 0) return []
+  if (isTrial || work.moves.length + work.readdressing.changes.length === 0) return []
   const moved = work.moves.filter(({ member, isJoining }) => isServer(member) || !isJoining)
   const asked = servers.find((one) => moved.some(({ member }) => member === one)) ?? servers[0]!
   return [
-    ...(moved.length === 0
+    ...(moved.length === 0 && !work.readdressing.changes.some(({ member }) => isServer(member))
       ? []
       : [step('Check the delegation, and what the fleet still lacks:', `windrose check --production${at(asked)}`)]),
     // An older backup would bring back the former keys and Redis users.

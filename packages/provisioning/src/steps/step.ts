@@ -19,7 +19,8 @@ export interface Step {
 /** It is done on each of its machines in turn. */
 export type Task = { readonly machines: readonly FolderMember[] } & (
   | { readonly kind: 'set up' | 'install' | 'start' | 'restart' | 'stop' | 'stop store' }
-  | { readonly kind: 'reach' | 'await' | 'confirm' }
+  | { readonly kind: 'reach' | 'await' | 'confirm' | 'move' }
+  | { readonly kind: 'publish addresses'; readonly reason: string }
   | { readonly kind: 'add authority' | 'renew store' | 'renew api' | 'drop authority' }
   | { readonly kind: 'tell'; readonly telling: Telling }
   | { readonly kind: 'update'; readonly update: Update }

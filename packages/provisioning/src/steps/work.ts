@@ -1,3 +1,4 @@
+import type { AddressChange } from '../folder/address-change.ts'
 import type { Change } from '../folder/edits/change-machine.ts'
 import type { PublishedMove } from '../folder/edits/change-settings.ts'
 import type { Member } from '../folder/member.ts'
@@ -31,6 +32,18 @@ export interface Work {
   readonly edited: readonly Update[]
   readonly tokens: readonly TokenUpdate[]
   readonly renewal: Renewal
+  readonly readdressing: Readdressing
+  /** Whether this run may restart a machine. */
+  readonly mayRestart: (member: FolderMember) => boolean
+}
+
+/** What is left of `fleet move`. */
+export interface Readdressing {
+  readonly changes: readonly AddressChange[]
+  /** The machines whose files have a former address. */
+  readonly machines: readonly FolderMember[]
+  /** The servers through which to change the fleet settings. */
+  readonly publishers: readonly FolderMember[]
 }
 
 /** The files that a machine gets from its folder, and those that it loses, by their paths below /etc. */
@@ -84,4 +97,6 @@ export const NO_WORK: Work = {
   edited: [],
   tokens: [],
   renewal: { untrusting: [], stores: [], apis: [], trustingOld: [] },
+  readdressing: { changes: [], machines: [], publishers: [] },
+  mayRestart: () => true,
 }

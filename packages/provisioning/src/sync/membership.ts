@@ -28,7 +28,11 @@ export class Membership {
     this.#survey = survey
     const setUp = [...survey.members, ...survey.leavers].filter(isSetUp)
     this.#removed = new Set(setUp.flatMap(({ sight }) => readRemoved(textIn(sight.files, REMOVED_FILE))))
-    this.listers = setUp.filter((one) => !this.#isRemoved(one))
+    const leaving = survey.leavers.flatMap(({ identities }) => identities)
+    // The name of a successor may lead to the machine that it replaces.
+    const isFormer = (one: Machine): boolean =>
+      survey.members.includes(one) && ownIdentities(one).some((own) => leaving.includes(own))
+    this.listers = setUp.filter((one) => !this.#isRemoved(one) && !isFormer(one))
     this.#behind = new Set(setUp.filter((one) => this.#trustsRemoved(one)))
     for (const leaver of survey.leavers) this.#leaving.set(leaver, this.#identify(leaver))
   }
@@ -53,7 +57,9 @@ export class Membership {
     const lacking = others.filter((one) => this.#staying(member, one).length === 0)
     if (machine.identities.some((one) => this.#removed.has(one)))
       return `${name} was removed from the fleet, and this folder still has it. ${outdated}`
-    if (ownIdentities(machine).some((one) => this.#isLeaving(one)))
+    // A machine that was told of its own removal no longer lists its key.
+    const hasLeft = phase === 'joining' && isSetUp(machine) && ownIdentities(machine).length === 0
+    if (hasLeft || ownIdentities(machine).some((one) => this.#isLeaving(one)))
       return `ssh leads to the former ${name}. Correct ~/.ssh/config, or delete that machine's keys and state with "apt purge windrose"`
     if (phase !== 'joining' && lacking.length > 0 && 2 * lacking.length >= others.length) {
       const names = namesOf(lacking.map((one) => one.member))

@@ -2,6 +2,7 @@ import { basename, join } from 'node:path'
 import { ExitCode } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
+import { replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { Unit } from '../folder/machine-folder.ts'
 import { type Member, machineOf } from '../folder/member.ts'
 import { isServer } from '../folder/read-folder.ts'
@@ -54,7 +55,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
   const { findings } = context
   const membership = new Membership(survey)
   const accepted = survey.members.filter((machine): machine is SeenMachine => {
-    const [objection, { name, failure }] = [membership.findObjection(machine), machine]
+    const [objection, { name, failure }] = [membership.findObjection(machine) ?? findMissingAddress(machine), machine]
     if (objection !== undefined) findings.block(objection)
     else if (failure !== undefined) findings.block(`${name} is left out: ${failure.message}`, failure.code)
     return objection === undefined && failure === undefined
@@ -65,7 +66,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
     accepted.some(isSetUp)
   )
     findings.notes.push(
-      'if a machine that cannot be reached is dead or stolen, run "windrose fleet remove NAME --lost"',
+      'if a machine that cannot be reached is dead or stolen, run "windrose fleet remove NAME --lost". If it has a new address, run "windrose fleet move NAME ADDRESS"',
     )
   const running = accepted.filter(isSetUp)
   const answering = survey.leavers.filter(isSetUp).filter((one) => one.sight.status && membership.isTrustedOn(one, one))
@@ -143,6 +144,18 @@ async function planDepartures(
     })
   }
   return departures
+}
+
+/** Why a server cannot move yet. */
+function findMissingAddress({ name, moving, sight }: Machine): string | undefined {
+  if (moving === undefined || sight?.identity === undefined) return undefined
+  const listen = [sight.settings.listen ?? []].flat().join(' ')
+  const missing = Object.entries(moving.inner).flatMap(([from, to]) =>
+    replaceAddresses(listen, { [from]: to }) === listen || sight.addresses.includes(to) ? [] : to,
+  )
+  return missing.length === 0
+    ? undefined
+    : `${name} does not have ${printList(missing)} yet. Add the address to its interface, and run this again. Behind NAT, run "windrose fleet move ${name} PUBLIC/PRIVATE"`
 }
 
 function canTakeOver(running: readonly SeenMachine[], { member }: Machine, otherStores: readonly string[]): boolean {

@@ -2,7 +2,7 @@ import { printBuild } from '@windrose/api'
 import { withoutPassword } from '@windrose/system'
 import { printFirst, printList } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
-import { type Fleet, isServer } from '../folder/read-folder.ts'
+import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
 import { unitsOf } from '../remote/look.ts'
 import { NO_WORK, type Renewal, type Work } from '../steps/work.ts'
 import { planFiles } from './files/plan-files.ts'
@@ -15,6 +15,9 @@ interface Context extends Permits {
   readonly fleet: Fleet
   readonly findings: Findings
   readonly authority: AuthorityChange | undefined
+  /** The machines that get new addresses in this run. */
+  readonly moving: readonly FolderMember[]
+  readonly mayRestart: (machine: Machine) => boolean
 }
 
 export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
@@ -26,7 +29,14 @@ export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' |
 
 /** Finds the work on the members that run. While one machine is unwell, those that work keep their program and their files. */
 export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
-  const [{ running, skipped }, { findings }] = [plan, context]
+  const [{ running, skipped }, { findings, moving, mayRestart }] = [plan, context]
+  // A move repairs what the former address has broken, and changes the files. The next look finds the rest.
+  if (moving.length > 0) {
+    const untrusting = context.authority?.findStages(plan.serving).untrusting ?? []
+    const { installs, edited, unconfirmed, stopped, outdated, renewal } = NO_WORK
+    const none = { installs, edited, unconfirmed, stopped, outdated, needingOld: [] }
+    return { ...none, renewal: { ...renewal, untrusting }, renewalState: 'open' }
+  }
   const unwell: Machine[] = skipped.filter(({ member, phase }) => isServer(member) && phase !== 'joining')
   for (const machine of running) {
     const trouble = findTrouble(machine, plan)
@@ -40,10 +50,11 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
     offer: chooseOffer(machine, context),
     ...planFiles(machine, plan, context),
   }))
-  const due = wanted.filter(({ machine }) => unwell.length === 0 || unwell.includes(machine))
-  const held = wanted.filter(
-    (one) => !due.includes(one) && (one.offer !== undefined || one.paths.length + one.removed.length > 0),
+  const changing = wanted.filter(
+    ({ offer, paths, removed }) => offer !== undefined || paths.length + removed.length > 0,
   )
+  const held = changing.filter(({ machine }) => unwell.length > 0 && !unwell.includes(machine))
+  const due = changing.filter((one) => !held.includes(one) && mayRestart(one.machine))
   if (held.length > 0) {
     const names = printList(held.map(({ machine }) => machine.name))
     findings.block(

@@ -289,3 +289,21 @@ test('a server with a mistyped address leaves at once, and its successor keeps i
 test('a renewal of machines takes no --finish', async () => {
   await expect(quietly(renew, { finish: true })).rejects.toThrow('--finish is for clusters')
 })
+
+test('the only server that answers is not restarted for a replacement that is left out', async () => {
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  await addServer({ server: ['ns1@fra=192.0.2.54'], store: true })
+  expect(await plan()).toMatchObject({
+    tasks: ['tell ns2,agent-sin', 'restart agent-sin', 'publish ns2'],
+    errors: expect.stringMatching(/ssh leads to the former ns1.*ns2 is not restarted yet/s),
+  })
+  tell(ALL, { member: NS1 })
+  expect((await plan()).errors).toContain('ssh leads to the former ns1')
+})
+
+test('the only server that answers gets no new version, even if it is unwell itself, unless the fleet has no other', async () => {
+  const situation = { offer: OFFER, sights: { ns1: null, ns2: { activeUnits: ['windrose'] } } }
+  expect((await plan(situation)).tasks).toEqual(['start ns2', 'await ns2'])
+  await quietly(removeMachine, { machine: 'ns1', lost: true })
+  expect((await plan({ offer: OFFER })).tasks).toContain('install ns2,agent-sin')
+})

@@ -12,9 +12,12 @@ import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { listSteps } from '../steps/list-steps.ts'
 import type { Step } from '../steps/step.ts'
 import { CATCH_UP, endRenewal, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
+import type { Readdressing } from '../steps/work.ts'
+import { planAddresses } from './addresses/plan-addresses.ts'
 import { compareFiles } from './files/compare-files.ts'
 import { planTokens, type TokenPlan } from './files/plan-tokens.ts'
 import { Findings } from './findings.ts'
+import { guardLastServer } from './last-server.ts'
 import { type MemberPlan, type Permits, planMembers } from './plan-members.ts'
 import { planUpkeep } from './plan-upkeep.ts'
 import { AuthorityChange } from './renewal.ts'
@@ -26,6 +29,7 @@ import type { Survey } from './survey.ts'
 export interface Plan extends Survey, MemberPlan {
   readonly steps: readonly Step[]
   readonly findings: Findings
+  readonly readdressing: Readdressing
   readonly authority: AuthorityChange | undefined
   /** What the running servers add to the tokens of the folder. */
   readonly foundTokens: TokenList
@@ -41,7 +45,13 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
   const [findings, authority] = [new Findings(), AuthorityChange.of(fleet.dir)]
   const context = { ...permits, fleet, findings, authority, askZones }
   const plan = await planMembers(survey, context)
-  const { renewalState, needingOld, ...upkeep } = planUpkeep(plan, context)
+  const mayRestart = guardLastServer(plan, context)
+  const readdressing = await planAddresses(plan, context, mayRestart)
+  const { renewalState, needingOld, ...upkeep } = planUpkeep(plan, {
+    ...context,
+    moving: readdressing.machines,
+    mayRestart,
+  })
   const { model, bare, departures } = plan
   const staying = [...membersOf(fleet), ...plan.unknown]
   const moves = await findMoves(plan, fleet.zone, staying, findings).catch((error: unknown) => {
@@ -49,7 +59,8 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     return []
   })
   const tokens = planTokens(fleet.dir, plan.serving, context)
-  if (!moves.some(({ needsApply }) => needsApply)) await noteUnapplied(fleet.dir, plan, findings)
+  if (!moves.some(({ needsApply }) => needsApply) && readdressing.publishers.length === 0)
+    await noteUnapplied(fleet.dir, plan, findings)
   const founders = [
     ...bare.filter(({ phase }) => phase !== 'joining'),
     ...plan.running.filter(({ phase }) => phase === 'founding'),
@@ -63,6 +74,8 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     trusted: plan.trusted,
     leaving: departures.flatMap(({ leaving }) => leaving ?? []),
     moves,
+    readdressing,
+    mayRestart: (member) => mayRestart({ member }),
     tokens: tokens.updates,
     lacksRevisions: !takesRevisions(model?.sight.settings ?? {}),
   })
@@ -73,10 +86,12 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
   const remember = (): void => {
     // While something is wrong, the next run must look at the zones again.
     rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [], tokens)
+    if (findings.obstacles.length === 0)
+      for (const { folder } of survey.members) writeProgress(folder, { moving: undefined })
     derive(fleet, { found: tokens.found })
     if (renewalState === 'done') authority?.finish(needingOld.length > 0)
   }
-  return { ...survey, ...plan, steps, findings, authority, foundTokens: tokens.found, staying, remember }
+  return { ...survey, ...plan, steps, findings, readdressing, authority, foundTokens: tokens.found, staying, remember }
 }
 
 async function findMoves(

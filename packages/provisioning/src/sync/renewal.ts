@@ -12,7 +12,7 @@ import {
   readCertificates,
   withoutCertificates,
 } from '../folder/authorities.ts'
-import { CA_FILE, pathOf } from '../folder/layout.ts'
+import { CA_FILE, certificatePaths } from '../folder/layout.ts'
 import { certifiedNames } from '../folder/read-folder.ts'
 import { type Files, fetchFiles, fileOf, textIn } from '../remote/transfer.ts'
 import type { Renewal } from '../steps/work.ts'
@@ -68,7 +68,7 @@ export class AuthorityChange {
   async certify(machine: SeenMachine, use: Use): Promise<Files> {
     const { hosts, addresses } = certifiedNames(certificateOf(machine, use)!)
     const { cert, key } = await (await readAuthority(this.#dir)).issue(hosts, addresses)
-    const [certFile, keyFile] = pathsOf(machine, use)
+    const [certFile, keyFile] = certificatePaths(machine.sight.settings, use)
     return keep(machine, { [certFile!]: cert, [keyFile!]: key })
   }
 
@@ -79,27 +79,27 @@ export class AuthorityChange {
 
 /** The files that a renewal replaces. */
 export function renewedPaths(machine: SeenMachine): readonly string[] {
-  return [CA_FILE, ...pathsOf(machine, 'store'), ...pathsOf(machine, 'api')]
+  return [
+    CA_FILE,
+    ...certificatePaths(machine.sight.settings, 'store'),
+    ...certificatePaths(machine.sight.settings, 'api'),
+  ]
 }
 
 /** Whether a server has the certificate of its API where a renewal does not replace it. */
 export function keepsCertificateElsewhere(machine: SeenMachine): boolean {
-  return machine.sight.settings.control?.cert_file !== undefined && pathsOf(machine, 'api').length === 0
+  return (
+    machine.sight.settings.control?.cert_file !== undefined &&
+    certificatePaths(machine.sight.settings, 'api').length === 0
+  )
 }
 
 export function trustedBy({ name, sight }: Pick<SeenMachine, 'name' | 'sight'>): readonly X509Certificate[] {
   return readCertificates(`/etc/${CA_FILE} on ${name}`, textIn(sight.files, CA_FILE))
 }
 
-/** Of a certificate and its key. Empty if either is outside the folders of windrose. */
-function pathsOf({ sight: { settings } }: SeenMachine, use: Use): readonly string[] {
-  if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
-  const [cert, key] = [pathOf(settings.control?.cert_file), pathOf(settings.control?.key_file)]
-  return cert === undefined || key === undefined || cert === key ? [] : [cert, key]
-}
-
 function certificateOf(machine: SeenMachine, use: Use): X509Certificate | undefined {
-  const [path = ''] = pathsOf(machine, use)
+  const [path = ''] = certificatePaths(machine.sight.settings, use)
   return readCertificates(`/etc/${path} on ${machine.name}`, textIn(machine.sight.files, path))[0]
 }
 

@@ -6,6 +6,7 @@ import { printableText } from '@windrose/text'
 import type { PublishedMove } from '../folder/edits/change-settings.ts'
 import { changeSettings, type Move } from '../folder/edits/change-settings.ts'
 import { Edits } from '../folder/edits/edits.ts'
+import { type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import { type Member, machineOf } from '../folder/member.ts'
 import type { Fleet } from '../folder/read-folder.ts'
@@ -106,10 +107,45 @@ interface Publication {
   readonly reason: string
 }
 
+export function publishMoves(
+  shell: Shell,
+  { dir, zone }: Fleet,
+  { moves, staying, reason }: Publication,
+): Promise<void> {
+  const isInFolder = (): boolean => {
+    const own = new Edits()
+    for (const move of moves) changeSettings({ files: own, dir: join(dir, FLEET_FOLDER), zone }, move, staying)
+    return own.files.length === 0
+  }
+  return publish(shell, dir, {
+    edit: (revision) => editRevision(revision, zone, moves, staying).changed,
+    isInFolder,
+    reason,
+  })
+}
+
+/** The texts of a revision that change with these addresses. */
+export function editAddresses({ texts }: Revision, addresses: NewAddresses): ReadonlyMap<string, string> {
+  const edited = [...texts].map(([path, text]) => [path, replaceAddresses(text, addresses)] as const)
+  return new Map(edited.filter(([path, text]) => text !== texts.get(path)))
+}
+
+export function publishAddresses(shell: Shell, { dir }: Fleet, addresses: NewAddresses, reason: string): Promise<void> {
+  // `fleet move` has made the same edits in gslb/.
+  return publish(shell, dir, { edit: (revision) => editAddresses(revision, addresses), isInFolder: () => true, reason })
+}
+
+interface RevisionEdit {
+  /** Returns the texts that change. */
+  edit(revision: Revision): ReadonlyMap<string, string>
+  isInFolder(): boolean
+  readonly reason: string
+}
+
 /** `apply` refuses a pulled folder after a colleague's change. The script covers the time before that pull. */
-export async function publishMoves(shell: Shell, fleet: Fleet, { moves, staying, reason }: Publication): Promise<void> {
+async function publish(shell: Shell, top: string, { edit, isInFolder, reason }: RevisionEdit): Promise<void> {
   const revision = await fetchRevision(shell)
-  const { changed } = editRevision(revision, fleet.zone, moves, staying)
+  const changed = edit(revision)
   if (changed.size === 0) return
   const files = new Map([...changed].map(([path, text]) => [`edited/${path}`, { content: octetsOfText(text) }]))
   const script = `pulled=$(windrose config pull "$dir/pulled" --json)
@@ -119,11 +155,9 @@ windrose apply "$dir/pulled/${FLEET_FILE}" --yes --reason ${quote(printableText(
   await changeWith(shell, files, script)
 
   // The operator's next apply from a pulled gslb/ must not be refused for edits that the folder has.
-  const [dir, own] = [join(fleet.dir, FLEET_FOLDER), new Edits()]
+  const dir = join(top, FLEET_FOLDER)
   const base = readBase(dir)
   if (base === undefined || (base.rollout?.content ?? null) !== revision.body.content) return
-  for (const move of moves) changeSettings({ files: own, dir, zone: fleet.zone }, move, staying)
   const { rollout, content } = (await fetchRevision(shell)).body
-  if (own.files.length === 0 && rollout?.reason.startsWith(reason))
-    writeBase(dir, { ...base, rollout: { ...rollout, content } })
+  if (isInFolder() && rollout?.reason.startsWith(reason)) writeBase(dir, { ...base, rollout: { ...rollout, content } })
 }

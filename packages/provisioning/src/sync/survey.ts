@@ -7,6 +7,7 @@ import { asFailure, CommandFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { AUTHORITY, isAmong, isOurs, readCertificates } from '../folder/authorities.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
+import type { NewAddresses } from '../folder/edits/replace-addresses.ts'
 import { CA_FILE, KEY_FILE, OWN_FILE } from '../folder/layout.ts'
 import { type Filed, readLeavers } from '../folder/leavers.ts'
 import { type FolderFile, readMachineFolder } from '../folder/machine-folder.ts'
@@ -51,11 +52,12 @@ type Visitor = (
   hosts: readonly string[],
   forbidden: readonly string[],
   paths: readonly string[],
+  former: NewAddresses,
 ) => Promise<Pick<SeenMachine, 'sight' | 'offer'>>
 
 export function visitBySsh(logins: Logins, offered: Package | undefined): Visitor {
-  return async (hosts, forbidden, paths) => {
-    const shell = await logins.open(hosts, forbidden)
+  return async (hosts, forbidden, paths, former) => {
+    const shell = await logins.open(hosts, forbidden, former)
     return { sight: await look(shell, paths), offer: await offered?.offerTo(shell) }
   }
 }
@@ -75,7 +77,7 @@ export async function surveyFleet(fleet: Fleet, visitor: Visitor): Promise<Surve
   const visit = async (machine: Machine, hosts: readonly string[]): Promise<Machine> => {
     try {
       const paths = comparedFiles(machine).map(({ path }) => path)
-      const { sight, offer } = await visitor(hosts, forbidden, [...paths, recordFileIn('')])
+      const { sight, offer } = await visitor(hosts, forbidden, [...paths, recordFileIn('')], machine.former)
       refuseStranger(fleet, machine, sight)
       // The machine may have lost its power during `setup`.
       const isNew = machine.phase === 'founding' || machine.phase === 'joining'
@@ -140,7 +142,7 @@ function refuseStranger(
     if (own.length === 0 || own.some((one) => isWildcard(one) || addresses.includes(one))) return
     throw refusal(
       `a machine that does not have ${printList(own)}`,
-      `${BEHIND_NAT}.\n  The certificates have the address too. To correct it, run "init" again, or remove ${name} and add it again`,
+      `${BEHIND_NAT}.\n  The certificates have the address too. To correct it, run "windrose fleet move ${name} ADDRESS"`,
     )
   }
   const purge = 'To give a machine a new identity, delete its keys and its state with "apt purge windrose"'

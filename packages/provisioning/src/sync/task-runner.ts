@@ -1,5 +1,6 @@
 import { printBuild } from '@windrose/api'
 import { asFailure, CommandFailure } from '@windrose/terminal'
+import { addressesFor } from '../folder/address-change.ts'
 import { Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import { withPort } from '../folder/read-answers.ts'
@@ -7,8 +8,11 @@ import { type FolderMember, isServer } from '../folder/read-folder.ts'
 import { BASELINE_FILE, type Baseline, baselineOf, readStatus } from '../remote/look.ts'
 import type { Package } from '../remote/offer.ts'
 import { quote } from '../remote/ssh-session.ts'
+import { listLost } from '../setup/until-working.ts'
 import type { Task } from '../steps/step.ts'
+import { moveFiles } from './addresses/move-files.ts'
 import { updateFiles, updateTokens } from './files/update-files.ts'
+import { awaitRelief, hasOtherServer } from './last-server.ts'
 import {
   RESTART_STORE,
   replaceFiles,
@@ -18,7 +22,7 @@ import {
   tellMachine,
 } from './machine-actions.ts'
 import type { Plan } from './plan.ts'
-import { publishMoves } from './revision.ts'
+import { publishAddresses, publishMoves } from './revision.ts'
 import type { SeenMachine } from './survey.ts'
 import { listFaults, STEADY_MS, untilBack, type View } from './until-back.ts'
 
@@ -43,7 +47,7 @@ export class TaskRunner {
 
   /** Does a task on one of its machines. Rejects with a CommandFailure. */
   async carryOut(task: Task, member: FolderMember): Promise<unknown> {
-    const { members, leavers, fleet, staying, authority } = this.#plan
+    const { members, leavers, fleet, staying, authority, readdressing } = this.#plan
     const machine = [...members, ...leavers].find((one) => one.member === member) as SeenMachine
     const { shell } = machine.sight
     switch (task.kind) {
@@ -62,6 +66,10 @@ export class TaskRunner {
         for (const { folder } of leavers.filter((one) => task.moves.some((move) => move.member === one.member)))
           writeProgress(folder, { forgottenAt: undefined })
         return publishMoves(shell, fleet, { ...task, staying })
+      case 'move':
+        return this.#move(machine)
+      case 'publish addresses':
+        return publishAddresses(shell, fleet, addressesFor(readdressing.changes), task.reason)
       case 'start':
         return shell.change(startCommand(member))
       case 'stop':
@@ -131,8 +139,27 @@ export class TaskRunner {
       )
   }
 
+  /** While some machines have the former address, problems come and go. So only the stores count. */
+  async #move(machine: SeenMachine): Promise<void> {
+    await this.#awaitRelief(machine)
+    await moveFiles(machine, this.#plan.readdressing.changes)
+    if (machine.moving !== undefined || !isServer(machine.member)) return
+    const stores = this.#plan.readdressing.changes.flatMap(({ member }) => member.store ?? [])
+    await untilBack(async () => {
+      const status = await readStatus(machine.sight.shell)
+      if (status === undefined) return ['it does not respond to "windrose status"']
+      return listLost(status.stores.filter(({ store }) => stores.includes(store)))
+    }, 0)
+  }
+
+  async #awaitRelief(machine: SeenMachine): Promise<void> {
+    if (hasOtherServer(this.#plan.fleet, machine))
+      await awaitRelief(machine, [...new Set([...this.#running, ...this.#plan.serving])], REACH_MS)
+  }
+
   /** Changes a running machine, and waits until it is as well as before. */
   async #disturb(machine: SeenMachine, change: () => Promise<unknown>): Promise<void> {
+    await this.#awaitRelief(machine)
     const { shell, baseline } = machine.sight
     const before = baseline ?? baselineOf((await this.#view(machine)).own)
     await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify(before)))
@@ -169,7 +196,7 @@ export class TaskRunner {
     const query = `windrose query ${this.#plan.fleet.zone} SOA --server ${quote(address)} || true`
     for (const { sight } of others) if (/NOERROR, flags.* aa/.test(String(await sight.shell.read(query)))) return []
     return [
-      `the other machines get no answer from ${address}: open that port. If the address is wrong, remove ${machine.name} and add it again`,
+      `the other machines get no answer from ${address}: open that port. If the address is wrong, run "windrose fleet move ${machine.name} ADDRESS"`,
     ]
   }
 

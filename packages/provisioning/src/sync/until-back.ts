@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { CommandFailure, pause } from '@windrose/terminal'
+import { CommandFailure, pause, progress } from '@windrose/terminal'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { type FolderMember, isServer } from '../folder/read-folder.ts'
 import type { Baseline } from '../remote/look.ts'
@@ -70,7 +70,9 @@ export async function untilBack(
     const faults = await look()
     wellSince = faults.length > 0 ? undefined : (wellSince ?? askedAt)
     if (wellSince !== undefined && askedAt - wellSince >= steadyMs) return
-    if (wellSince === undefined && askedAt >= deadline)
+    const leftMs = deadline - performance.now()
+    if (faults.length > 0 && leftMs > 0) progress(`waiting for at most ${Math.ceil(leftMs / 1000)} more seconds`)
+    else if (faults.length > 0)
       throw new CommandFailure(
         `it is not well after ${waitMs / 1000} s:${faults
           .slice(0, 20)

@@ -70,6 +70,7 @@ export function sightOf(name) {
     tokenMemory: {},
     settings: isServer ? parseSettings(join(folder, 'windrose/windrose.yaml')) : {},
     keys: keysIn(folder),
+    addresses: ['192.0.2.53', '198.51.100.53', '203.0.113.53'],
     program: '1 (a)',
     activeUnits: Object.values(Unit),
     enabledUnits: Object.values(Unit),

@@ -1,0 +1,40 @@
+import { join } from 'node:path'
+import type { NewAddresses } from './edits/replace-addresses.ts'
+import { OWN_FILE } from './layout.ts'
+import { AGENT_PATH } from './machine-folder.ts'
+import { readProgress } from './machine-progress.ts'
+import { machineOf } from './member.ts'
+import { type Fleet, type FolderMember, membersOf } from './read-folder.ts'
+import { STORE_FILE } from './store-files.ts'
+
+/** A machine that `fleet move` has given new addresses, until `fleet sync` has brought them everywhere. */
+export interface AddressChange {
+  readonly member: FolderMember
+  /** Those that others use. */
+  readonly outer: NewAddresses
+  /** Those of its interfaces. They count only in its own files, because machines behind NAT may have equal ones. */
+  readonly inner: NewAddresses
+}
+
+/** The files of a machine that may name the address of a member, by their paths below /etc. */
+export const WITH_ADDRESSES: readonly string[] = [OWN_FILE, STORE_FILE, AGENT_PATH]
+
+/** Throws a CommandFailure. */
+export function readAddressChanges(fleet: Fleet): AddressChange[] {
+  return membersOf(fleet).flatMap((member) => {
+    const { moving } = readProgress(join(fleet.dir, machineOf(member)))
+    return moving === undefined ? [] : { member, ...moving }
+  })
+}
+
+/** What to replace in the files of one machine. Without a machine, what to replace in the files that all share. */
+export function addressesFor(changes: readonly AddressChange[], machine?: FolderMember): NewAddresses {
+  const own = changes.find(({ member }) => member === machine)?.inner
+  return Object.assign({}, ...changes.map(({ outer }) => outer), own)
+}
+
+/** Why no other machine can get this address now. `fleet sync` would replace it there too. */
+export function findUnfinished(changes: readonly AddressChange[], address: string): string | undefined {
+  const former = changes.find(({ outer }) => address in outer)?.member
+  return former && `${machineOf(former)} is still moving away from ${address}: first run "windrose fleet sync"`
+}

@@ -1,0 +1,205 @@
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { isLoopback } from '@windrose/config'
+import { isWildcard, printAddress, readAddress } from '@windrose/ip'
+import { CommandFailure } from '@windrose/terminal'
+import { printFirst, printList } from '@windrose/text'
+import {
+  type AddressChange,
+  addressesFor,
+  findUnfinished,
+  readAddressChanges,
+  WITH_ADDRESSES,
+} from '../folder/address-change.ts'
+import { AUTHORITY, isOurs, readAuthority, readCertificates } from '../folder/authorities.ts'
+import { derive } from '../folder/derived/derive.ts'
+import { listSettings, listShared, sharedFolderIn } from '../folder/derived/sources.ts'
+import { Edits, parseSettings } from '../folder/edits/edits.ts'
+import { combine, type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
+import { certificatePaths, FLEET_FOLDER, OWN_FILE, RECEIVERS_FILE, STEPS_FILE } from '../folder/layout.ts'
+import { sourceOf } from '../folder/machine-folder.ts'
+import { readProgress, writeProgress } from '../folder/machine-progress.ts'
+import { machineOf } from '../folder/member.ts'
+import { MEMBERS_FILE } from '../folder/members-file.ts'
+import { invalid, type ServerAddress, withPrivate } from '../folder/read-answers.ts'
+import {
+  certifiedNames,
+  type Fleet,
+  type FolderMember,
+  type FolderServer,
+  isServer,
+  membersOf,
+  printRecord,
+  readFolder,
+} from '../folder/read-folder.ts'
+import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
+import { admitNewAddresses, changeGlue } from '../steps/moving-steps.ts'
+import { report } from '../steps/report.ts'
+import { type Step, step } from '../steps/step.ts'
+
+interface MoveInput {
+  readonly dir: string
+  readonly machine: string
+  readonly address: readonly string[]
+  readonly json?: boolean
+}
+
+const ADDRESSES_MAX = 16
+
+/** `windrose fleet move`. It changes only the folder, and records what `fleet sync` has to replace on the machines. */
+export async function moveMachine({ dir, machine, address: texts, json }: MoveInput): Promise<void> {
+  const fleet = readFolder(dir)
+  if (fleet.isTrial) throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
+  const member = membersOf(fleet).find((one) => machineOf(one) === machine)
+  if (member === undefined)
+    throw new CommandFailure(
+      `no machine ${JSON.stringify(machine.slice(0, 100))} in ${dir}: it has ${printList(membersOf(fleet).map(machineOf))}`,
+    )
+  const folder = join(dir, machine)
+  const { moving, former } = readProgress(folder)
+  const change = readChange(member, texts, moving?.outer ?? {})
+  refuseTaken(fleet, member, change)
+  const settings = listSettings(dir)
+  if (settings === undefined)
+    throw new CommandFailure(
+      `cannot read ${FLEET_FOLDER}/${FLEET_FILE}: correct what "windrose check" finds in it, or restore it with "windrose config pull"; nothing has changed`,
+    )
+
+  const edits = new Edits()
+  const members = membersOf(fleet).map((one) => (one === member ? change.member : one))
+  const replaceIn = (file: string, reader?: FolderMember): void =>
+    edits.change(file, (text) => replaceAddresses(text, addressesFor([change], reader)))
+  for (const name of [...settings.map((one) => one.name), `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`, STEPS_FILE])
+    replaceIn(join(dir, name))
+  for (const one of members)
+    for (const path of WITH_ADDRESSES) replaceIn(sourceOf(join(dir, machineOf(one)), path), one)
+  const hints = [...(isServer(member) ? await certify(dir, member, change, edits) : []), ...nameOtherFiles(dir, change)]
+  // This comes last, so that the same command can finish a run that was interrupted.
+  if (isServer(member)) edits.set(join(dir, MEMBERS_FILE), printRecord(fleet.zone, members))
+
+  writeProgress(folder, {
+    moving: { outer: combine(moving?.outer ?? {}, change.outer), inner: combine(moving?.inner ?? {}, change.inner) },
+    former: Object.fromEntries(
+      Object.entries(combine(former, { ...change.inner, ...change.outer })).slice(-ADDRESSES_MAX),
+    ),
+  })
+  edits.write()
+  const moved = readFolder(dir)
+  derive(moved)
+  const steps = [
+    ...hints,
+    ...admitNewAddresses(moved, [change]),
+    step(`When ${machine} has its new address, change the machines, the pools and the records:`, 'windrose fleet sync'),
+    ...changeGlue(moved, [change]),
+  ]
+  const pairs = Object.entries({ ...change.inner, ...change.outer }).map(([from, to]) => `from ${from} to ${to}`)
+  report(fleet, json, { headline: `Moved ${machine} ${printList(pairs)}`, written: [], changed: edits.files, steps })
+}
+
+/** Reads `NEW`, `PUBLIC/PRIVATE` and `OLD=NEW`. The member of the result has the new addresses. `pending` is its unfinished move. */
+function readChange(member: FolderMember, texts: readonly string[], pending: NewAddresses): AddressChange {
+  const name = machineOf(member)
+  const [outer, inner]: [Record<string, string>, Record<string, string>] = [{}, {}]
+  const moved = new Map<ServerAddress, ServerAddress>()
+  if (texts.length > ADDRESSES_MAX) throw invalid('addresses', texts.join(' '), `expected at most ${ADDRESSES_MAX}`)
+  for (const text of texts) {
+    const [, left, right = '', behind] = /^(?:([^=]*)=)?([^/]*)(?:\/(.*))?$/s.exec(text)!
+    const to = readOne(right, text)
+    const isOfFamily = (one: string): boolean => one.includes(':') === to.includes(':')
+    const named = left === undefined ? undefined : readOne(left, text)
+    const from =
+      named === undefined
+        ? member.addresses?.find((one) => isOfFamily(one.address))?.address
+        : (pending[named] ?? named)
+    if (from === undefined)
+      throw invalid(
+        'address',
+        text,
+        `${MEMBERS_FILE} has no IPv${isOfFamily('::') ? 6 : 4} address of ${name}, so name the former one too: OLD=${to}`,
+      )
+    if (!isOfFamily(from)) throw invalid('address', text, 'expected OLD=NEW of one family')
+    if (from in outer) throw invalid('address', text, `${from} has got a new address already`)
+    outer[from] = to
+    const own = member.addresses?.find(({ address }) => address === from)
+    if (own === undefined && behind !== undefined)
+      throw invalid('address', text, "only a name server's own address takes a private one")
+    if (own === undefined) continue
+    // A provider that changes the public address leaves the private one alone.
+    const next = withPrivate({ family: own.family, port: own.port, address: to }, behind ?? own.private)
+    moved.set(own, next)
+    inner[own.private ?? from] = next.private ?? to
+  }
+  const change = { outer: combine({}, outer), inner: combine({}, inner) }
+  const all = { ...change.outer, ...change.inner }
+  if (Object.keys(all).length === 0)
+    throw new CommandFailure(`${name} has this address in the folder already. Run "windrose fleet sync"`)
+  const whole = combine(pending, change.outer)
+  const chained = [...Object.values(whole), ...Object.values(change.inner)].find((one) => one in all || one in whole)
+  if (chained !== undefined)
+    throw new CommandFailure(
+      `${chained} is both a former and a new address: move one address, and run "windrose fleet sync" before the next`,
+    )
+  if (!isServer(member)) return { member, ...change }
+  return { member: { ...member, addresses: member.addresses.map((one) => moved.get(one) ?? one) }, ...change }
+}
+
+function readOne(word: string, text: string): string {
+  const read = readAddress(word)
+  const address = read && printAddress(read)
+  if (address === undefined || isWildcard(address) || isLoopback({ address }))
+    throw invalid('address', text, "expected the machine's IP address without a port, such as 192.0.2.54")
+  return address
+}
+
+function refuseTaken(fleet: Fleet, member: FolderMember, { outer }: AddressChange): void {
+  const unfinished = readAddressChanges(fleet).filter((one) => one.member !== member)
+  for (const address of Object.entries(outer).flat()) {
+    const owner = fleet.servers.find((one) => one !== member && one.addresses.some((own) => own.address === address))
+    const reason = owner
+      ? `${address} is the address of ${owner.name}: give each machine its own`
+      : findUnfinished(unfinished, address)
+    if (reason !== undefined) throw new CommandFailure(reason)
+  }
+}
+
+/** Issues the certificates of a server again, with all their other names. Returns what is left for the user. */
+async function certify(dir: string, before: FolderServer, change: AddressChange, edits: Edits): Promise<Step[]> {
+  const folder = join(dir, before.name)
+  const listOf = ({ addresses = [] }: FolderMember): string[] =>
+    addresses.flatMap((one) => [one.address, one.private ?? []].flat())
+  const [former, present] = [listOf(before), listOf(change.member)]
+  if (former.join() === present.join()) return []
+  const settings = parseSettings(join(folder, OWN_FILE))
+  const authorities = readCertificates(join(dir, AUTHORITY.cert)).filter(isOurs)
+  const left: string[] = []
+  for (const use of ['store', 'api'] as const) {
+    const [certFile, keyFile] = certificatePaths(settings, use).map((path) => join(folder, path))
+    const [old] = certFile === undefined ? [] : readCertificates(certFile)
+    if (old === undefined || !authorities.some(({ publicKey }) => old.verify(publicKey))) {
+      if (use === 'api' ? settings.control?.cert_file !== undefined : before.store !== undefined)
+        left.push(use === 'api' ? 'API' : use)
+      continue
+    }
+    const { hosts, addresses } = certifiedNames(old)
+    const kept = addresses.filter((one) => !former.includes(one) && !present.includes(one))
+    const { cert, key } = await (await readAuthority(dir)).issue(hosts, [...present, ...kept])
+    edits.set(certFile!, cert)
+    edits.addSecret(keyFile!, key, certFile!)
+  }
+  return left.map((use) =>
+    step(
+      `The certificate of the ${use} of ${before.name} is not from this folder's authority. If it names the former address, replace it in ${before.name}/ first.`,
+    ),
+  )
+}
+
+/** The formats of these files are not ours, and some are secrets or programs. */
+function nameOtherFiles(dir: string, { outer }: { readonly outer: NewAddresses }): Step[] {
+  const naming = listShared(dir).filter(({ name }) => {
+    const file = join(dir, name)
+    const text = existsSync(file) && statSync(file).size <= 2 ** 20 ? readFileSync(file, 'latin1') : ''
+    return replaceAddresses(text, outer) !== text
+  })
+  const names = naming.map(({ name }) => name)
+  return names.length === 0 ? [] : [step(`Look at ${printFirst(names, 10)}: the former address still stands there.`)]
+}

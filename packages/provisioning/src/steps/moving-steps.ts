@@ -1,0 +1,70 @@
+import { printFirst, printList } from '@windrose/text'
+import { type AddressChange, addressesFor } from '../folder/address-change.ts'
+import { STORE_PORT } from '../folder/addresses.ts'
+import { FLEET_FOLDER } from '../folder/layout.ts'
+import { machineOf } from '../folder/member.ts'
+import { addressRecords } from '../folder/parent-records.ts'
+import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
+import { namesOf, type Step, step, stepFor } from './step.ts'
+import type { Work } from './work.ts'
+
+/* The steps that follow `fleet move`. */
+
+export function admitNewAddresses({ sharesNothing }: Fleet, changes: readonly AddressChange[]): Step[] {
+  const addresses = [...new Set(Object.values(addressesFor(changes)))]
+  if (addresses.length === 0) return []
+  const where = `${sharesNothing ? '' : `port ${STORE_PORT} of the stores, `}your endpoints, and your primary or secondaries`
+  return [step(`Where a firewall admits only the former address, admit ${printList(addresses)}: at ${where}.`)]
+}
+
+/** The machines that have moved come first, so that they answer before another one restarts. */
+export function moveOwn({ readdressing: { changes, machines } }: Work): Step[] {
+  return machines.flatMap((member) =>
+    hasMoved(changes, member)
+      ? stepFor({ kind: 'move', machines: [member] }, `Restart ${machineOf(member)} with its present addresses.`)
+      : [],
+  )
+}
+
+export function moveOthers({ readdressing: { changes, machines: all } }: Work): Step[] {
+  const machines = all.filter((member) => !hasMoved(changes, member))
+  const what = changes.length === 0 ? 'without a former address' : `with the new address of ${namesOfMoved(changes)}`
+  return stepFor({ kind: 'move', machines }, `Restart ${namesOf(machines)} ${what}.`)
+}
+
+/** The servers that must answer at their new addresses before this run goes on. */
+export function toReach({ readdressing: { changes, machines, publishers } }: Work): FolderMember[] {
+  return machines.length + publishers.length === 0 ? [] : changes.map(({ member }) => member).filter(isServer)
+}
+
+export function publishAddresses({ readdressing: { changes, publishers: machines }, lacksRevisions }: Work): Step[] {
+  if (changes.length === 0) return []
+  const title = `Put the new address of ${namesOfMoved(changes)} into the pools and the records.`
+  if (lacksRevisions)
+    return [step(`${title}\nThe servers take no revisions, so deploy ${FLEET_FOLDER}/ with your own tools.`)]
+  const reason = `move ${printFirst(
+    changes.map(({ member }) => machineOf(member)),
+    4,
+  )}`
+  return stepFor({ kind: 'publish addresses', machines, reason }, title)
+}
+
+export function changeGlue({ zone }: Fleet, changes: readonly AddressChange[]): Step[] {
+  return changes.flatMap(({ member, outer }) => {
+    if (!isServer(member)) return []
+    const addresses = member.addresses.filter(({ address }) => Object.values(outer).includes(address))
+    if (addresses.length === 0) return []
+    return step(
+      `At your registrar, or in the parent of ${zone}, replace the address of ${member.name}.${zone} ("glue record" or "host name"):`,
+      ...addressRecords({ zone, servers: [{ ...member, addresses }] }, (name) => `${name}.${zone}. 300`),
+    )
+  })
+}
+
+function hasMoved(changes: readonly AddressChange[], member: FolderMember): boolean {
+  return changes.some((one) => one.member === member)
+}
+
+function namesOfMoved(changes: readonly AddressChange[]): string {
+  return namesOf(changes.map(({ member }) => member))
+}

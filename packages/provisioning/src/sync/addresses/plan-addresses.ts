@@ -1,0 +1,53 @@
+import { asFailure } from '@windrose/terminal'
+import { printList } from '@windrose/text'
+import { addressesFor, readAddressChanges } from '../../folder/address-change.ts'
+import { takesRevisions } from '../../folder/edits/edits.ts'
+import { Unit } from '../../folder/machine-folder.ts'
+import { type Fleet, isServer } from '../../folder/read-folder.ts'
+import type { Readdressing } from '../../steps/work.ts'
+import type { Findings } from '../findings.ts'
+import type { MemberPlan } from '../plan-members.ts'
+import { editAddresses, fetchRevision } from '../revision.ts'
+import type { Machine, SeenMachine } from '../survey.ts'
+import { listKept, listMovedFiles } from './list-moved-files.ts'
+
+/** Finds where the former addresses still stand. Nobody learns a new address of a server that this run cannot change. */
+export async function planAddresses(
+  plan: MemberPlan,
+  { fleet, findings }: { readonly fleet: Fleet; readonly findings: Findings },
+  mayRestart: (machine: SeenMachine) => boolean,
+): Promise<Readdressing> {
+  const { serving, bare, model } = plan
+  const recorded = readAddressChanges(fleet)
+  const changes = recorded.filter(({ member }) => {
+    const machine = serving.find((one) => one.member === member)
+    if (machine === undefined) return !isServer(member) || bare.some((one) => one.member === member)
+    return listMovedFiles(machine, recorded).size === 0 || mayRestart(machine)
+  })
+  const isHeld = ({ member }: Machine): boolean =>
+    recorded.some((one) => one.member === member && !changes.includes(one))
+  // Another machine that has stopped may need a repair, which comes after the move.
+  const canMove = (one: SeenMachine): boolean =>
+    one.moving === undefined ? one.sight.activeUnits.includes(Unit[one.member.kind]) : !isHeld(one)
+  const due = serving.filter((one) => canMove(one) && listMovedFiles(one, changes).size > 0)
+  // The server that has moved answers again before another one restarts.
+  const hasRelief = due.some(({ member, moving }) => isServer(member) && moving !== undefined)
+  const machines = due.filter((one) => hasRelief || mayRestart(one)).map(({ member }) => member)
+  for (const machine of serving.filter((one) => !isHeld(one) && listKept(one).length > 0))
+    findings.notes.push(
+      `${machine.name} also answers on ${printList(listKept(machine))}. When resolvers have forgotten that address, take it off the machine, and run this again`,
+    )
+
+  const addresses = addressesFor(changes)
+  const asked = fleet.sharesNothing ? serving.filter(({ sight }) => sight.status) : model === undefined ? [] : [model]
+  const publishers = []
+  for (const { name, member, sight } of changes.length === 0 ? [] : asked) {
+    if (!takesRevisions(sight.settings)) continue
+    try {
+      if (editAddresses(await fetchRevision(sight.shell), addresses).size > 0) publishers.push(member)
+    } catch (error) {
+      findings.block(`the pools and the records stay as they are: on ${name}, ${asFailure(error).message}`)
+    }
+  }
+  return { changes, machines, publishers }
+}
