@@ -1,10 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { withSurroundings } from '@windrose/terminal'
+import { capture } from '../../../terminal/src/testing/capture.ts'
 import { printZone } from './export-verb.ts'
 
 const SETTINGS = `sites: { fra: {}, iad: {} }
 services:
+  split: { policy: failover, missing_family: next_site, pools: { fra: [192.0.2.1], iad: [198.51.100.1, "2001:db8::2"] } }
   cdn: { policy: failover, pools: { fra: [{ alias: a.example.net }] } }
   db: { policy: failover, pools: { fra: [192.0.2.1, { address: 192.0.2.2, weight: 0 }], iad: [198.51.100.1] } }
   geo: { policy: { geo: { areas: { "country:DE": [fra], default: [iad] } } }, pools: { fra: [192.0.2.1], iad: [198.51.100.1] } }
@@ -18,22 +21,20 @@ zones:
 `
 const ZONE = '$TTL 60\n@ SOA ns1 h 7 2h 15m 1w 30\n@ NS ns1\nns1 1h A 192.0.2.53\nsub NS ns.example.net.\n'
 
-async function exported(to?: string, more = '', name = 'windrose.yaml'): Promise<{ out: string; said: string }> {
+async function exported(
+  to?: string,
+  more = '',
+  name = 'windrose.yaml',
+  zone = 'example.org',
+): Promise<{ out: string; said: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-export-'))
-  const said = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
-  const out = jest.spyOn(process.stdout, 'write').mockImplementation((_text, ...rest) => {
-    const done = rest.at(-1)
-    if (typeof done === 'function') done()
-    return true
-  })
+  const [given, captured] = capture({})
   writeFileSync(join(folder, name), SETTINGS + more)
   writeFileSync(join(folder, 'zone'), ZONE)
-  const textOf = ({ mock }): string => mock.calls.map(([text]) => text).join('')
   try {
-    await printZone({ config: join(folder, name), zone: 'example.org', to })
-    return { out: textOf(out), said: textOf(said) }
+    await withSurroundings(given, () => printZone({ config: join(folder, name), zone, to }))
+    return { out: captured.stdout, said: captured.stderr }
   } finally {
-    jest.restoreAllMocks()
     rmSync(folder, { recursive: true })
   }
 }
@@ -62,6 +63,24 @@ test('a zone that leaves has the servers of the provider, no standbys and no sho
     'ns1.@ 3600 IN A 192.0.2.53',
     'sub.@ 300 IN NS ns.example.net.',
   ])
+})
+
+test('a zone that leaves keeps the first site of each family, if the families are decided alone', async () => {
+  const { out } = await exported(
+    'a.example.net',
+    '  example.net: { records: zone, steer: { www: split } }\n',
+    undefined,
+    'example.net',
+  )
+  expect(out.match(/^www.*/gm)).toEqual([
+    'www.example.net. 300 IN A 192.0.2.1',
+    'www.example.net. 300 IN AAAA 2001:db8::2',
+  ])
+})
+
+test('the export of a zone whose primary has not sent it says where the records are', async () => {
+  const more = '  example.net: { records: { primaries: [127.0.0.1] } }\n'
+  await expect(exported('a.example.net', more, 'gslb.yaml', 'example.net')).rejects.toThrow('come from a primary')
 })
 
 test('a zone that leaves says what it loses, in the file and on the terminal', async () => {

@@ -114,11 +114,13 @@ function commentOf(own: string, words: readonly Word[]): string {
   return /;.*/.exec(line.slice(last.column - 1 + printWord(last).length))?.[0] ?? ''
 }
 
-function respellOwner({ zone }: Export, owner: string, type: string): string {
+function respellOwner({ zone, isRoute53 }: Export, owner: string, type: string): string {
   // Cloudflare leaves out the final dot here, and only here.
   if (type === 'SOA' && owner.toLowerCase() === zone) return `${zone}.`
-  // Route 53 writes the label `*` in octal, which would be read as the digit 4. GoDaddy ends the names of SRV records with `.@`.
-  return owner.replace(/^\\052(?=\.|$)/, '*').replace(/(?<=[^\\])\.@$/, '')
+  // Route 53 escapes in octal, so its label `*` would be read as the digit 4. GoDaddy ends the names of SRV records with `.@`.
+  const name = owner.replace(/^\\052(?=\.|$)/, '*').replace(/(?<=[^\\])\.@$/, '')
+  const inDecimal = (_: string, octal: string): string => `\\${String(Number.parseInt(octal, 8)).padStart(3, '0')}`
+  return isRoute53 ? name.replace(/\\([0-3][0-7]{2})/g, inDecimal) : name
 }
 
 /** Returns the type and the rdata. */
@@ -130,16 +132,25 @@ function respellData(file: Export, type: string, rdata: readonly Word[], comment
   if (type === 'AWS ALIAS' && /^(A|AAAA|CNAME)$/.test(first)) return { words: ['PTR', second], standsFor: 'alias' }
   if (type === 'AWS ALIAS')
     return { words: STAND_IN, doubt: `an alias of the type ${first}: write the records of ${second} here instead` }
-  const isService = /^(URL(30[12])?|FRAME|REDIRECT)$/.test(type) || (type === 'A' && GODADDY.test(words.join(' ')))
-  if (isService) return { words: STAND_IN, standsFor: 'service' }
+  const record = [type, ...words].join(' ')
+  if (SERVICE.test(record) || (file.isCloudflare && CLOUDFLARE_SERVICE.test(record)))
+    return { words: STAND_IN, standsFor: 'service' }
+  if (type === 'CAA' && rdata.at(-1)?.touchesComment && !rdata.at(-1)!.quoted)
+    return {
+      words: [type, ...words],
+      doubt:
+        'the value is not in quotes, so it would lose all that follows the semicolon: put it between two " characters',
+    }
   if (type !== 'TXT' && type !== 'SPF') return { words: [type, ...words] }
   const strings = rdata.map((word) => (word.quoted ? quoteAll(word.text) : word.text))
   return { words: [type, ...strings], doubt: doubtText(file, rdata, comment) }
 }
 
 const STAND_IN = ['TXT', '""']
-/** What GoDaddy writes in place of the addresses of its own web servers. */
-const GODADDY = /^(WebsiteBuilder Site|Parked)$/i
+/** Web forwarding, and what GoDaddy writes in place of the addresses of its own web servers. */
+const SERVICE = /^((URL(30[12])?|FRAME|REDIRECT)( |$)|A (WebsiteBuilder Site|Parked)$)/i
+/** Workers and tunnels, which only Cloudflare's proxy can reach. */
+const CLOUDFLARE_SERVICE = /^(AAAA 100::|CNAME \S+\.cfargotunnel\.com\.?)$/i
 
 function doubtText({ isRoute53 }: Export, rdata: readonly Word[], comment: string): string | undefined {
   const isBare = rdata.some(({ quoted }) => !quoted)

@@ -16,6 +16,14 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
   const answersOf = (group: readonly ExportedRecord[]): number =>
     new Set(group.filter(isAddress).map((one) => isAlias(one) && targetOf(one))).size
   const answers = new Map([...owners].map(([owner, group]) => [owner, answersOf(group)]))
+  // A wildcard of the apex matches every slip too, so it proves nothing.
+  const answersAt = (host: string): boolean =>
+    owners.has(host) ||
+    hosts.includes(host) ||
+    parentsOf(host).some(
+      (above) =>
+        (owners.has(`*.${above}`) && above !== zone) || owners.get(above)?.some(({ rtype }) => rtype === Rtype.NS),
+    )
   const doubtOf = (record: ExportedRecord): string | undefined => {
     const { doubt, routing, standsFor, undotted } = record.remarks
     const target = targetOf(record)
@@ -28,16 +36,22 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
     const slip = record.warnings.find(({ message }) => !message.includes('no $TTL'))
     if (slip !== undefined) return [slip.message, slip.hint ?? []].flat().join(': ')
     if (undotted !== undefined && target?.startsWith(`${undotted.toLowerCase()}.`))
-      if (isInZone(target, zone) && !owners.has(target) && !hosts.includes(target))
+      if (isInZone(target, zone) && !answersAt(target))
         return `"${undotted}" has no final dot, so it means ${target}, which has no records: write the whole name with a final dot`
     if (isAlias(record) && answers.get(ownerOf(record))! > 1)
       return 'the name has an alias, and also another alias or addresses: keep one of them'
+    if (record.rtype === Rtype.CNAME && owners.get(ownerOf(record))!.some(({ rtype }) => rtype !== Rtype.CNAME))
+      return 'a CNAME record cannot stand beside other records: write ALIAS in place of CNAME, or delete the others'
     return undefined
   }
   return records.flatMap((record) => {
     const doubt = doubtOf(record)
     return doubt === undefined ? [] : { line: record.position.line, what: `${ownerOf(record)}: ${doubt}` }
   })
+}
+
+function parentsOf(host: string): string[] {
+  return [...host.matchAll(/\./g)].map(({ index }) => host.slice(index + 1))
 }
 
 /** Whether the record decides which addresses its name has. */

@@ -71,6 +71,11 @@ test.each([
   ['\x1b[1mmail A 192.0.2.1', 'old.zone:2: the line has colour codes'],
   ['$GENERATE 1-65536 a$ A 192.0.2.1\n'.repeat(2), '$GENERATE makes more than 100000 records'],
   ['$INCLUDE /etc/hosts', /^old.zone:2: /],
+  ['@ CAA 0 issue ca.example;validationmethods=dns-01', 'old.zone:2: example.org: the value is not in quotes'],
+  ['a CNAME b.example.net.\na TXT "x"', 'old.zone:2: a.example.org: a CNAME record cannot stand beside other records'],
+  ['a AAAA 100:: ; cf_tags=cf-proxied:true', 'a.example.org: this is a service of the provider'],
+  ['a CNAME 1a.cfargotunnel.com. ; cf_tags=cf-proxied:true', 'a.example.org: this is a service of the provider'],
+  ['a CNAME app.example.net\n* A 192.0.2.1', '"app.example.net" has no final dot'],
 ])('a zone file with "%s" is refused', (line, message) => {
   expect(() => take(line)).toThrow(message)
 })
@@ -88,6 +93,40 @@ test.each([
   [`a TXT "${'x'.repeat(256)}"`, `a.example.org. 60 IN TXT "${'x'.repeat(255)}" "x"`],
 ])('"%s" is kept without a warning', (line, record) => {
   expect(take(line)).toMatchObject({ kept: [record], warnings: [] })
+})
+
+test.each(['*.eu A 192.0.2.1', 'eu NS ns.example.net.'])(
+  'a relative target that "%s" answers for is no slip',
+  (line) => {
+    expect(take('a CNAME b.eu', line).kept).toContain('a.example.org. 60 IN CNAME b.eu.example.org.')
+  },
+)
+
+test('the escapes in the names of Route 53 are octal', () => {
+  const text = '@ 60 SOA ns-1.awsdns-1.org. h 1 1 1 1 1\na\\053b 60 A 192.0.2.1'
+  expect(takeZoneFile('z', text, ZONE).kept).toEqual(['a+b.example.org. 60 IN A 192.0.2.1'])
+})
+
+test('an old challenge of a steered name is replaced, and other challenges stay', () => {
+  const { kept, replaced } = take('_acme-challenge.www TXT "old"', '_acme-challenge.app TXT "needed"')
+  expect([kept, replaced]).toEqual([
+    ['_acme-challenge.app.example.org. 60 IN TXT "needed"'],
+    ['_acme-challenge.www.example.org. 60 IN TXT "old"'],
+  ])
+})
+
+test.each([
+  ['a proxied CNAME beside a text', 'a CNAME lb.example.net. ; cf_tags=cf-proxied:true', 'a TXT "x"'],
+  ['an alias that an MX record names', 'a ALIAS lb.example.net.', '@ MX 10 a'],
+])('%s becomes a service', (_, ...lines) => {
+  expect(take(...lines).aliases).toEqual(new Map([['a.example.org', 'lb.example.net']]))
+})
+
+test.each([
+  ['@ MX 10 route1.mx.cloudflare.net.', "mail for example.org goes to Cloudflare's Email Routing"],
+  ['sub NS ns1', 'the name server of sub.example.org now has the address of a windrose server'],
+])('"%s" is kept with a warning', (line, warning) => {
+  expect(take(line)).toMatchObject({ kept: [expect.anything()], warnings: [expect.stringContaining(warning)] })
 })
 
 test('a guessed TTL gives a warning only if a kept record has it', () => {

@@ -51,18 +51,25 @@ export function takeZoneFile(file: string, text: string, { zone, steered, nameSe
     const what = `${ownerOf(stray)} ${stray.rtype === Rtype.SOA ? 'has the SOA record, but is not' : 'is not in'} the zone ${zone}`
     refuse(file, [{ line: stray.position.line, what }])
   }
-  const records = read.map((record) => withFlattenedApex(record, zone))
+  const crowded = new Set([zone, ...read.filter(({ rtype }) => rtype !== Rtype.CNAME).map(ownerOf)])
+  const records = read.map((record) => asServed(record, zone, crowded))
 
   const hosts = [...steered, ...nameServers]
   const isReplaced = (record: ExportedRecord): boolean => {
     if (isAddress(record)) return hosts.includes(ownerOf(record))
+    // A challenge that was left behind would keep the name from getting a certificate.
+    if (record.rtype === Rtype.TXT) return steered.some((host) => ownerOf(record) === `_acme-challenge.${host}`)
     return record.rtype === Rtype.SOA || (record.rtype === Rtype.NS && ownerOf(record) === zone)
   }
   const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
   const taken = unsigned.filter((record) => !isReplaced(record))
   refuse(file, findDoubts(taken, zone, hosts))
 
-  const occupied = new Set([zone, ...taken.filter((record) => !isAlias(record)).map(ownerOf)])
+  // RFC 2181 section 10.3 and RFC 2782 forbid a CNAME at these targets.
+  const targets = taken
+    .filter(({ rtype }) => [Rtype.MX, Rtype.NS, Rtype.SRV].some((one) => one === rtype))
+    .map(targetOf)
+  const occupied = new Set([zone, ...targets, ...taken.filter((record) => !isAlias(record)).map(ownerOf)])
   const mayBeCname = (record: ExportedRecord): boolean => !occupied.has(ownerOf(record))
   const flattened = taken.filter((record) => isAlias(record) && !mayBeCname(record))
   const plain = taken.flatMap((record) => {
@@ -97,9 +104,10 @@ const SHOWN_MAX = 20
 /** Seconds. */
 const ALIAS_TTL_MAX = 300
 
-/** Cloudflare accepts a CNAME record at the apex, and answers with the addresses of its target. */
-function withFlattenedApex(record: ExportedRecord, zone: string): ExportedRecord {
-  if (record.rtype !== Rtype.CNAME || ownerOf(record) !== zone) return record
+/** Cloudflare accepts a CNAME record at the apex, and a proxied one beside other records. It answers with addresses then. */
+function asServed(record: ExportedRecord, zone: string, crowded: ReadonlySet<string>): ExportedRecord {
+  const isFlattened = ownerOf(record) === zone || (record.remarks.isProxied && crowded.has(ownerOf(record)))
+  if (record.rtype !== Rtype.CNAME || !isFlattened) return record
   return { ...record, rtype: Rtype.PTR, remarks: { ...record.remarks, standsFor: 'alias' } }
 }
 
@@ -124,6 +132,15 @@ function warnOfChanges(
       mail,
       () =>
         `an MX record names ${printList([...new Set(mail.map((record) => targetOf(record)!))])}, whose addresses change now, so mail may reach another machine: give the mail server a name of its own`,
+    ),
+    ...warn(
+      plain.filter((record) => record.rtype === Rtype.MX && targetOf(record)!.endsWith('.mx.cloudflare.net')),
+      (names) =>
+        `mail for ${names} goes to Cloudflare's Email Routing, which needs Cloudflare's name servers: move the mail first`,
+    ),
+    ...warn(
+      naming(Rtype.NS, nameServers),
+      (names) => `the name server of ${names} now has the address of a windrose server: give it a name of its own`,
     ),
     ...warn(
       naming(Rtype.CNAME, steered),

@@ -84,6 +84,10 @@ async function readZone(
   if (configuration === undefined) throw new ConfigurationRefused(problems)
   const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
   if (zone !== undefined) return { configuration, zone, added }
+  if (configuration.transfers.some(({ apex }) => printName(apex).toLowerCase() === wanted))
+    throw new Error(
+      `the records of ${wanted} come from a primary, and are not in ${file}: run this on a server that has transferred them`,
+    )
   const known = zones.map(({ apex }) => printName(apex)).join(', ')
   throw new Error(`no zone ${wanted} in ${file}: expected one of ${known}`)
 }

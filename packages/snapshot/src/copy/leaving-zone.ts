@@ -11,7 +11,7 @@ import {
   type Rr,
   Rtype,
 } from '@windrose/dns'
-import type { Service } from '@windrose/steering'
+import type { Family, Service } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import { isChallenge, zoneRecords } from '@windrose/zone'
 import { frozenRecords } from './freeze-zone.ts'
@@ -93,11 +93,24 @@ const TTL_MIN = 300
 /** The provider makes these itself, and with its own keys. */
 const LEFT_OUT: readonly number[] = [Rtype.SOA, Rtype.DNSKEY, Rtype.CDS, Rtype.CDNSKEY, Rtype.ZONEMD]
 
-/**
- * The service with the endpoints that its clients get while all is healthy: the first tier of a failover, and that of the default
- * area.
- */
+/** The service with the endpoints that its clients get while all is healthy. Each family may have a first site of its own. */
 function withoutStandbys(service: Service): Service {
+  if (service.missingFamily === 'same_site') return withFirstTier(service)
+  const halves = (['ipv6', 'ipv4'] as const).map((other) => withFirstTier(withoutFamily(service, other)))
+  return { ...service, pools: halves.flatMap(({ pools }) => pools) }
+}
+
+function withoutFamily(service: Service, family: Family): Service {
+  const pools = service.pools.map(({ nested, ...pool }) => ({
+    ...pool,
+    endpoints: pool.endpoints.filter(({ kind }) => kind !== family),
+    ...(nested && { nested: { ...nested, service: withoutFamily(nested.service, family) } }),
+  }))
+  return { ...service, pools }
+}
+
+/** Keeps the first tier of a failover, and that of the default area. */
+function withFirstTier(service: Service): Service {
   const pools = service.pools.map(({ nested, ...pool }) =>
     nested === undefined ? pool : { ...pool, nested: { ...nested, service: withoutStandbys(nested.service) } },
   )
