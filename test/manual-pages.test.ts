@@ -50,10 +50,10 @@ test('the manual, its first week and the README keep to their numbers of words',
     files.flatMap((file) => readFileSync(join(ROOT, file), 'utf8').replace(BLOCK, '').match(/\S+/g)).length
   const manual = listShipped('docs').filter((file) => /^docs\/(how-to\/)?(?!architecture)[^/]+\.md$/.test(file))
   const week = readFileSync(join(ROOT, 'docs/README.md'), 'utf8').match(/(?<=^\d+\. \[.+?\]\()[^)]+/gm)
-  expect([manual.length > 60, week.length]).toEqual([true, 10])
+  expect([manual.length > 60, week.length]).toEqual([true, 11])
   expect(count(manual)).toBeLessThanOrEqual(90_000)
-  expect(count(week.map((file) => `docs/${file}`))).toBeLessThanOrEqual(9500)
-  expect(count(['README.md'])).toBeLessThanOrEqual(900)
+  expect(count(week.map((file) => `docs/${file}`))).toBeLessThanOrEqual(8000)
+  expect(count(['README.md'])).toBeLessThanOrEqual(850)
 })
 
 test('a broken link or an unreachable page fails the build, which names the file and the line', () => {
