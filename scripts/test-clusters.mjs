@@ -46,9 +46,9 @@ const folder = mkdtempSync(join(SHARED, 'lab-'))
 chmodSync(folder, 0o755)
 Object.assign(process.env, { LAB: folder, PROGRAMS: dirname(dirname(kubelet)) })
 // With what has just been installed and set.
-const { SCRIPT } = await import('./release/clusters/lab.mjs')
+const { closeLab } = await import('./release/clusters/lab.mjs')
 process.on('exit', () => {
-  if (existsSync(join(folder, 'cgroups'))) spawnSync(SCRIPT, ['down'], { stdio: 'inherit' })
+  closeLab()
   rmSync(folder, { recursive: true, force: true })
 })
 exitOnSignals()

@@ -14,7 +14,7 @@ import { CLIENTS, type Client, type Request } from './outcome.ts'
 export interface Asking {
   readonly url: string
   readonly from: number
-  /** Go and Java have the settings of docs/connected-clients.md. */
+  /** Go and Java have the settings of docs/stubborn-clients.md. */
   readonly isTuned: boolean
 }
 

@@ -1,20 +1,22 @@
 // @ts-check
 /** The machines of lab.sh, and the commands of the manual on them. */
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ROOT } from '../../run.mjs'
 
-export const SCRIPT = join(ROOT, 'scripts/release/clusters/lab.sh')
+const SCRIPT = join(ROOT, 'scripts/release/clusters/lab.sh')
 export const LAB = /** @type {string} */ (process.env['LAB'])
 /** The numbers of the machines. The operator works on the router. */
 export const MACHINES = { operator: 0, fra: 1, iad: 2, sin: 3, docker: 4 }
 /** @typedef {keyof typeof MACHINES} Machine */
 
 const COMMAND_MINUTES_MAX = 20
+/** @type {Set<import('node:child_process').ChildProcess>} */
+const running = new Set()
 
 /**
  * Runs lab.sh. Rejects with its output unless it ends with 0.
@@ -26,9 +28,18 @@ export async function lab(...args) {
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: COMMAND_MINUTES_MAX * 60_000,
   })
-  const [out, errors, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')])
-  if (code !== 0) throw new Error(`${args.at(-1)}\nended with ${code}:\n${out}${errors}`)
+  running.add(child)
+  const [out, errors, [code, signal]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')])
+  running.delete(child)
+  const command = args[0] === 'in' ? args.at(-1) : `lab.sh ${args.join(' ')}`
+  if (code !== 0) throw new Error(`${command}\nended with ${code ?? signal}:\n${out}${errors}`)
   return out.trim()
+}
+
+/** Ends all machines. A command that still runs could start another one meanwhile, so those end first. */
+export function closeLab() {
+  for (const child of running) child.kill('SIGKILL')
+  if (existsSync(join(LAB, 'cgroups'))) spawnSync(SCRIPT, ['down'], { stdio: 'inherit' })
 }
 
 /**

@@ -16,7 +16,8 @@
 #
 # These are real: etcd, API server, controller manager, scheduler, kubelet, kube-proxy, containerd, runc, CNI and dockerd.
 # These are stand-ins: the load balancer grants spec.loadBalancerIP, cluster DNS is dnsmasq, and volumes are local folders.
-set -euo pipefail
+set -Eeuo pipefail
+trap 'echo "lab.sh:$LINENO: \"$BASH_COMMAND\" ended with $?" >&2' ERR
 : "${LAB:?a folder for the state}" "${PROGRAMS:?the folder that micromamba made}"
 OUTSIDE=1000000 LIFE=${LIFE:-7200} PUBLIC=(- 192.0.2 198.51.100 203.0.113 198.18.0)
 CONTROLLERS="cpu cpuacct cpuset memory devices freezer blkio pids systemd"
@@ -37,7 +38,8 @@ machine() { # N: the namespaces, and a cable to the router
   install -d -o $OUTSIDE -g $OUTSIDE "$LAB/$n"
   ( join "$n"; exec setsid nsenter -t "$(first users)" -U unshare -n -m -p -u -i -C --fork --kill-child --mount-proc \
       bash -c "sleep $LIFE & wait" ) >"$LAB/$n.log" 2>&1 </dev/null &
-  upto 20 pgrep -P $!; pgrep -P $! >"$LAB/$n.pid"; upto 20 pgrep -P "$(first "$n")"
+  # Until it has become unshare, that process has other children, which end at once.
+  upto 20 grep -qx unshare /proc/$!/comm; upto 20 pgrep -P $!; pgrep -P $! >"$LAB/$n.pid"; upto 20 pgrep -P "$(first "$n")"
   inside "$n" "$LAB/lab.sh" _boot "$n"
   [ "$n" != 0 ] || return 0
   nsenter -t "$(first 0)" -n ip link add "to$n" type veth peer name eth0 netns "$(first "$n")"
@@ -160,20 +162,25 @@ _services() { # Cluster DNS, and the load balancer. kube-proxy then takes the pa
   done
 }
 
-down() { # [N]
-  local n g
-  for n in ${1:-4 3 2 1 0 users}; do [ -e "$LAB/$n.pid" ] || continue
-    if grep -qs " $OUTSIDE " "/proc/$(first "$n")/uid_map"; then kill -KILL "$(first "$n")"; fi
-    rm "$LAB/$n.pid"
-    for g in $(cat "$LAB/cgroups"); do [ ! -d "$g/$n" ] || upto 60 find "$g/$n" -depth -type d -delete; done
-    rm -rf "${LAB:?}/$n"
-  done
-  [ -n "${1:-}" ] || xargs rmdir <"$LAB/cgroups"
+explain() { # N: the end of each log of a machine that has not started
+  local f
+  for f in "$LAB/$1.log" "$LAB/$1"/*.log; do [ ! -s "$f" ] || { echo "--- ${f#"$LAB/"}"; tail -n 8 "$f"; }; done >&2
+}
+
+# Only processes of the lab have joined its cgroups. So this also finds a machine that has failed before it noted its first process.
+dissolve() { [ ! -d "$1" ] || { find "$1" -name cgroup.procs -exec cat {} + | xargs -r kill -KILL || true; find "$1" -depth -type d -delete; }; }
+
+down() { # [N]. It goes on after an error, so that the other machines end too.
+  local g code=0
+  if [ -z "${1:-}" ] && grep -qs " $OUTSIDE " "/proc/$(first users)/uid_map"; then kill -KILL "$(first users)"; fi
+  for g in $(cat "$LAB/cgroups"); do upto 60 dissolve "$g/${1:-}" || code=1; done
+  [ -z "${1:-}" ] || rm -rf "${LAB:?}/$1" "$LAB/$1.pid"
+  return $code
 }
 
 case ${1:-} in
-  kubernetes | docker) machine "$2"; inside "$2" "$LAB/lab.sh" "_$1" "$2"; echo "$1 $2 is ready after $SECONDS s" ;;
-  in) shift; inside "$@" ;;
+  kubernetes | docker) trap "[ \$? = 0 ] || explain $2" EXIT; machine "$2"; inside "$2" "$LAB/lab.sh" "_$1" "$2"; echo "$1 $2 is ready after $SECONDS s" ;;
+  in) trap - ERR; shift; inside "$@" ;;
   world | image | down | _*) "$@" ;;
   *) sed -n '2,/^set /s/^# \?//p' "$0"; exit 2 ;;
 esac
