@@ -49,7 +49,11 @@ describeAsRoot('on two VPS, of which one has lost its address to its provider, "
 
     await lab.addAddress('ns1', NEW)
     await lab.dropAddress('ns1', OLD)
+    // After the reboot, the store cannot bind its address.
+    await lab.on('ns1').run('systemctl stop redis-server@windrose && systemctl restart windrose')
     await lab.untilShown('internet', 'cat mails', /Subject: \[windrose page\]/)
+    // The operator needs a while, in which the tickets come.
+    await pause(90_000)
   }, 600_000)
   afterAll(() => lab.close())
 
@@ -83,7 +87,6 @@ describeAsRoot('on two VPS, of which one has lost its address to its provider, "
     await pause(70_000)
     await client.run('touch over; wait')
     const answers = client.read('answers').trim().split('\n')
-    console.log(answers.length, subjects(), await operator().shell('windrose status'))
     expect(answers.length).toBeGreaterThan(100)
     expect(answers.filter((one) => !/^[\d.]+$/.test(one))).toEqual([])
     expect(subjects().filter((one) => one.startsWith('[windrose page]'))).toHaveLength(1)
