@@ -15,7 +15,7 @@ name: windrose
 
 services:
   fra-ns: &name-server
-    image: &windrose localhost/windrose:0.7.0
+    image: &windrose localhost/windrose:0.8.0
     build: ../..
     restart: &restart unless-stopped
     command: [serve, --config, /etc/windrose/windrose.yaml, --dashboard, "0.0.0.0:8443"]

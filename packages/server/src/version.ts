@@ -5,7 +5,7 @@ declare const WINDROSE_COMMIT: string | undefined
 declare const WINDROSE_COMPILER: string | undefined
 
 /** The version of windrose, as in the package. */
-export const VERSION: string = '0.7.0'
+export const VERSION: string = '0.8.0'
 
 /**
  * The commit that this program was built from: 12 hex digits, with `-dirty` if the tree had changes. It is `unknown` for
