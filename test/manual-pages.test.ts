@@ -51,7 +51,7 @@ test('the manual, its first week and the README keep to their numbers of words',
   const manual = listShipped('docs').filter((file) => /^docs\/(how-to\/)?(?!architecture)[^/]+\.md$/.test(file))
   const week = readFileSync(join(ROOT, 'docs/README.md'), 'utf8').match(/(?<=^\d+\. \[.+?\]\()[^)]+/gm)
   expect([manual.length > 60, week.length]).toEqual([true, 11])
-  expect(count(manual)).toBeLessThanOrEqual(90_000)
+  expect(count(manual)).toBeLessThanOrEqual(85_000)
   expect(count(week.map((file) => `docs/${file}`))).toBeLessThanOrEqual(8000)
   expect(count(['README.md'])).toBeLessThanOrEqual(850)
 })
