@@ -22,6 +22,7 @@ testHowTo('get-certificates', async (lab, page) => {
   await page.upTo('lego --dns exec')
   await lab.untilAccepted('web1.token')
   await page.through('IN CNAME')
+  expect(await operator.run('stat -c %a shared/acme.key')).toBe('640')
   expect(await namesIn(operator, '.lego/certificates/www.gslb.example.com.crt')).toContain('DNS:www.gslb.example.com')
   expect(await namesIn(web1, '.lego/certificates/_.gslb.example.com.crt')).toContain('DNS:*.gslb.example.com')
   await web1.run('EXEC_PATH=./hook lego --dns exec -d shop.example.com --email ops@example.com run')

@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto'
-import { fchmodSync, fstatSync } from 'node:fs'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken } from '@windrose/config'
 import { printTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
 import { replaceFileSync } from '@windrose/system'
-import { CommandFailure, ExitCode, print, printNote, surroundings, table } from '@windrose/terminal'
+import { CommandFailure, ExitCode, print, printNote, table } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
 import { withTokenFile } from './find-token-file.ts'
+import { protectOutput } from './protect-output.ts'
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
 export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
@@ -42,7 +42,7 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
       throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
     }
     write(file, { tokens: [...tokens, { ...grant, sha256: hashToken(token), ...expiry }], revoked })
-    protectOutput()
+    protectOutput('token')
     if (role === 'register' && team === undefined && limits.networks === undefined)
       printNote('without --network, it cannot add addresses to a service whose check may send a secret')
     const next = isOfFleet ? `run ${SYNC} to give it to the servers` : `all other servers need it too, as by ${SYNC}`
@@ -52,24 +52,6 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
 }
 
 const SYNC = '"windrose fleet sync"'
-
-/** The shell usually creates the file of `> FILE` readable by everybody. One that has content is a log, and keeps its mode. */
-function protectOutput(): void {
-  const { stdout } = surroundings()
-  if (!('fd' in stdout) || typeof stdout.fd !== 'number') return
-  const output = fstatSync(stdout.fd)
-  if (!output.isFile() || (output.mode & 0o004) === 0) return
-  if (output.size === 0) {
-    try {
-      fchmodSync(stdout.fd, output.mode & 0o740)
-      printNote('only the owner and the group of the output file can read it now')
-      return
-    } catch {
-      // It belongs to another user, or its file system has no modes.
-    }
-  }
-  printNote('warning: the token goes to a world-readable file; run: chmod o-r FILE')
-}
 
 const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u
 

@@ -56,6 +56,12 @@ test.each([
     3,
     'cannot compare: this server reaches no store',
   ],
+  [
+    'the asked server does not compare configurations',
+    () => ({ servers: [OWN, peer(1)].map(({ vantage, name, revision }) => ({ vantage, name, revision })) }),
+    3,
+    SILENT,
+  ],
   ['there is no store', () => ({ stores: [] }), 3, 'cannot compare: this server has no store'],
 ])('status --same-config has the right exit code and text if %s', async (_, statusAt, code, text) => {
   expect(await compare(statusAt)).toEqual([code, text])

@@ -7,7 +7,7 @@ export async function compareServers(client: ControlClient, json: boolean): Prom
   progress('waiting for new heartbeats of the other servers')
   const { status, heard } = await awaitHeartbeats(client)
   const { servers, stores, unheardServers = [], config } = status
-  const differing = heard.filter(({ sameConfig }) => !sameConfig).map(nameOf)
+  const differing = heard.filter(({ sameConfig }) => sameConfig === false).map(nameOf)
   const silent = servers.filter((one) => !heard.includes(one)).map(nameOf)
   const unknown = [...silent, ...unheardServers]
   const isComplete = unknown.length === 0 && heard.length > 1

@@ -42,6 +42,8 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
       return 'the name has an alias, and also another alias or addresses: keep one of them'
     if (record.rtype === Rtype.CNAME && owners.get(ownerOf(record))!.some(({ rtype }) => rtype !== Rtype.CNAME))
       return 'a CNAME record cannot stand beside other records: write ALIAS in place of CNAME, or delete the others'
+    if (record.rtype === Rtype.CNAME && owners.get(ownerOf(record))!.some((other) => targetOf(other) !== target))
+      return 'a name can have only one CNAME record: keep one of them'
     return undefined
   }
   return records.flatMap((record) => {

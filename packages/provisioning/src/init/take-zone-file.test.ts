@@ -73,6 +73,7 @@ test.each([
   ['$INCLUDE /etc/hosts', /^old.zone:2: /],
   ['@ CAA 0 issue ca.example;validationmethods=dns-01', 'old.zone:2: example.org: the value is not in quotes'],
   ['a CNAME b.example.net.\na TXT "x"', 'old.zone:2: a.example.org: a CNAME record cannot stand beside other records'],
+  ['a CNAME b.example.net.\na CNAME c.example.net.', 'old.zone:3: a.example.org: a name can have only one CNAME'],
   ['a AAAA 100:: ; cf_tags=cf-proxied:true', 'a.example.org: this is a service of the provider'],
   ['a CNAME 1a.cfargotunnel.com. ; cf_tags=cf-proxied:true', 'a.example.org: this is a service of the provider'],
   ['a CNAME app.example.net\n* A 192.0.2.1', '"app.example.net" has no final dot'],
@@ -105,6 +106,13 @@ test.each(['*.eu A 192.0.2.1', 'eu NS ns.example.net.'])(
 test('the escapes in the names of Route 53 are octal', () => {
   const text = '@ 60 SOA ns-1.awsdns-1.org. h 1 1 1 1 1\na\\053b 60 A 192.0.2.1'
   expect(takeZoneFile('z', text, ZONE).kept).toEqual(['a+b.example.org. 60 IN A 192.0.2.1'])
+})
+
+test('mail that goes to the alias of a steered name is warned of', () => {
+  expect(take('mail ALIAS www', '@ MX 10 mail').warnings).toEqual([
+    expect.stringContaining('an MX record names mail.example.org'),
+    expect.stringContaining('so it is steered too'),
+  ])
 })
 
 test('an old challenge of a steered name is replaced, and other challenges stay', () => {
@@ -160,7 +168,10 @@ const EXPORTS = {
   cli53: {
     kept: ['*.dev.@ 300 IN A 192.0.2.7', 'cdn.@ 300 IN CNAME d1.example.net.'],
     apex: 'www.example.org',
-    warned: [/^a CNAME record replaces the alias of cdn.example.org$/, /^a service replaces/],
+    warned: [
+      /^a CNAME record replaces the alias of cdn.example.org$/,
+      /^the alias of example.org leads to a steered name/,
+    ],
   },
   gandi: {
     kept: ['@ 10800 IN MX 10 mx.example.net.', '_imap._tcp.@ 10800 IN SRV 0 0 0 .'],

@@ -121,7 +121,9 @@ function warnOfChanges(
     records.length === 0 ? [] : [text(printFirst([...new Set(records.map(ownerOf))], SHOWN_MAX))]
   const naming = (rtype: number, hosts: readonly string[]): ExportedRecord[] =>
     plain.filter((record) => record.rtype === rtype && hosts.includes(targetOf(record)!))
-  const mail = naming(Rtype.MX, [...steered, ...nameServers])
+  // An alias of a steered name gets the service of that name.
+  const following = flattened.filter((record) => steered.includes(targetOf(record)!))
+  const mail = naming(Rtype.MX, [...steered, ...following.map(ownerOf), ...nameServers])
   return [
     ...warn(
       plain.filter(({ remarks }) => remarks.lacksTtl),
@@ -148,8 +150,9 @@ function warnOfChanges(
         `a CNAME leads ${names} to a steered name, and so to any site: if only one machine serves such a name, give it that address`,
     ),
     ...warn(plain.filter(isAlias), (names) => `a CNAME record replaces the alias of ${names}`),
+    ...warn(following, (names) => `the alias of ${names} leads to a steered name, so it is steered too`),
     ...warn(
-      flattened,
+      flattened.filter((record) => !following.includes(record)),
       (names) =>
         `a service replaces the alias of ${names}: each server looks the target up, and answers with its addresses, unchecked until you give the service a check`,
     ),

@@ -45,6 +45,7 @@ interface MoveInput {
 }
 
 const ADDRESSES_MAX = 16
+const MULTICAST = /^(22[4-9]\.|23\d\.|ff[\da-f]{2}:)/
 
 /** `windrose fleet move`. It changes only the folder, and records what `fleet sync` has to replace on the machines. */
 export async function moveMachine({ dir, machine, address: texts, json }: MoveInput): Promise<void> {
@@ -58,6 +59,8 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
   const folder = join(dir, machine)
   const { moving, former } = readProgress(folder)
   const change = readChange(member, texts, moving?.outer ?? {})
+  const whole = { outer: combine(moving?.outer ?? {}, change.outer), inner: combine(moving?.inner ?? {}, change.inner) }
+  refuseChain(whole)
   refuseTaken(fleet, member, change)
   const settings = listSettings(dir)
   if (settings === undefined)
@@ -67,21 +70,32 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
 
   const edits = new Edits()
   const members = membersOf(fleet).map((one) => (one === member ? change.member : one))
+  // No file need have the address of an agent.
+  const unseen = new Map(isServer(member) ? Object.entries(change.outer) : [])
+  for (const { address } of member.addresses ?? []) unseen.delete(address)
   const replaceIn = (file: string, reader?: FolderMember): void =>
-    edits.change(file, (text) => replaceAddresses(text, addressesFor([change], reader)))
+    edits.change(file, (text) => {
+      for (const [from, to] of unseen) if (replaceAddresses(text, { [from]: to }) !== text) unseen.delete(from)
+      return replaceAddresses(text, addressesFor([change], reader))
+    })
   for (const name of [...settings.map((one) => one.name), `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`, STEPS_FILE])
     replaceIn(join(dir, name))
   for (const one of members)
     for (const path of WITH_ADDRESSES) replaceIn(sourceOf(join(dir, machineOf(one)), path), one)
+  if (unseen.size > 0)
+    throw new CommandFailure(
+      `no file in ${dir} has ${printList([...unseen.keys()])}: check the former address; nothing has changed`,
+    )
   const hints = [...(isServer(member) ? await certify(dir, member, change, edits) : []), ...nameOtherFiles(dir, change)]
   // This comes last, so that the same command can finish a run that was interrupted.
   if (isServer(member)) edits.set(join(dir, MEMBERS_FILE), printRecord(fleet.zone, members))
 
+  // A public address that only moves behind NAT still leads to the machine.
+  const given = Object.entries({ ...change.inner, ...change.outer })
+  const left = given.filter(([from]) => !change.member.addresses?.some(({ address }) => address === from))
   writeProgress(folder, {
-    moving: { outer: combine(moving?.outer ?? {}, change.outer), inner: combine(moving?.inner ?? {}, change.inner) },
-    former: Object.fromEntries(
-      Object.entries(combine(former, { ...change.inner, ...change.outer })).slice(-ADDRESSES_MAX),
-    ),
+    moving: whole,
+    former: Object.fromEntries(Object.entries(combine(former, Object.fromEntries(left))).slice(-ADDRESSES_MAX)),
   })
   edits.write()
   const moved = readFolder(dir)
@@ -92,7 +106,7 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
     step(`When ${machine} has its new address, change the machines, the pools and the records:`, 'windrose fleet sync'),
     ...changeGlue(moved, [change]),
   ]
-  const pairs = Object.entries({ ...change.inner, ...change.outer }).map(([from, to]) => `from ${from} to ${to}`)
+  const pairs = given.map(([from, to]) => `from ${from} to ${to}`)
   report(fleet, json, { headline: `Moved ${machine} ${printList(pairs)}`, written: [], changed: edits.files, steps })
 }
 
@@ -130,15 +144,8 @@ function readChange(member: FolderMember, texts: readonly string[], pending: New
     inner[own.private ?? from] = next.private ?? to
   }
   const change = { outer: combine({}, outer), inner: combine({}, inner) }
-  const all = { ...change.outer, ...change.inner }
-  if (Object.keys(all).length === 0)
+  if (Object.keys({ ...change.outer, ...change.inner }).length === 0)
     throw new CommandFailure(`${name} has this address in the folder already. Run "windrose fleet sync"`)
-  const whole = combine(pending, change.outer)
-  const chained = [...Object.values(whole), ...Object.values(change.inner)].find((one) => one in all || one in whole)
-  if (chained !== undefined)
-    throw new CommandFailure(
-      `${chained} is both a former and a new address: move one address, and run "windrose fleet sync" before the next`,
-    )
   if (!isServer(member)) return { member, ...change }
   return { member: { ...member, addresses: member.addresses.map((one) => moved.get(one) ?? one) }, ...change }
 }
@@ -146,13 +153,30 @@ function readChange(member: FolderMember, texts: readonly string[], pending: New
 function readOne(word: string, text: string): string {
   const read = readAddress(word)
   const address = read && printAddress(read)
-  if (address === undefined || isWildcard(address) || isLoopback({ address }))
+  if (address === undefined || isWildcard(address) || isLoopback({ address }) || MULTICAST.test(address))
     throw invalid('address', text, "expected the machine's IP address without a port, such as 192.0.2.54")
   return address
 }
 
+/** Replacing addresses twice must change nothing more, in the shared files and in the machine's own. */
+function refuseChain({ outer, inner }: Omit<AddressChange, 'member'>): void {
+  const [chained] = [outer, { ...outer, ...inner }].flatMap((all) => Object.values(all).filter((one) => one in all))
+  if (chained !== undefined)
+    throw new CommandFailure(
+      `${chained} is both a former and a new address: move one address, and run "windrose fleet sync" before the next`,
+    )
+}
+
 function refuseTaken(fleet: Fleet, member: FolderMember, { outer }: AddressChange): void {
   const unfinished = readAddressChanges(fleet).filter((one) => one.member !== member)
+  // Machines behind different NATs may have the same private address, so it cannot be replaced everywhere.
+  for (const { name, addresses } of fleet.servers) {
+    const own = addresses.find((one) => one.private !== undefined && one.private in outer)
+    if (own !== undefined)
+      throw new CommandFailure(
+        `${own.private} is the private address of ${name}: to change it, run "windrose fleet move ${name} ${own.address}/NEW"`,
+      )
+  }
   for (const address of Object.entries(outer).flat()) {
     const owner = fleet.servers.find((one) => one !== member && one.addresses.some((own) => own.address === address))
     const reason = owner

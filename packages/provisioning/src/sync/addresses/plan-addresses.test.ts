@@ -106,6 +106,23 @@ test.each([
   },
 )
 
+test.each([[[]], [[NEW]]])(
+  'ssh goes on using the public address of a server that gets a private one, after the moves %j',
+  async (before) => {
+    for (const address of before) await move('ns1', address)
+    const address = before.at(-1) ?? OLD
+    await move('ns1', `${address}/10.0.0.5`)
+    expect(readProgress(join(dir, 'ns1')).former).toEqual(address === OLD ? {} : { [OLD]: NEW })
+    expect(textIn(await filesFor('ns1', { ns1: { addresses: ['10.0.0.5'] } }), OWN)).toContain('listen: [10.0.0.5:53]')
+    expect(read(`ns2/${OWN}`)).toContain(`rediss://${address}:6380`)
+  },
+)
+
+test('a private address is not replaced in the files of all machines', async () => {
+  await initWith(`fra=${OLD}/10.0.0.5,iad=198.51.100.53/10.0.0.5`)
+  await expect(move('ns1', '10.0.0.5=10.0.0.6')).rejects.toThrow(`run "windrose fleet move ns1 ${OLD}/NEW"`)
+})
+
 test('the move of an agent restarts nothing, and changes the pools that have its address', async () => {
   await move('agent-sin', '192.0.2.10=192.0.2.99')
   await move('agent-sin', '192.0.2.10=192.0.2.11')
@@ -139,6 +156,8 @@ test.each([
   ['both a former and a new', 'ns1', [NEW, `192.0.2.10=${OLD}`]],
   ['is the address of ns2', 'ns1', ['198.51.100.53']],
   ['is the address of ns2', 'agent-sin', [`198.51.100.53=${NEW}`]],
+  ['without a port', 'ns1', ['224.0.0.1']],
+  ['has 192.0.2.35: check the former address', 'ns1', [`192.0.2.35=${NEW}`]],
   ['at most 16', 'ns1', Array(17).fill(NEW)],
 ])('"fleet move" refuses with "%s" for %s %j', async (text, machine, addresses) => {
   await expect(move(machine, ...addresses)).rejects.toThrow(text)
