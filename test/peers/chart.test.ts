@@ -226,6 +226,8 @@ test('the files of init --kubernetes give the same objects twice, which Kubernet
     expect(manifests).toContain(`--site=${site}`)
     expectGentleStop(manifests)
     expect(manifests).toMatch(/WINDROSE_UDP_THREADS.*requests.cpu/)
+    // The Job has the same variables in a container of another name. Only the kubelet would refuse a reference to a missing one.
+    expect(manifests).not.toContain('containerName')
     const secret = readFileSync(join(dir, site, 'secret.yaml'), 'utf8')
     const { items } = await dryRun(`${secret}${manifests}`)
     const names = items.flatMap(({ kind, metadata }) => (kind === 'Service' ? metadata.name : []))

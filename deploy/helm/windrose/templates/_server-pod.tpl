@@ -25,7 +25,7 @@ env:
   {{- end }}
   {{- if and (not (hasKey $server "udp_threads")) (dig "requests" "cpu" "" .Values.resources) }}
   # Otherwise a small pod would start a thread for each core of its node.
-  - { name: WINDROSE_UDP_THREADS, valueFrom: { resourceFieldRef: { containerName: windrose, resource: requests.cpu } } }
+  - { name: WINDROSE_UDP_THREADS, valueFrom: { resourceFieldRef: { resource: requests.cpu } } }
   {{- end }}
   {{- range .Values.env }}
   - {{ toJson . }}
