@@ -14,6 +14,8 @@ export interface AddressChange {
   readonly outer: NewAddresses
   /** Those of its interfaces. They count only in its own files, because machines behind NAT may have equal ones. */
   readonly inner: NewAddresses
+  /** The pools and the records have the new addresses. A former one that stands there now was written on purpose. */
+  readonly isPublished?: boolean
 }
 
 /** The files of a machine that may name the address of a member, by their paths below /etc. */
@@ -31,6 +33,11 @@ export function readAddressChanges(fleet: Fleet): AddressChange[] {
 export function addressesFor(changes: readonly AddressChange[], machine?: FolderMember): NewAddresses {
   const own = changes.find(({ member }) => member === machine)?.inner
   return Object.assign({}, ...changes.map(({ outer }) => outer), own)
+}
+
+/** What is still to be replaced in the revision in force. */
+export function unpublishedAddresses(changes: readonly AddressChange[]): NewAddresses {
+  return addressesFor(changes.filter(({ isPublished }) => !isPublished))
 }
 
 /** Why no other machine can get this address now. `fleet sync` would replace it there too. */

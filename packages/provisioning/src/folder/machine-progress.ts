@@ -26,8 +26,10 @@ export interface Progress {
   readonly earlier: readonly string[]
   /** The ids of the shared receivers, as windrose.yaml last got them. */
   readonly receivers: readonly string[]
-  /** From `fleet move` until no machine and no zone has the former addresses. `AddressChange` explains the two. */
-  readonly moving: { readonly outer: NewAddresses; readonly inner: NewAddresses } | undefined
+  /** From `fleet move` until no machine and no zone has the former addresses. `AddressChange` explains the fields. */
+  readonly moving:
+    | { readonly outer: NewAddresses; readonly inner: NewAddresses; readonly isPublished?: boolean }
+    | undefined
   /** The addresses that it once had. The files of ssh may still name them, and the server may still listen on them. */
   readonly former: NewAddresses
 }
@@ -58,7 +60,11 @@ export function readProgress(folder: string): Progress {
       ),
       earlier: [...earlier],
       receivers: [...receivers],
-      moving: moving && { outer: readPairs(moving.outer), inner: readPairs(moving.inner) },
+      moving: moving && {
+        outer: readPairs(moving.outer),
+        inner: readPairs(moving.inner),
+        isPublished: moving.isPublished === true,
+      },
       former: readPairs(former),
     }
   } catch (error) {

@@ -14,7 +14,7 @@ import {
 import { AUTHORITY, isOurs, readAuthority, readCertificates } from '../folder/authorities.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { listSettings, listShared, sharedFolderIn } from '../folder/derived/sources.ts'
-import { Edits, parseSettings } from '../folder/edits/edits.ts'
+import { Edits, parseSettings, readToEdit } from '../folder/edits/edits.ts'
 import { combine, type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { certificatePaths, FLEET_FOLDER, OWN_FILE, RECEIVERS_FILE, STEPS_FILE } from '../folder/layout.ts'
 import { sourceOf } from '../folder/machine-folder.ts'
@@ -67,6 +67,8 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
     throw new CommandFailure(
       `cannot read ${FLEET_FOLDER}/${FLEET_FILE}: correct what "windrose check" finds in it, or restore it with "windrose config pull"; nothing has changed`,
     )
+
+  refuseUsed(dir, settings, change, texts, moving?.outer)
 
   const edits = new Edits()
   const members = membersOf(fleet).map((one) => (one === member ? change.member : one))
@@ -183,6 +185,37 @@ function refuseTaken(fleet: Fleet, member: FolderMember, { outer }: AddressChang
       ? `${address} is the address of ${owner.name}: give each machine its own`
       : findUnfinished(unfinished, address)
     if (reason !== undefined) throw new CommandFailure(reason)
+  }
+}
+
+/**
+ * Nothing tells two uses of one address apart, so a move to an address of the zone cannot be corrected: the next move would take the other
+ * records along. It may be a typing error, so it needs the form OLD=NEW, and no unfinished move.
+ */
+function refuseUsed(
+  dir: string,
+  settings: readonly { readonly name: string }[],
+  { outer }: AddressChange,
+  texts: readonly string[],
+  pending: NewAddresses | undefined,
+): void {
+  for (const [from, to] of Object.entries(outer)) {
+    const isNamed = texts.some((text) => text.includes('=') && readOne(text.split('=')[0]!, text) === from)
+    // The same command finishes a run that was interrupted.
+    if (pending?.[from] === to || (isNamed && pending === undefined)) continue
+    const using = settings.filter(({ name }) => {
+      const text = readToEdit(join(dir, name))
+      return replaceAddresses(text, { [to]: from }) !== text
+    })
+    if (using.length === 0) continue
+    const way =
+      pending === undefined ? `write ${from}=${to}` : `run "windrose fleet sync" first, and then write ${from}=${to}`
+    throw new CommandFailure(
+      `${to} is already in ${printFirst(
+        using.map(({ name }) => name),
+        3,
+      )}. If that is the same machine, ${way}; nothing has changed`,
+    )
   }
 }
 

@@ -44,6 +44,8 @@ export interface Readdressing {
   readonly machines: readonly FolderMember[]
   /** The servers through which to change the fleet settings. */
   readonly publishers: readonly FolderMember[]
+  /** Every revision in force was seen to have none of the former addresses. */
+  readonly isPublished?: boolean
 }
 
 /** The files that a machine gets from its folder, and those that it loses, by their paths below /etc. */

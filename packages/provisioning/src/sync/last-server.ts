@@ -14,6 +14,23 @@ function isAnswering(status: StatusBody | undefined): boolean {
   return status !== undefined && (status.ready || !status.waitingFor.some((text) => text.startsWith('DNS:')))
 }
 
+/** Behind NAT, a server does not notice that its public address has changed. ssh has reached it at the new one, which no resolver knows yet. */
+function hasLostAddress({ member, moving }: Machine): boolean {
+  const present = Object.values(moving?.outer ?? {})
+  return (
+    moving !== undefined &&
+    isServer(member) &&
+    member.addresses.every((one) => one.private !== undefined && present.includes(one.address))
+  )
+}
+
+/** A firewall or a lost route hides a server that runs well. */
+function isHidden({ member }: Machine, serving: readonly SeenMachine[]): boolean {
+  const problems = serving.flatMap(({ sight }) => sight.status?.problems ?? [])
+  const lost = problems.flatMap(({ kind, subject }) => (kind === 'name_server_unreachable' ? subject : []))
+  return isServer(member) && member.addresses.every(({ address }) => lost.includes(address))
+}
+
 export function hasOtherServer({ servers }: Fleet, { member }: Machine): boolean {
   return isServer(member) && servers.some((one) => one !== member)
 }
@@ -24,13 +41,13 @@ export function guardLastServer(
   { fleet, findings }: { readonly fleet: Fleet; readonly findings: Findings },
 ): (machine: Pick<Machine, 'member'>) => boolean {
   const answering = [
-    ...serving.filter(({ sight }) => isAnswering(sight.status)),
+    ...serving.filter((one) => isAnswering(one.sight.status) && !isHidden(one, serving)),
     ...bare.filter(({ member }) => isServer(member)),
   ]
   const last = answering.length === 1 && hasOtherServer(fleet, answering[0]!) ? answering[0] : undefined
   let isReported = false
   return ({ member }) => {
-    if (member !== last?.member) return true
+    if (member !== last?.member || hasLostAddress(last)) return true
     if (!isReported)
       findings.block(
         `${last.name} is not restarted yet, because no other server answers. First repair or remove the others`,
@@ -42,6 +59,7 @@ export function guardLastServer(
 
 /** The plan has counted on another server, which may have failed since, or may not have come up. Rejects with a CommandFailure. */
 export async function awaitRelief(machine: SeenMachine, all: readonly SeenMachine[], waitMs: number): Promise<void> {
+  if (hasLostAddress(machine)) return
   const others = all.filter((one) => one !== machine && isServer(one.member))
   const look = async (): Promise<string[]> => {
     for (const { sight } of others) if (isAnswering(await readStatus(sight.shell))) return []

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { asFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { derive } from '../folder/derived/derive.ts'
@@ -6,7 +7,7 @@ import type { Move, PublishedMove } from '../folder/edits/change-settings.ts'
 import { takesRevisions } from '../folder/edits/edits.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
-import type { Member } from '../folder/member.ts'
+import { type Member, machineOf } from '../folder/member.ts'
 import { type FolderServer, isServer, membersOf } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { listSteps } from '../steps/list-steps.ts'
@@ -88,6 +89,9 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     rememberProgress(survey, plan, findings.obstacles.length === 0 ? moves : [], tokens)
     if (findings.obstacles.length === 0)
       for (const { folder } of survey.members) writeProgress(folder, { moving: undefined })
+    else if (readdressing.isPublished)
+      for (const { member, ...moving } of readdressing.changes)
+        writeProgress(join(fleet.dir, machineOf(member)), { moving: { ...moving, isPublished: true } })
     derive(fleet, { found: tokens.found })
     if (renewalState === 'done') authority?.finish(needingOld.length > 0)
   }

@@ -1,6 +1,6 @@
 import { printBuild } from '@windrose/api'
 import { asFailure, CommandFailure } from '@windrose/terminal'
-import { addressesFor } from '../folder/address-change.ts'
+import { unpublishedAddresses } from '../folder/address-change.ts'
 import { Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import { withPort } from '../folder/read-answers.ts'
@@ -69,7 +69,7 @@ export class TaskRunner {
       case 'move':
         return this.#move(machine)
       case 'publish addresses':
-        return publishAddresses(shell, fleet, addressesFor(readdressing.changes), task.reason)
+        return publishAddresses(shell, fleet, unpublishedAddresses(readdressing.changes), task.reason)
       case 'start':
         return shell.change(startCommand(member))
       case 'stop':

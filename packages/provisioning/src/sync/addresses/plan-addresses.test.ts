@@ -123,6 +123,44 @@ test('a private address is not replaced in the files of all machines', async () 
   await expect(move('ns1', '10.0.0.5=10.0.0.6')).rejects.toThrow(`run "windrose fleet move ns1 ${OLD}/NEW"`)
 })
 
+test('a server behind NAT gets its new address although the other server is off', async () => {
+  await initWith(`fra=${OLD}/10.0.0.5,iad=198.51.100.53`)
+  await move('ns1', NEW)
+  const { tasks, errors } = await plan({ sights: { ns1: { addresses: ['10.0.0.5'] }, ns2: null } })
+  expect([tasks[0], errors]).toEqual(['move ns1', expect.not.stringContaining('not restarted')])
+})
+
+test('a server is not restarted while the vantages cannot reach the other one', async () => {
+  await move('ns1', NEW)
+  const status = { ...STATUS, problems: [{ kind: 'name_server_unreachable', subject: '198.51.100.53' }] }
+  expect((await plan({ sights: { ns1: { addresses: [OLD, NEW], status } } })).errors).toContain(
+    'ns1 is not restarted yet',
+  )
+})
+
+test('a record that gets the former address after the move stays, although a machine has not followed yet', async () => {
+  await move('ns1', NEW)
+  copy(dir, etc)
+  const sights = { ns1: { addresses: [NEW] }, 'agent-sin': null }
+  ;(await plan({ sights })).remember()
+  appendFileSync(join(etc, 'gslb/gslb.example.zone'), `old IN A ${OLD}\n`)
+  expect((await plan({ sights })).tasks).toEqual([])
+})
+
+test('an empty machine at the new address draws a note about the former one', async () => {
+  await move('ns1', NEW)
+  erase(join(etc, 'ns1'))
+  expect((await plan({ sights: { ns1: { addresses: [NEW] } } })).notes).toContain('If the former machine still runs')
+})
+
+test('a move to an address that the zone already has must be spelt out, and must be the only one', async () => {
+  await expect(move('ns1', '192.0.2.10')).rejects.toThrow(
+    `already in gslb/gslb.yaml. If that is the same machine, write ${OLD}=192.0.2.10`,
+  )
+  await move('ns1', `${OLD}=192.0.2.10`)
+  await expect(move('ns1', '198.51.100.10=192.0.2.10')).rejects.toThrow('run "windrose fleet sync" first')
+})
+
 test('the move of an agent restarts nothing, and changes the pools that have its address', async () => {
   await move('agent-sin', '192.0.2.10=192.0.2.99')
   await move('agent-sin', '192.0.2.10=192.0.2.11')

@@ -1,6 +1,6 @@
 import { asFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
-import { addressesFor, readAddressChanges } from '../../folder/address-change.ts'
+import { readAddressChanges, unpublishedAddresses } from '../../folder/address-change.ts'
 import { takesRevisions } from '../../folder/edits/edits.ts'
 import { Unit } from '../../folder/machine-folder.ts'
 import { type Fleet, isServer } from '../../folder/read-folder.ts'
@@ -37,17 +37,23 @@ export async function planAddresses(
     findings.notes.push(
       `${machine.name} also answers on ${printList(listKept(machine))}. When resolvers have forgotten that address, take it off the machine, and run this again`,
     )
+  for (const { name } of bare.filter(({ moving }) => moving !== undefined))
+    findings.notes.push(
+      `the machine at the new address of ${name} is empty, so it is set up with the keys of ${name}. If the former machine still runs, first stop it there with "apt purge windrose"`,
+    )
 
-  const addresses = addressesFor(changes)
+  const addresses = unpublishedAddresses(changes)
   const asked = fleet.sharesNothing ? serving.filter(({ sight }) => sight.status) : model === undefined ? [] : [model]
   const publishers = []
+  let isPublished = asked.length >= (fleet.sharesNothing ? fleet.servers.length : 1)
   for (const { name, member, sight } of changes.length === 0 ? [] : asked) {
     if (!takesRevisions(sight.settings)) continue
     try {
       if (editAddresses(await fetchRevision(sight.shell), addresses).size > 0) publishers.push(member)
     } catch (error) {
+      isPublished = false
       findings.block(`the pools and the records stay as they are: on ${name}, ${asFailure(error).message}`)
     }
   }
-  return { changes, machines, publishers }
+  return { changes, machines, publishers, isPublished: isPublished && publishers.length === 0 }
 }
