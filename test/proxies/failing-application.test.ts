@@ -4,7 +4,7 @@ import { eventually } from '../support/processes.ts'
 import { verdictOf } from '../support/status.ts'
 import { ADDRESSES, type Asked, CLIENT, useSites } from './sites.ts'
 
-const { received, paths, failing, health, start, send, ask, deadNameServer, server } = useSites()
+const { received, paths, failing, health, start, send, ask, deadNameServer, silence, server } = useSites()
 const until = (wanted: unknown, asked?: Asked) =>
   eventually(
     () => ask(asked),
@@ -82,12 +82,14 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
     expect(await ask({ path: '/crash', body: 'order=1' })).toBeGreaterThanOrEqual(502)
     expect(runs()).toEqual(['iad order=1'])
   })
+})
 
-  test('a site relays while its health page hangs', async () => {
-    await startBoth()
-    health.set('fra', 'hangs')
-    await until('iad', { body: 'order=1' })
-  })
+test.each(['haproxy', 'caddy'])('with the recipe for %s, a site relays while its health page hangs', async (recipe) => {
+  await start('iad', { recipe })
+  await start('fra', { recipe, asks: 'iad' })
+  await until('fra')
+  health.set('fra', 'hangs')
+  await until('iad', { body: 'order=1' })
 })
 
 describe('with the health check in the recipe for nginx', () => {
@@ -100,6 +102,27 @@ describe('with the health check in the recipe for nginx', () => {
     const checks = paths.filter((path) => path === '/healthz').length
     expect(checks).toBeGreaterThan(0)
     expect(checks).toBeLessThanOrEqual(1 + Math.ceil((performance.now() - began) / 1000))
+  })
+
+  test('a health page that hangs is asked once at a time, and the requests stay at their site', async () => {
+    await start('iad', { recipe })
+    await start('fra', { recipe, asks: 'iad' })
+    await until('fra')
+    health.set('fra', 'hangs')
+    await pause(HEALTH_CHECK_MS)
+    const [began, before] = [performance.now(), paths.length]
+    for (let i = 0; i < 3; i++)
+      expect(await Promise.all(Array.from({ length: 10 }, () => ask({ isHttp2: true })))).toEqual(Array(10).fill('fra'))
+    const checks = paths.slice(before).filter((path) => path === '/healthz').length
+    expect(checks).toBeLessThanOrEqual(1 + (performance.now() - began) / 1000)
+  })
+
+  test('an application that fails it still gets a POST, once, while the other site is silent', async () => {
+    health.set('fra', 503)
+    await silence('iad')
+    await start('fra', { recipe, asks: 'iad' })
+    expect(await ask({ body: 'order=1' })).toBe('fra')
+    expect(runs()).toEqual(['fra order=1'])
   })
 
   test.each([302, 401, 403, 404, 418])(

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect as connectHttp2 } from 'node:http2'
 import { Agent, request } from 'node:https'
-import { connect } from 'node:net'
+import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -140,6 +140,13 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     return status === 200 ? body : status
   }
 
+  /** In place of the site's proxy, something accepts connections and never responds. */
+  async function silence(name: SiteName) {
+    const mute = createServer((socket) => stops.push(() => socket.destroy())).listen(port, ADDRESSES[name])
+    stops.push(() => mute.close())
+    await once(mute, 'listening')
+  }
+
   /** The `address:port` of a name server that is gone: it refuses connections, or its machine is silent. */
   async function deadNameServer(how: 'refusing' | 'silent') {
     const dead = await freePort()
@@ -170,6 +177,7 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     send,
     ask,
     deadNameServer,
+    silence,
     server: () => server,
     agent: () => agent,
   }
