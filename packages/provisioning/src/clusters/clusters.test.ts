@@ -269,6 +269,11 @@ test.each([
   ['values that are not YAML', () => put('iad/values.yaml', 'a: ['), /values.yaml: .*Correct it first/],
   ['values without the store', () => edit('iad/values.yaml', /^store:.*/m, ''), /invalid store/],
   ['two addresses of a store', () => setStoreAddress('192.0.2.54'), /store of fra has two addresses: .*54.*53/],
+  [
+    'two stores at one address',
+    () => edit('iad/values.yaml', /(?<=^store:.*)198\.51\.100\.53/m, '192.0.2.53'),
+    /stores of fra and iad both have the address 192.0.2.53/,
+  ],
   ...['store.example.com', '192.0.2.54:6380', '[192.0.2.53]', '"fe80::1%eth0"', '""'].map((value) => [
     `the store_address ${value}`,
     () => setStoreAddress(value),

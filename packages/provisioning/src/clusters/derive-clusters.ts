@@ -15,6 +15,7 @@ import { printTokenList, readTokenList } from '../folder/derived/token-list.ts'
 import { hashOctets } from '../folder/file-content.ts'
 import {
   CA_FILE,
+  CLUSTERS_FILE,
   FLEET_FOLDER,
   INSTALLED,
   KEY_FILE,
@@ -120,7 +121,7 @@ function readCluster(dir: string, cluster: Cluster): ReadCluster {
   return { ...cluster, secret, text, values, store: findStoreAddress(cluster, values) }
 }
 
-/** Throws a CommandFailure if a cluster has the files of another. */
+/** Throws a CommandFailure if a cluster has the files of another, or the address of its store. */
 function refuseCopies(clusters: readonly ReadCluster[]): void {
   for (const { vantage: site, secret, values } of clusters) {
     const twin = clusters.find((other) => other.vantage !== site && other.secret.token.equals(secret.token))
@@ -133,6 +134,12 @@ function refuseCopies(clusters: readonly ReadCluster[]): void {
         `${site}/${VALUES_FILE} has controller.site ${JSON.stringify(values.controller.site.slice(0, 63))}: expected ${site}; nothing has changed`,
       )
   }
+  const stores = clusters.filter(({ hasStore }) => hasStore)
+  for (const [address, [first, second]] of Map.groupBy(stores, ({ store }) => store.address))
+    if (second !== undefined)
+      throw new CommandFailure(
+        `the stores of ${first!.vantage} and ${second.vantage} both have the address ${address}: correct store_address in ${CLUSTERS_FILE}, or store.service.loadBalancerIP in ${VALUES_FILE}; nothing has changed`,
+      )
 }
 
 /** How the others know a member. */
