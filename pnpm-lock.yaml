@@ -501,8 +501,8 @@ importers:
         specifier: workspace:*
         version: link:../text
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
 
   packages/dns:
     dependencies:
@@ -3254,8 +3254,8 @@ packages:
     engines: {node: '>=20'}
     hasBin: true
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -5835,7 +5835,7 @@ snapshots:
 
   playwright-core@1.66.1: {}
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   pretty-format@30.5.1:
     dependencies:
