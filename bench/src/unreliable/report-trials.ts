@@ -105,7 +105,7 @@ Over the ${PARTIAL.length} partial failures of a whole site, windrose compares w
 
 Figures are means over the trials, ± one standard error. Needless moves are sums. A machine that was never left counts as ${seconds} s, and the number
 of such trials is in brackets. In this run, ${lost} queries got no address, and the users' process stalled for at most ${stallMs.toFixed(0)} ms.
-${spoiled} trials do not count, because a balancer had left the machine before its fault. The machine was ${(100 * busyShare).toFixed(0)} % busy.`,
+${spoiled === 0 ? '' : `${spoiled} trials do not count, because a balancer had left the machine before its fault. `}The machine was ${(100 * busyShare).toFixed(0)} % busy.`,
     columns: ['figure', ...titles, 'trials', `${OWN} / \`down_thresh\` 3`],
     rows: [
       ...rows('% of requests that fail', HARMFUL, printFailed),
