@@ -89,7 +89,8 @@ export class Guest {
     if (!existsSync(own)) {
       for (const name of ['gslb', 'ns1', 'operator', 'shared'].filter((one) => existsSync(join(dir, one))))
         cpSync(join(dir, name), join(own, name), { recursive: true })
-      rmSync(join(own, 'operator/members.yaml'), { force: true })
+      // Without these files, sync derives the members from the folders of machines that it finds.
+      for (const name of ['members.yaml', 'format']) rmSync(join(own, 'operator', name), { force: true })
       const options = [...this.#sshOptions(), '-o', `HostName=${ADDRESS.guest}`, '-l', login?.user ?? 'root'].map(
         (word) => `'${word}'`,
       )
