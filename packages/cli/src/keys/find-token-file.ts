@@ -30,7 +30,7 @@ export function findTokenFile(): string {
     served === undefined && isFleetFolder('.')
       ? `warning: using ./${LOCAL_FILE}, which "windrose fleet sync" does not carry; to change the tokens of the servers, delete it, and run this again`
       : served === undefined
-        ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; run this in the folder of the fleet or as root on a server, or use --file`
+        ? `warning: using ./${LOCAL_FILE}, because no readable configuration here has control.tokens; add that key and reload, or run this in the folder of the fleet or as root on a server, or use --file`
         : `warning: using ./${LOCAL_FILE}, but the server reads ${served}; choose with --file`,
   )
   return LOCAL_FILE
