@@ -209,6 +209,16 @@ describe('files and SRV names', () => {
     expect(breach).toBeUndefined()
   })
 
+  test('the old file of a new server brings no removed endpoint back', async () => {
+    const breach = await breachOf(70, (history, fail) => {
+      const file = new EndpointFile(history, { site: 'ams' }, 3)
+      file.installWith(file.pool.living.slice(0, 3))
+      file.change(12_000, file.pool.living.slice(0, 2))
+      fail({ kind: 'wiped', at: 'ns2' }, 30_000, 3000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
   test('one resolver that says NXDOMAIN takes no endpoint away', async () => {
     const write = (history, fail) => {
       new SrvName(history, { site: 'ams' }, 2).mislead('says NXDOMAIN')

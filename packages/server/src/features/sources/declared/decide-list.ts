@@ -3,8 +3,8 @@ import { digestOf, type Known, type Reading, vote } from './readings.ts'
 
 /*
  * Whether a server writes what it reads in a file or an SRV name into the list of the fleet. All servers ask this, and may read
- * different things, so they write only changes and renewals. A server that finds nothing, or that is new, takes nothing away from
- * one that still reads the list.
+ * different things, so they write only changes and renewals. While one server still reads the list, another that finds nothing
+ * does not empty it, and the file that another finds at its start does not change it: that file may come from an old image.
  */
 
 /** A list that no server has renewed for so long counts as failing. */
@@ -83,7 +83,7 @@ export function decideFileList(situation: Situation, isOverruled: boolean, wallM
   }
   if (isEmpty && !mayEmpty(situation, current)) return KEEP
   if (own.isFirst && isEmpty) return write
-  if (own.isFirst && (isOverruled || dropsWhatOthersRead(situation))) return { action: 'overrule' }
+  if (own.isFirst && (isOverruled || isStillRead(situation))) return { action: 'overrule' }
   return compareFileTimes(situation, current, wallMs)
 }
 
@@ -110,11 +110,6 @@ function isRenewalDue({ change }: Situation, { isOwn, freshMs }: CurrentVersion)
 /** A new server waits for the writer of the list, which may be the only server that can read the source. */
 function mayEmpty(situation: Situation, { isOwn, server }: CurrentVersion): boolean {
   return !isStillRead(situation) && (!situation.own.isFirst || isOwn || situation.others.has(server))
-}
-
-function dropsWhatOthersRead(situation: Situation): boolean {
-  const read = new Set(situation.own.endpoints.map(({ address }) => address))
-  return isStillRead(situation) && situation.listed.endpoints.some(({ address }) => !read.has(address))
 }
 
 function isStillRead({ others, listed }: Situation): boolean {
