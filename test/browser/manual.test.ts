@@ -128,7 +128,7 @@ test('the first result answers the questions of a new operator, as keywords or a
     'add-a-server.html#change-a-name-server': ["a server's new address", 'How do I change the IP of a nameserver?'],
     'troubleshooting.html#a-drain-is-stuck': ['stuck drain', "The drain won't go away"],
     'report-availability.html#report': ['uptime report', 'Where are the monthly SLA numbers?'],
-    'deploy-without-errors.html#deploy-during': ['deploy with a dead server'],
+    'deploys.html#deploy-during': ['deploy with a dead server'],
     'zones.html#add-a-zone': ['second zone'],
     'services.html#change-the-ttl': ['TTL'],
     'services.html#sticky-sessions': ['persistence', 'Keep a user on the same backend'],
