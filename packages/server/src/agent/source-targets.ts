@@ -1,5 +1,5 @@
 import { TargetSubscriber } from '@windrose/fleet'
-import { type ProbeTarget, renewList, type TargetIds } from '@windrose/health'
+import { findTwins, type ProbeTarget, renewList, type TargetIds } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { hasNames, isProbeTarget } from './check-lists.ts'
 
@@ -9,7 +9,7 @@ export interface TargetChanges {
   readonly added: readonly ProbeTarget[]
   readonly gone: readonly string[]
   /**
-   * A check is new or has changed, so the prober must compare all targets. An id does not cover the name and the limits of its check, and a
+   * A check has changed, so the prober must compare all targets. An id does not cover the name and the limits of its check, and a
    * target with a new timing must take over the vote of its twin.
    */
   readonly isRedefined: boolean
@@ -34,28 +34,37 @@ export class SourceTargets {
   read(servers: readonly PeerEntry[]): TargetChanges {
     const added: ProbeTarget[] = []
     const moved: ProbeTarget[] = []
-    const gone: string[] = []
+    const dropped: ProbeTarget[] = []
     let isRedefined = false
     for (const id of this.#readChanged(servers)) {
       const known = this.#targets.get(id)
       const wanted = [...this.#readers.values()].map((reader) => reader.get(id)).filter(isProbeTarget)
       const target = wanted.find(hasNames) ?? wanted[0]
       if (target === undefined) {
-        if (this.#targets.delete(id)) gone.push(id)
+        if (this.#targets.delete(id)) dropped.push(known!)
         continue
       }
       this.#targets.set(id, target)
       if (known === undefined) added.push(target)
-      isRedefined ||= !this.#checks.has(target.check) && JSON.stringify(known?.check) !== JSON.stringify(target.check)
-      this.#checks.add(target.check)
+      else isRedefined ||= known.check !== target.check && JSON.stringify(known.check) !== JSON.stringify(target.check)
       if (known !== undefined && (known.pool !== target.pool || known.owner !== target.owner)) moved.push(target)
     }
+    const gone = dropped.map(({ id }) => id)
     this.#list = renewList(
       this.#list,
       added.map(({ id }) => id),
       gone,
     )
-    return { added: [...added, ...moved], gone, isRedefined }
+    return { added: [...added, ...moved], gone, isRedefined: this.#hasTwins(added, dropped) || isRedefined }
+  }
+
+  /** Only a new check can bring twins, so endpoints that come and go cost no search. */
+  #hasTwins(added: readonly ProbeTarget[], dropped: readonly ProbeTarget[]): boolean {
+    const fresh = new Set(added.filter(({ check }) => !this.#checks.has(check)))
+    if (fresh.size === 0) return false
+    for (const { check } of fresh) this.#checks.add(check)
+    const earlier = [...this.#targets.values().filter((one) => !fresh.has(one)), ...dropped]
+    return findTwins(earlier, [...fresh]).size > 0
   }
 
   #readChanged(servers: readonly PeerEntry[]): ReadonlySet<string> {
