@@ -172,10 +172,10 @@ export const RECOVERED_STEPS: readonly Step[] = [
 export const NOT_TIMED: Readonly<Record<string, readonly string[]>> = {
   'Other suites time these': ['agent', 'kubernetes', 'upgrade'],
   'These need other machines, a download or a split fleet': [
-    ...['setup', 'fleet recover', 'fleet trust', 'fleet distrust'],
+    ...['setup', 'fleet move', 'fleet recover', 'fleet trust', 'fleet distrust'],
     ...['zone retransfer', 'geo update', 'config dismiss'],
   ],
-  'These do not read the configuration': ['demo', 'keys dnssec import', 'keys dnssec rollover'],
+  'These do not read the configuration': ['demo', 'keys dnssec import', 'keys dnssec rollover', 'keys tsig'],
   'This does the work of `endpoint remove`': ['source retire'],
 }
 
