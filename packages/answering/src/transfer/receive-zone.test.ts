@@ -156,7 +156,7 @@ describe('signatures', () => {
 test.each([
   ['key "a" { algorithm hmac-md5; secret "AAAA"; };', 'hmac-md5'],
   ['key "a" { algorithm hmac-sha256; };', 'no secret'],
-  ['secret', 'tsig-keygen'],
+  ['secret', 'windrose keys tsig'],
 ])('%s is not a valid key', (text, problem) => {
   expect(readTsigKey(text)).toEqual({ problem: expect.stringContaining(problem) })
 })
