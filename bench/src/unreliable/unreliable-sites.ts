@@ -8,17 +8,16 @@ import { type Rival, Rivals } from '../outage/rivals.ts'
 import { commandIn } from '../peers/windrose.ts'
 import type { Suite } from '../suites/bench.ts'
 import { FaultyOrigins } from './faulty-origins.ts'
-import { type Batch, playTrials } from './play-trials.ts'
+import { type Batch, type Outcome, playTrials } from './play-trials.ts'
 import { gdnsdTitle, OTHER, OWN, reportTrials, STEADY } from './report-trials.ts'
 import { BATCHES, SMALL_STANDBYS, type Trial } from './scenes.ts'
-import { playSmallStandbys } from './small-standbys.ts'
+import { type Cost, playSmallStandbys } from './small-standbys.ts'
 import { Lookups } from './user.ts'
 
 /** What share of the users' requests fails while a site half works, and how often users move without need. */
 export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say }) => {
   const counted = BATCHES.flat().flatMap(({ scene, addresses }) => (STEADY.includes(scene) ? addresses : []))
   const [origins, lookups] = [new FaultyOrigins(join(folder, 'faulty-origins'), counted), new Lookups()]
-  const programs = BATCHES.map((trials) => new Rivals(folder, trials))
   const intervalS = CHECK_DEFAULTS.intervalMs / 1000
   const ttlOf = async ({ title, port }: Rival, [trial]: readonly Trial[]): Promise<number> => {
     const answer = await lookups.ask(port, trial!.name)
@@ -43,37 +42,63 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     return { trials, rivals }
   }
   const priority = getPriority()
+  const playRound = async (round: readonly (readonly Trial[])[]): Promise<Round> => {
+    const starters = round.map((trials) => new Rivals(folder, trials))
+    try {
+      const batches: Batch[] = []
+      for (const [i, trials] of round.entries()) batches.push(await startBatch(starters[i]!, trials))
+      await pause(SETTLE_MS)
+      const ttlsMs = new Map<Rival, number>()
+      for (const { trials, rivals } of batches)
+        for (const rival of rivals) ttlsMs.set(rival, 1000 * (await ttlOf(rival, trials)))
+      const ttls = [...ttlsMs.values()].map((ms) => ms / 1000)
+      if (new Set(ttls).size > 1)
+        throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
+      say(`${round.flat().length} trials begin within minutes, and last up to ${soakSeconds} s`)
+      // One thread plays all users, and must not wait behind the dozens of threads of the balancers.
+      setPriority(constants.priority.PRIORITY_HIGHEST)
+      const delay = monitorEventLoopDelay()
+      delay.enable()
+      const [busyBefore, from] = [machineTime(), performance.now()]
+      const stage = { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs }
+      const small = batches.find(({ trials }) => trials === SMALL_STANDBYS)
+      const roomy = batches.filter((one) => one !== small)
+      const [outcomes, costs] = await Promise.all([
+        playTrials(roomy, stage),
+        small === undefined ? [] : playSmallStandbys(small, stage),
+      ])
+      delay.disable()
+      const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
+      return { outcomes, costs, busyShare, stallMs: delay.max / 1e6 }
+    } finally {
+      setPriority(priority)
+      await Promise.all(starters.map((rivals) => rivals.stop()))
+    }
+  }
   await origins.start()
   try {
-    const batches: Batch[] = []
-    for (const [i, trials] of BATCHES.entries()) batches.push(await startBatch(programs[i]!, trials))
-    await pause(SETTLE_MS)
-    const ttlsMs = new Map<Rival, number>()
-    for (const { trials, rivals } of batches)
-      for (const rival of rivals) ttlsMs.set(rival, 1000 * (await ttlOf(rival, trials)))
-    const ttls = [...ttlsMs.values()].map((ms) => ms / 1000)
-    if (new Set(ttls).size > 1)
-      throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
-    say(`${BATCHES.flat().length} trials begin within minutes, and last up to ${soakSeconds} s`)
-    // One thread plays all users, and must not wait behind the dozens of threads of the balancers.
-    setPriority(constants.priority.PRIORITY_HIGHEST)
-    const delay = monitorEventLoopDelay()
-    delay.enable()
-    const [busyBefore, from] = [machineTime(), performance.now()]
-    const stage = { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs }
-    const small = batches.find(({ trials }) => trials === SMALL_STANDBYS)!
-    const roomy = batches.filter((one) => one !== small)
-    const [outcomes, costs] = await Promise.all([playTrials(roomy, stage), playSmallStandbys(small, stage)])
-    delay.disable()
-    const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
-    const [probesOf, stallMs] = [origins.readProbes(), delay.max / 1e6]
-    return reportTrials({ outcomes, costs, probesOf, seconds: soakSeconds, intervalS, stallMs, busyShare })
+    // All batches together would fill two cores, and a prober that waits for a processor cannot tell a lost SYN from its own delay.
+    const rounds = [await playRound([BATCHES[0]!]), await playRound(BATCHES.slice(1))]
+    return reportTrials({
+      outcomes: rounds.flatMap(({ outcomes }) => outcomes),
+      costs: rounds.flatMap(({ costs }) => costs),
+      probesOf: origins.readProbes(),
+      seconds: soakSeconds,
+      intervalS,
+      stallMs: Math.max(...rounds.map(({ stallMs }) => stallMs)),
+      busyShare: Math.max(...rounds.map(({ busyShare }) => busyShare)),
+    })
   } finally {
-    setPriority(priority)
     lookups.close()
-    await Promise.all(programs.map((rivals) => rivals.stop()))
     await origins.stop()
   }
+}
+
+interface Round {
+  readonly outcomes: readonly Outcome[]
+  readonly costs: readonly Cost[]
+  readonly stallMs: number
+  readonly busyShare: number
 }
 
 const SETTLE_MS = 10_000
