@@ -16,6 +16,7 @@ services:
   web:
     policy: nearest
     ttl: 2s
+    linger: 0s
     pools: { fra: [${FRANKFURT}], iad: [${ASHBURN}] }
 zones:
   gslb.example: { records: gslb.example.zone, steer: { www: web } }

@@ -9,7 +9,7 @@ beforeAll(async () => {
   server = await startServer({
     'windrose.yaml': `
 sites: { fra: { country: DE, capacity: 1000 }, iad: { country: US, capacity: 1000 } }
-services: { web: { policy: failover, ttl: 1s, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } } }
+services: { web: { policy: failover, ttl: 1s, linger: 0s, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } } }
 zones: { gslb.example: { records: zone, steer: { www: web } } }
 server: { udp_threads: 1, stop_delay: 0s }
 health: { control: [] }

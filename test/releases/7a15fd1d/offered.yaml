@@ -9351,7 +9351,7 @@ new shop, undrain near/fra --json:
   servers.missing: [array]
   ttlSeconds: [number]
   warnings: [array]
-new shop, deploy begin few/fra --reason test --json:
+new shop, deploy begin few/fra --reason test --linger 0s --json:
   affected: [object]
   affected.endpoints: [array]
   affected.endpoints[]: [string]

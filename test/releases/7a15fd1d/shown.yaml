@@ -585,15 +585,15 @@ new shop, undrain near/fra --json:
   exit 0: []
 new shop, undrain iad:
   exit 1: []
-new shop, deploy begin few/fra --reason test --json:
+new shop, deploy begin few/fra --reason test --linger 0s --json:
   exit 0: []
 new shop, POST /api/v1/deploys (the clients cannot leave):
   status 409: []
 new shop, deploy end {{begun}} --timeout 10m --json:
   exit 0: []
-new shop, drain few/fra --reason test -- /bin/true:
+new shop, drain few/fra --reason test --linger 0s -- /bin/true:
   exit 0: []
-new shop, drain few/fra --reason test -- /bin/false:
+new shop, drain few/fra --reason test --linger 0s -- /bin/false:
   exit 1: []
 new shop, POST /api/v1/alerts?target=near/sin:
   made[] = "near/sin" "drain" "alert Errors": []

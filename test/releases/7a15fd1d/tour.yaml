@@ -1353,14 +1353,14 @@ scenes:
       - run: undrain near/fra --json
       - run: undrain iad
       - {
-          run: deploy begin few/fra --reason test --json,
+          run: deploy begin few/fra --reason test --linger 0s --json,
           remember: { begun: '"id": ?"(\w+)"' },
           unsteady: [servers, warnings],
         }
       - { call: POST /api/v1/deploys, note: the clients cannot leave, body: { target: few/iad, reason: test } }
       - { run: "deploy end {{begun}} --timeout 10m --json", unsteady: [servers, warnings] }
-      - run: drain few/fra --reason test -- /bin/true
-      - run: drain few/fra --reason test -- /bin/false
+      - run: drain few/fra --reason test --linger 0s -- /bin/true
+      - run: drain few/fra --reason test --linger 0s -- /bin/false
       - call: POST /api/v1/alerts?target=near/sin
         body: { alerts: [{ status: firing, labels: { alertname: Errors } }] }
         keep: { "made[]": [target, action, reason] }
