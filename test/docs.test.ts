@@ -166,13 +166,22 @@ test('the figures of the README are those of the benchmarks', () => {
     'needless moves: 2 % errors everywhere',
     'needless moves: 50 % errors for 10 s',
   ].map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)[0])
-  const [titles] = rowsFrom('bench/UNRELIABLE-SITES.md', 'figure')
+  const titles = /^\| figure .*/m
+    .exec(read('bench/UNRELIABLE-SITES.md'))[0]
+    .split('|')
+    .slice(2)
+    .map((cell) => cell.trim())
   const [small] = rowsFrom('bench/UNRELIABLE-SITES.md', standby)
-  expect(read('README.md')).toContain(`(${small[titles.indexOf('fixed')]} without steering)`)
-  const gdnsd = titles.indexOf('gdnsd,')
-  const columns = [titles.indexOf('windrose'), gdnsd, gdnsd + 1, gdnsd + 2, titles.indexOf('PowerDNS')]
+  expect(read('README.md')).toContain(`(${small[titles.indexOf('fixed answer')]} without steering)`)
+  const columns = [
+    'windrose',
+    'gdnsd, defaults',
+    'gdnsd, `down_thresh` 1',
+    'PowerDNS, defaults',
+    'PowerDNS, interval 1',
+  ].map((title) => titles.indexOf(title))
   const steered = rowsFrom('bench/QUERIES.md', 'steered A, IPv4 subnet')
-  const costs = ['windrose', 'gdnsd', 'gdnsd', 'gdnsd', 'powerdns'].map((name) =>
+  const costs = ['windrose', 'gdnsd', 'gdnsd', 'powerdns', 'powerdns'].map((name) =>
     steered.find(([server]) => server === name),
   )
   const [, relayed] = /the clients lost ([\d.]+) s on average/.exec(read('bench/CLIENTS.md'))
