@@ -40,8 +40,9 @@ mkdir -p /etc/windrose /etc/systemd/system
 cp -rT /run/lab/checkout/deploy/drop-ins /usr/share/windrose
 install -d -m 700 -o windrose -g windrose /var/lib/windrose
 
-# apt and dpkg know nothing of the real machine.
-rm -rf /etc/apt/{sources.list,sources.list.d,apt.conf.d} /var/lib/dpkg/{status,updates/*,triggers/*}
+# apt and dpkg know nothing of the real machine. New folders also hide what its dpkg writes later.
+rm -rf /etc/apt/{sources.list,sources.list.d,apt.conf.d} /var/lib/dpkg/{status,updates,triggers}
+mkdir /var/lib/dpkg/{updates,triggers}
 touch /var/lib/dpkg/status
 
 # All machines have one key, for logins and as their host key. ssh.ts writes it.
