@@ -4,7 +4,8 @@ import { eventually } from '../support/processes.ts'
 import { verdictOf } from '../support/status.ts'
 import { ADDRESSES, type Asked, CLIENT, useSites } from './sites.ts'
 
-const { received, paths, failing, health, start, send, ask, deadNameServer, silence, server } = useSites()
+const { received, paths, failing, health, start, send, ask, deadNameServer, silence, startWindrose, server } =
+  useSites()
 const until = (wanted: unknown, asked?: Asked) =>
   eventually(
     () => ask(asked),
@@ -46,6 +47,8 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
   )
 
   test('windrose sees the errors of an application whose clients are relayed, and keeps its site down', async () => {
+    // The earlier tests have made the sites flap, and that would last for minutes.
+    await startWindrose()
     await startBoth({ asks: 'www' })
     const verdict = () => verdictOf(server(), `www/fra/${ADDRESSES.fra}`)
     await eventually(verdict, (one) => one === 'up')
@@ -84,7 +87,7 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
   })
 })
 
-test.each(['haproxy', 'caddy'])('with the recipe for %s, a site relays while its health page hangs', async (recipe) => {
+test.each(['HAProxy', 'Caddy'])('with the recipe for %s, a site relays while its health page hangs', async (recipe) => {
   await start('iad', { recipe })
   await start('fra', { recipe, asks: 'iad' })
   await until('fra')

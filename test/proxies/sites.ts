@@ -52,8 +52,9 @@ export function useSites() {
   let stops: (() => unknown)[] = []
   let [server, port, agent] = [undefined as unknown as TestServer, 0, new Agent()]
 
-  beforeAll(async () => {
-    port = await freePort()
+  /** Replaces windrose by one that has seen no site come and go. */
+  async function startWindrose() {
+    await server?.stop()
     const fixed = Object.entries(ADDRESSES).map(
       ([site, address]) => `  ${site}: { policy: all, pools: { ${site}: [${address}] } }`,
     )
@@ -69,6 +70,11 @@ ${fixed.join('\n')}
 zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, sin: sin } } }
 `,
     })
+  }
+
+  beforeAll(async () => {
+    port = await freePort()
+    await startWindrose()
   })
   beforeEach(() => {
     agent = new Agent({ ...trust, keepAlive: true })
@@ -178,6 +184,7 @@ zones: { gslb.example: { records: zone, steer: { www: www, fra: fra, iad: iad, s
     ask,
     deadNameServer,
     silence,
+    startWindrose,
     server: () => server,
     agent: () => agent,
   }
