@@ -47,6 +47,7 @@ test('only the lines with earlier keys change, whatever the style and the line e
 test.each([
   ['has no earlier key', 'sites:   {fra: {country: DE}}\nchecks: {c: {command: [probe]}}\nhealth: {ramp: 2m}'],
   ['has both keys', 'geo: {overrides: [], networks: []}'],
+  ['has a step that is no duration', 'health: { ramp: { step: true } }'],
   ['is not YAML', 'geo: { overrides: ['],
   ['is a zone file', '@ TXT "geo: overrides: x"\nwww A 192.0.2.1'],
   ['refers to itself', 'services: &a { b: { policy: *a, low: 1 } }'],

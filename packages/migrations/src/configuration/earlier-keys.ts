@@ -67,7 +67,7 @@ function upgradeRamp(entries: YamlEntries): void {
     if (!isMap(entries.resolve(value)) && !/^(on|true|True|TRUE)$/.test(entries.textOf(value) ?? '')) continue
     const step = entries.textOf(entries.find('step', value)[0]?.pair.value) ?? '30s'
     const whole = step.replaceAll(/\d+/g, (count) => `${Number(count) * RAMP_STEPS}`)
-    if (/^\w+$/.test(whole)) entries.replace(entry, whole)
+    if (/^\d\w*$/.test(whole)) entries.replace(entry, whole)
   }
 }
 
