@@ -33,5 +33,6 @@ const sample = (arbitrary, parameters) =>
   fc.sample(arbitrary, typeof parameters === 'number' ? parameters : reduced(parameters))
 
 // The light runner does not print the `cause` of an error.
-fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 20261217), includeErrorInReport: true })
+fc.installGlobalPlugin(fc.defaultReporter({ includeErrorInReport: true }))
+fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 20261217) })
 module.exports = { ...fc, assert, sample }
