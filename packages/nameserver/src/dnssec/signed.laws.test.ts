@@ -80,7 +80,9 @@ function plainOf({ rcode, aa, tc, answers, authorities, additionals }: Message):
   const isAsked = (record: Rr): boolean => record.rtype !== Rtype.RRSIG
   const isPlain = (record: Rr): boolean => isAsked(record) && !isNsec(record) && record.rtype !== Rtype.DS
   const sections = [answers.filter(isAsked), authorities.filter(isPlain), additionals.filter(isAsked)]
-  return { rcode, aa, tc, sections: sections.map((records) => records.map(printRr)) }
+  // A compressed name has the case of the name that it points to, and DO changes what it can point to.
+  const print = (record: Rr): string => (record.rtype === Rtype.TXT ? printRr(record) : printRr(record).toLowerCase())
+  return { rcode, aa, tc, sections: sections.map((records) => records.map(print)) }
 }
 
 test('a response with DO equals the one without, but for the records of DNSSEC', async () => {
