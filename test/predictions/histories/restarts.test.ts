@@ -38,6 +38,8 @@ async function interrupt(history, draw, end) {
   return { shown, later: await read(), leftAt, outage: history.outages[0] }
 }
 
+// It is known to fail with "npm run fuzz -- --predictions 1 --seed 2019559476" (EA14): after the crash, the server takes its last
+// seconds from the other one, whose estimate is higher. The time lost grows by 0.05 s.
 describe.each([
   ['a restart', (server) => server.stop(), 0],
   ['a crash', (server) => server.process.kill(), 1],

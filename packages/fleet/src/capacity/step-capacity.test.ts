@@ -207,8 +207,8 @@ const anyDay: fc.Arbitrary<Day> = fc
       .map((clients) => ({ limits, clients, capacity: [true, true] }))
   })
 
-// It is known to fail with "npm run fuzz -- --laws 4 --seed 1648182918": a small site beside five larger ones is up to 7 % above its
-// limit, for 15 s longer than the law allows.
+// It is known to fail with "npm run fuzz -- --laws 4" and the seeds 1648182918 and 2019559474: a small site beside much larger ones is
+// 7 % or 20 % above its limit, for up to 15 s longer than the law allows.
 test('two minutes after any change of demand or health no site is more than 5 % above its limit while others have room', async () => {
   const anyPhase = fc.record({
     sizes: fc.array(fc.double({ min: 0, max: 2, noNaN: true }), { minLength: 8, maxLength: 8 }),
