@@ -32,6 +32,7 @@ import { startReload } from './features/reload/reload.ts'
 import { runningOf } from './features/rollouts/ledger.ts'
 import { startRollouts } from './features/rollouts/rollouts.ts'
 import { restoreSources, startSources } from './features/sources/sources.ts'
+import { withDrainObstacles } from './features/status/drain-obstacles.ts'
 import { startStatus } from './features/status/status.ts'
 import { startTeams } from './features/teams/teams.ts'
 import { startTraffic } from './features/traffic/traffic.ts'
@@ -83,7 +84,11 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const { alarms, shares } = startAlarm(server, isOnTrial, traffic.countAnswers) // answers and requests that fail
   startAvailability(server, { shares, incidents, listAliases, costs }) // 13 months of the share of requests that fail
   startLastingFaults(server, incidents) // dead machines and broken paths that move no client
-  const status = startStatus(server, incidents, readEnds, reach) // the status, and the views of the dashboard
+  // The status, and the views of the dashboard.
+  const status = startStatus(server, incidents, readEnds, {
+    spread: () => reach.spread(),
+    addObstacles: (open, summary) => withDrainObstacles(server, open, summary),
+  })
   const lostServers = startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
   const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches

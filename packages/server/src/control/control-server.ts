@@ -106,7 +106,7 @@ export function createControlServer(
   http.get('/api/v1/openapi.json', async () => {
     // Loaded on the first request, so that the server starts faster.
     const { describeApi } = await import('./describe-api.ts')
-    return describeApi()
+    return describeApi(server.host.process.version)
   })
   addPageRoutes(http, server.host)
   addSessionRoutes(http, server, rules)

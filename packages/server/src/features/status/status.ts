@@ -1,14 +1,14 @@
 import { Readable } from 'node:stream'
+import type { OverridesBody } from '@windrose/api'
 import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../core/api-error.ts'
 import { chooseServices } from '../../core/choose-services.ts'
 import type { Server } from '../../core/server.ts'
 import type { ReadEnds } from '../credentials/credentials.ts'
 import { findErrorSites } from '../incidents/error-responses.ts'
+import type { Incident } from '../incidents/incident.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import type { OverrideReach } from '../overrides/override-reach.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
-import { withDrainObstacles } from './drain-obstacles.ts'
 import { type EndpointChoice, listEndpoints } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
 import { MovedClients } from './moved-clients.ts'
@@ -23,6 +23,14 @@ export interface Status {
   readonly dashboards: Dashboards
 }
 
+/** What the status shows of drains. */
+export interface DrainStatus {
+  /** The changes of overrides that some name server lacks. */
+  readonly spread: () => Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>
+  /** Adds the reasons against a drain of the pools in the `open` incidents. */
+  readonly addObstacles: (open: readonly Incident[], summary: Summary) => Summary
+}
+
 /**
  * Shows the state of the server and the fleet, for `windrose status` and the dashboard: whole, as a stream of events, and by service.
  * `summary.ts` puts the status together, and `find-causes.ts` groups problems under a lost site.
@@ -31,12 +39,12 @@ export function startStatus(
   server: Server,
   incidents: IncidentTracker,
   readEnds: ReadEnds,
-  reach: OverrideReach,
+  drains: DrainStatus,
 ): Status {
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string, team?: string): Summary => {
-    const whole = Object.assign(buildSummary(server, incidents.open, dashboards, control), reach.spread())
+    const whole = Object.assign(buildSummary(server, incidents.open, dashboards, control), drains.spread())
     const shown = team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
     const isChosen = chooseServices(served.current.compiled.configuration, team)
     const errorSites = findErrorSites(server.fleet, incidents.open, isChosen)
@@ -48,7 +56,7 @@ export function startStatus(
   }
   // The headline of a notification does not need these either.
   const forReaders = (control: string, team?: string): Summary =>
-    withDrainObstacles(server, incidents.open, summary(control, team))
+    drains.addObstacles(incidents.open, summary(control, team))
   const movedClients = new MovedClients(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server, dashboards, readEnds)
