@@ -369,6 +369,63 @@ importers:
         specifier: 4.7.4
         version: 4.7.4
 
+  packages/changes:
+    dependencies:
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/history':
+        specifier: workspace:*
+        version: link:../history
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/monitoring':
+        specifier: workspace:*
+        version: link:../monitoring
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/sources':
+        specifier: workspace:*
+        version: link:../sources
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      zod:
+        specifier: 4.7.4
+        version: 4.7.4
+
   packages/cli:
     dependencies:
       '@windrose/answering':
@@ -377,9 +434,15 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/changes':
+        specifier: workspace:*
+        version: link:../changes
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
@@ -407,6 +470,9 @@ importers:
       '@windrose/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
+      '@windrose/monitoring':
+        specifier: workspace:*
+        version: link:../monitoring
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
@@ -419,6 +485,9 @@ importers:
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
+      '@windrose/sources':
+        specifier: workspace:*
+        version: link:../sources
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
@@ -489,6 +558,66 @@ importers:
         specifier: 4.7.4
         version: 4.7.4
 
+  packages/core:
+    dependencies:
+      '@windrose/agent':
+        specifier: workspace:*
+        version: link:../agent
+      '@windrose/answering':
+        specifier: workspace:*
+        version: link:../answering
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      fastify:
+        specifier: 5.12.10
+        version: 5.12.10
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+
   packages/dashboard:
     dependencies:
       '@windrose/api':
@@ -524,6 +653,63 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+
+  packages/drains:
+    dependencies:
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/history':
+        specifier: workspace:*
+        version: link:../history
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/monitoring':
+        specifier: workspace:*
+        version: link:../monitoring
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      fastify:
+        specifier: 5.12.10
+        version: 5.12.10
+      zod:
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/fleet:
     dependencies:
@@ -624,6 +810,60 @@ importers:
         specifier: workspace:*
         version: link:../text
 
+  packages/history:
+    dependencies:
+      '@windrose/answering':
+        specifier: workspace:*
+        version: link:../answering
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/geo':
+        specifier: workspace:*
+        version: link:../geo
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/sources':
+        specifier: workspace:*
+        version: link:../sources
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+
   packages/importers:
     dependencies:
       '@windrose/config':
@@ -697,6 +937,75 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/monitoring:
+    dependencies:
+      '@windrose/answering':
+        specifier: workspace:*
+        version: link:../answering
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/history':
+        specifier: workspace:*
+        version: link:../history
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      '@windrose/zone':
+        specifier: workspace:*
+        version: link:../zone
+      fastify:
+        specifier: 5.12.10
+        version: 5.12.10
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+      zod:
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/nameserver:
     dependencies:
@@ -778,42 +1087,42 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/changes':
+        specifier: workspace:*
+        version: link:../changes
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
-      '@windrose/dns':
+      '@windrose/core':
         specifier: workspace:*
-        version: link:../dns
+        version: link:../core
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/drains':
+        specifier: workspace:*
+        version: link:../drains
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
-      '@windrose/geo':
-        specifier: workspace:*
-        version: link:../geo
-      '@windrose/guarantees':
-        specifier: workspace:*
-        version: link:../guarantees
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
-      '@windrose/ip':
+      '@windrose/history':
         specifier: workspace:*
-        version: link:../ip
+        version: link:../history
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
-      '@windrose/nameserver':
+      '@windrose/monitoring':
         specifier: workspace:*
-        version: link:../nameserver
+        version: link:../monitoring
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
-      '@windrose/steering':
+      '@windrose/sources':
         specifier: workspace:*
-        version: link:../steering
+        version: link:../sources
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
@@ -826,9 +1135,6 @@ importers:
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
-      '@windrose/zone':
-        specifier: workspace:*
-        version: link:../zone
       fastify:
         specifier: 5.12.10
         version: 5.12.10
@@ -862,6 +1168,9 @@ importers:
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
@@ -958,6 +1267,69 @@ importers:
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
+
+  packages/sources:
+    dependencies:
+      '@windrose/answering':
+        specifier: workspace:*
+        version: link:../answering
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/core':
+        specifier: workspace:*
+        version: link:../core
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      '@windrose/zone':
+        specifier: workspace:*
+        version: link:../zone
+      fastify:
+        specifier: 5.12.10
+        version: 5.12.10
+      zod:
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/steering:
     dependencies:

@@ -22,6 +22,12 @@ packages:
   - packages/snapshot
   - packages/what-if
   - packages/dashboard
+  - packages/core
+  - packages/sources
+  - packages/history
+  - packages/monitoring
+  - packages/drains
+  - packages/changes
   - packages/server
   - packages/kubernetes
   - packages/terminal

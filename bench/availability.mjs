@@ -6,7 +6,7 @@ import { copyFileSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-const load = (file) => import(`../packages/server/dist/features/availability/${file}.js`)
+const load = (file) => import(`../packages/monitoring/dist/availability/${file}.js`)
 const { DayFiles, DAYS_KEPT } = await load('day-files')
 const { Days } = await load('days')
 const { ShareRecorder } = await load('share-recorder')

@@ -23,10 +23,11 @@ export const TEST_FILES = listFiles('packages', 'bench/src', 'test').filter((fil
 /** The tests of modules, of the rules and of the main job. */
 const MODULES = /^(packages\/(?!simulator\/)|bench\/|test\/[^/]+$)/
 const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams|sick-fleet)\.ts'/
+const OF_SERVER = /^packages\/(core|sources|history|monitoring|drains|changes|server)\//
 
 /** The part of MODULES that belongs to the slow suite. */
 export const HEAVY_FILES = [
-  ...TEST_FILES.filter((file) => file.startsWith('packages/server/') && IMPORTS_WHOLE_SERVER.test(read(file))),
+  ...TEST_FILES.filter((file) => OF_SERVER.test(file) && IMPORTS_WHOLE_SERVER.test(read(file))),
   ...readList('test/heavy-files.txt'),
 ]
 export const QUICK_FILES = TEST_FILES.filter((file) => MODULES.test(file) && !HEAVY_FILES.includes(file))
@@ -39,7 +40,7 @@ const ALONE =
   'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rolling-upgrade|rollout|switchover)|soak/year'
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
 /** It takes as long as dozens of other heavy files. Among them it would start late, and leave a core idle at the end. */
-const LONG_MODULE = 'packages/server/src/features/lasting-faults/lasting-faults\\.'
+const LONG_MODULE = 'packages/monitoring/src/lasting-faults/lasting-faults\\.'
 
 /**
  * A file belongs to the first group that matches it. The groups start in this order, so that short files fill the end of a run.

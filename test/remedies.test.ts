@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROBLEM_KINDS, KINDS as TABLE } from '@windrose/api'
 import { parse } from 'yaml'
-import { ALERTMANAGER } from '../packages/server/src/features/notices/formats/alertmanager.ts'
-import type { Message } from '../packages/server/src/features/notices/formats/format.ts'
+import { ALERTMANAGER } from '../packages/monitoring/src/notices/formats/alertmanager.ts'
+import type { Message } from '../packages/monitoring/src/notices/formats/format.ts'
 import { ROOT } from './source-files.ts'
 
 const GUIDE = read('docs/how-to/troubleshooting.md')
@@ -18,7 +18,7 @@ const SECTIONS = GUIDE.split(/^(?=#{1,3} )/m).flatMap((text) => {
 const ROWS = GUIDE.match(/(?<=^\| <a id="\w+"><\/a>`)\w+(?=` \| .+ \| .+ \|$)/gm)
 
 /** Causes have no list in the source. */
-const CAUSES = read('packages/server/src/features/status/find-causes.ts').match(/(?<=^ +kind: ')\w+/gm) ?? []
+const CAUSES = read('packages/monitoring/src/status/find-causes.ts').match(/(?<=^ +kind: ')\w+/gm) ?? []
 const SENT = Object.keys(TABLE).filter((kind) => TABLE[kind].sentTo !== 'none')
 const KINDS = [...new Set([...PROBLEM_KINDS, ...SENT, ...CAUSES])]
 

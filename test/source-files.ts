@@ -3,6 +3,10 @@ import { dirname, join, relative, resolve } from 'node:path'
 
 export const ROOT: string = resolve(__dirname, '..')
 
+/** The packages whose folders are the features of a server. */
+export const FEATURE_PACKAGES = ['sources', 'history', 'monitoring', 'drains', 'changes']
+export const SERVER_PACKAGES = ['core', ...FEATURE_PACKAGES, 'server']
+
 /** A source file with its imports: paths for files of its own package, names for other packages. */
 export interface SourceFile {
   readonly path: string

@@ -1,8 +1,8 @@
 import { parseSync } from '@swc/core'
-import { sourcesOf } from './source-files.ts'
+import { SERVER_PACKAGES, sourcesOf } from './source-files.ts'
 
 /** Lists in these packages have an entry for each service, endpoint, target or problem. */
-const PACKAGES = ['config', 'fleet', 'snapshot', 'server']
+const PACKAGES = ['config', 'fleet', 'snapshot', ...SERVER_PACKAGES]
 
 /** Functions that invite spreading. With about 120,000 arguments, any call ends in a RangeError. */
 const VARIADIC = new Set(['max', 'min', 'push', 'unshift', 'splice', 'concat', 'assign', 'of', 'fromCharCode'])

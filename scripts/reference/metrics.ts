@@ -1,6 +1,6 @@
 import { controllerMetrics } from '../../packages/cli/src/kubernetes/controller-metrics.ts'
+import type { MetricFamily } from '../../packages/core/src/metrics/print-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from '../../packages/server/src/agent/start-agent.ts'
-import type { MetricFamily } from '../../packages/server/src/core/metrics/print-metrics.ts'
 import { listMetrics } from '../../packages/server/src/testing/server.ts'
 import { type Blocks, markCode, printCode, printTable } from './blocks.ts'
 

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
-import type { IncidentsBody, OverridesBody } from '@windrose/api'
+import type { OverridesBody } from '@windrose/api'
 import { realClock, realDisk } from '@windrose/system'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { DayFiles } from '../../packages/server/src/features/availability/day-files.ts'
-import { DAY_MS, newTally, startOfDay } from '../../packages/server/src/features/availability/tally.ts'
+import { DayFiles } from '../../packages/monitoring/src/availability/day-files.ts'
+import { DAY_MS, newTally, startOfDay } from '../../packages/monitoring/src/availability/tally.ts'
 
 import { realCompression } from '../../packages/server/src/host/real-host.ts'
 
@@ -145,7 +145,7 @@ test('the map and Redundancy show a service whose only site is down, while anoth
 })
 
 test('a report adds up the answers of both servers, and reads the same on each', async () => {
-  const { incidents } = await read<IncidentsBody>('incidents')
+  const { incidents } = await read('incidents')
   await ask(one, 'admin', 3)
   await ask(two, 'admin', 4)
   for (const server of [one, two]) {

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { keyFile } from '../../packages/server/src/testing/update-messages.ts'
+import { keyFile } from '../../packages/sources/src/testing/update-messages.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { dig } from '../support/dig.ts'
 import { eventually, Running } from '../support/processes.ts'

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { keyFile } from '../../packages/server/src/testing/update-messages.ts'
+import { keyFile } from '../../packages/sources/src/testing/update-messages.ts'
 import { ROOT } from '../source-files.ts'
 import { eventually, Running, WINDROSE } from '../support/processes.ts'
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { dirname, join } from 'node:path'
-import { EMAIL } from '../../packages/server/src/features/notices/formats/email.ts'
+import { EMAIL } from '../../packages/monitoring/src/notices/formats/email.ts'
 import { sendNotice } from '../../packages/server/src/host/receivers/send-notice.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { LOGIN, startExim } from '../support/exim.ts'

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { keyFile } from '../../packages/server/src/testing/update-messages.ts'
+import { keyFile } from '../../packages/sources/src/testing/update-messages.ts'
 import { ROOT } from '../source-files.ts'
 import { addresses, type Dug, dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'

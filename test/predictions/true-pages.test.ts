@@ -4,10 +4,10 @@ import { incidentLine, incidentRows } from '../../packages/cli/src/status/incide
 import { listChanges } from '../../packages/dashboard/src/now/changes.ts'
 import { offerDrains } from '../../packages/dashboard/src/now/offer-drains.ts'
 import { timelineHeadline } from '../../packages/dashboard/src/timeline/headline.ts'
-import { printIncident } from '../../packages/server/src/features/incidents/incident.ts'
-import { stepIncidents } from '../../packages/server/src/features/incidents/step-incidents.ts'
-import { composeNotice } from '../../packages/server/src/features/notices/compose-notice.ts'
-import { harmsOf } from '../../packages/server/src/features/notices/harms.ts'
+import { printIncident } from '../../packages/monitoring/src/incidents/incident.ts'
+import { stepIncidents } from '../../packages/monitoring/src/incidents/step-incidents.ts'
+import { composeNotice } from '../../packages/monitoring/src/notices/compose-notice.ts'
+import { harmsOf } from '../../packages/monitoring/src/notices/harms.ts'
 
 const SITES = ['ams', 'fra', 'iad', 'ord', 'sin']
 const SERVICES = ['web', 'api', 'vpn']

@@ -5,7 +5,6 @@
  * when one of its verbs is used.
  */
 
-export type { Surroundings } from '@windrose/terminal'
 export { failureOf, ResponseLost } from './client/request-failures.ts'
 export { deploy } from './deploy/deploy-steps.ts'
 export type { Pipeline } from './deploy/pipeline.ts'

@@ -1,45 +1,52 @@
-import { openBase, openCore } from './core/open-core.ts'
-import type { ServerOptions } from './core/server.ts'
-import type { ServerRun } from './core/server-run.ts'
-import { startAcme } from './features/acme/acme.ts'
-import { startAlarm } from './features/alarm/alarm.ts'
-import { startAlertDrains } from './features/alert-drains/alert-drains.ts'
-import { startAliases } from './features/aliases/aliases.ts'
-import { restoreAliases } from './features/aliases/saved-aliases.ts'
-import { startAvailability } from './features/availability/availability.ts'
-import { startCertificates } from './features/certificates/certificates.ts'
-import { startConfig } from './features/config/config.ts'
-import { watchTokens } from './features/credentials/compare-tokens.ts'
-import { startCredentials } from './features/credentials/credentials.ts'
-import { startDelegation } from './features/delegation/delegation.ts'
-import { startDeploys } from './features/deploys/deploys.ts'
-import { startDrills } from './features/drills/drills.ts'
-import { startGuarantees } from './features/guarantees/guarantees.ts'
-import { startHeartbeats } from './features/heartbeats/heartbeats.ts'
-import { startHistory } from './features/history/history.ts'
-import { startIncidents } from './features/incidents/incidents.ts'
-import { startLastingFaults } from './features/lasting-faults/lasting-faults.ts'
-import { startMigration } from './features/migration/migration.ts'
-import { startNameServers } from './features/name-servers/name-servers.ts'
-import { listOutsideServers } from './features/name-servers/outside-servers.ts'
-import { startNotices } from './features/notices/notices.ts'
-import { startOrphans } from './features/orphans/orphans.ts'
-import { followReferrers } from './features/orphans/referrers.ts'
-import { OverrideReach } from './features/overrides/override-reach.ts'
-import { startOverrides } from './features/overrides/overrides.ts'
-import { startPushes } from './features/pushes/pushes.ts'
-import { startReload } from './features/reload/reload.ts'
-import { runningOf } from './features/rollouts/ledger.ts'
-import { startRollouts } from './features/rollouts/rollouts.ts'
-import { restoreSources, startSources } from './features/sources/sources.ts'
-import { withDrainObstacles } from './features/status/drain-obstacles.ts'
-import { startStatus } from './features/status/status.ts'
-import { startTeams } from './features/teams/teams.ts'
-import { startTraffic } from './features/traffic/traffic.ts'
-import { startUnreliable } from './features/unreliable/unreliable.ts'
-import { startUpdates } from './features/updates/updates.ts'
-import { startWhatIf } from './features/what-if/what-if.ts'
-import { startZones } from './features/zones/zones.ts'
+import {
+  followReferrers,
+  runningOf,
+  startConfig,
+  startMigration,
+  startOrphans,
+  startReload,
+  startRollouts,
+  startTeams,
+  startWhatIf,
+} from '@windrose/changes'
+import type { ServerOptions, ServerRun } from '@windrose/core'
+import { openBase, openCore } from '@windrose/core'
+import {
+  OverrideReach,
+  startAlertDrains,
+  startDeploys,
+  startDrills,
+  startOverrides,
+  withDrainObstacles,
+} from '@windrose/drains'
+import { startHistory, startTraffic } from '@windrose/history'
+import {
+  listOutsideServers,
+  startAlarm,
+  startAvailability,
+  startCertificates,
+  startCredentials,
+  startDelegation,
+  startGuarantees,
+  startHeartbeats,
+  startIncidents,
+  startLastingFaults,
+  startNameServers,
+  startNotices,
+  startStatus,
+  startUnreliable,
+  watchTokens,
+} from '@windrose/monitoring'
+import {
+  restoreAliases,
+  restoreSources,
+  startAcme,
+  startAliases,
+  startPushes,
+  startSources,
+  startUpdates,
+  startZones,
+} from '@windrose/sources'
 
 /**
  * All that a server does, in the order of the start. Each feature is a folder in `features/`, gets what it needs of earlier ones as

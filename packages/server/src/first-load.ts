@@ -1,12 +1,10 @@
+import { readOwnSettings, readSavedRevision } from '@windrose/changes'
 import { editHashOf } from '@windrose/config'
+import type { Host, ServerOptions } from '@windrose/core'
 import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
+import { readSavedEndpoints } from '@windrose/sources'
 import type { Machine } from '@windrose/system'
-import type { Host } from './core/host.ts'
-import type { ServerOptions } from './core/server.ts'
-import { readOwnSettings } from './features/rollouts/own-settings.ts'
-import { readSavedRevision } from './features/rollouts/saved-revision.ts'
-import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
 import { filesAtStart } from './start-files.ts'
 
 type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashToken, printTokens } from '@windrose/config'
+import { followGrants } from '@windrose/core/control/access/follow-grants'
+import { readSavedEndpoints } from '@windrose/sources/endpoints/lists/source-journal'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import { guardDisk, realDisk, realMachine } from '@windrose/system'
 import { until } from '../../store/src/testing/until.ts'
 import { TestClock } from '../../system/src/testing/test-clock.ts'
-import { followGrants } from './control/access/follow-grants.ts'
-import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
 import { CONFIG, openFixture, type ServerFixture } from './testing/server.ts'
 
 let server: ServerFixture

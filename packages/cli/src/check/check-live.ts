@@ -21,7 +21,7 @@ import {
 } from '@windrose/dns'
 import { askServer, realDnsClient, resolverAddresses, type ServerAddress } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
-import { checkDelegation, type DelegatedZone } from '@windrose/server'
+import { checkDelegation, type DelegatedZone } from '@windrose/monitoring'
 import { realClock } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'

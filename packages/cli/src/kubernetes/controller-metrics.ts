@@ -1,5 +1,5 @@
+import type { MetricFamily } from '@windrose/core'
 import type { ControllerStats } from '@windrose/kubernetes'
-import type { MetricFamily } from '@windrose/server'
 
 /** The metrics of `windrose kubernetes` (docs/how-to/kubernetes.md). */
 export function controllerMetrics(stats: ControllerStats): readonly MetricFamily[] {

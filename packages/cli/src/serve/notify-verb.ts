@@ -1,4 +1,4 @@
-import { MAIL_MS_MAX } from '@windrose/server'
+import { MAIL_MS_MAX } from '@windrose/core'
 import { CommandFailure, ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'

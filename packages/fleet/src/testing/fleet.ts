@@ -15,7 +15,7 @@ import { Fleet } from '../fleet.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
 import { createTable } from '../table/table.ts'
 import { type IndexedConfiguration, indexEndpoints } from '../verdicts/endpoint-index.ts'
-import type { VerdictChange } from '../verdicts/verdicts.ts'
+import type { VerdictChange } from '../verdicts/verdict-change.ts'
 
 export const TCP: Check = {
   type: 'tcp',

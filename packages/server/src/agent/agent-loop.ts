@@ -1,4 +1,5 @@
 import type { Prober } from '@windrose/agent'
+import type { EndList } from '@windrose/core'
 import {
   DoubtExchange,
   type DoubtingProber,
@@ -11,7 +12,6 @@ import {
 import { type ProbeTarget, packDetails, packStates, sumFailures } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
 import type { Clock } from '@windrose/system'
-import type { EndList } from '../core/credentials/credential-end.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 import { SourceTargets } from './source-targets.ts'
 

@@ -1,7 +1,7 @@
 import { createHook } from 'node:async_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Host } from '@windrose/core/host'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
-import type { Host } from '../core/host.ts'
 import { realCompression } from '../host/real-host.ts'
 
 const STEP_MS = 100

@@ -1,11 +1,11 @@
 import { type Prober, startProber } from '@windrose/agent'
+import type { CertificateScan } from '@windrose/core/credentials/certificate-watch'
+import type { Host } from '@windrose/core/host'
 import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { pino } from 'pino'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { startAgent } from '../agent/start-agent.ts'
-import type { CertificateScan } from '../core/credentials/certificate-watch.ts'
-import type { Host } from '../core/host.ts'
 import { openFixture, type ServerFixture } from './server.ts'
 
 /** Servers and agents with one store and real probers, in the time of a test. Only the results of the probes are made up. */

@@ -1,6 +1,6 @@
 import { type Grant, hashToken } from '@windrose/config'
-import { createGrants } from '../control/access/grants.ts'
-import type { GuardRules } from '../control/access/guard.ts'
+import { createGrants } from '@windrose/core/control/access/grants'
+import type { GuardRules } from '@windrose/core/control/access/guard'
 import { AUTHORIZED, openApi, type Reply, type TestApi, TOKEN } from './control-api.ts'
 import { CONFIG, openFixture, type ServerFixture, ZONE } from './server.ts'
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
-import { followKeys, type SavedAgent, startAgent } from '@windrose/server'
+import { followKeys } from '@windrose/core'
+import { type SavedAgent, startAgent } from '@windrose/server'
 import { guardDisk, StateFile } from '@windrose/system'
 import { CONTROL_SERVER } from '../world/configuration.ts'
 import { openDisk } from './disk.ts'

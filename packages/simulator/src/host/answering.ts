@@ -1,7 +1,7 @@
 import type { Answering } from '@windrose/answering'
 import { checkTsig, nameLoad, nameQuestions, sign } from '@windrose/answering'
+import type { Host } from '@windrose/core'
 import { COUNTER_CELLS, createGains, Exchange, RELAYED, Runtime, respond, SILENCE } from '@windrose/nameserver'
-import type { Host } from '@windrose/server'
 import type { SimulatedProcess } from './process.ts'
 
 type Options = Parameters<Host['startAnswering']>[0]

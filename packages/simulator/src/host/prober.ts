@@ -1,6 +1,6 @@
 import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
+import type { ProberOptions } from '@windrose/core'
 import { asksApplication, hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
-import type { ProberOptions } from '@windrose/server'
 import { OUTSIDE } from '../world/layout.ts'
 import { lossyProbe } from '../world/lossy-probe.ts'
 import type { OriginLimit } from '../world/origin-limits.ts'

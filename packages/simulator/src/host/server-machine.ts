@@ -1,15 +1,8 @@
 import { join } from 'node:path'
 import { brotliCompressSync, gunzipSync, gzipSync } from 'node:zlib'
+import { createControlServer, followGrants, type Host, Lifecycle } from '@windrose/core'
 import type { Fleet } from '@windrose/fleet'
-import {
-  compileFirst,
-  createControlServer,
-  followGrants,
-  type Host,
-  Lifecycle,
-  startFeatures,
-  withSavedState,
-} from '@windrose/server'
+import { compileFirst, startFeatures, withSavedState } from '@windrose/server'
 import { type Compiler, compileRequest } from '@windrose/snapshot'
 import { guardDisk, type Machine as Hardware, type Source } from '@windrose/system'
 import type { WhatIfResult, WhatIfTask } from '@windrose/what-if'

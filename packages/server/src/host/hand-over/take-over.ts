@@ -11,11 +11,11 @@ import {
   type XdpAttachment,
 } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
+import { STATE_FILE } from '@windrose/core'
 import type { SavedFleet } from '@windrose/fleet'
 import { stateFormatOf, upgradeState } from '@windrose/migrations'
 import { StartRefused } from '@windrose/snapshot'
 import type { Libc } from '@windrose/system'
-import { STATE_FILE } from '../../core/open-fleet.ts'
 import { BUILD } from '../../version.ts'
 import { type HandOverRequest, type HandOverState, handOverPath, readLines } from './messages.ts'
 

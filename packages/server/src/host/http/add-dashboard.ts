@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Configuration, SocketAddress } from '@windrose/config'
+import { isLoopback } from '@windrose/core'
 import { StartRefused } from '@windrose/snapshot'
 import { reasonOf, replaceFileSync } from '@windrose/system'
-import { isLoopback } from '../../control/access/guard.ts'
 
 type Control = Configuration['control']
 

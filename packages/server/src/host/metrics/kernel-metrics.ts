@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Metric } from '../../core/metrics/metric.ts'
+import type { Metric } from '@windrose/core'
 
 /** Metrics of the machine that the server runs on. */
 export const KERNEL_METRICS: readonly Metric<unknown>[] = [

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import type { Metric } from '../../core/metrics/metric.ts'
+import type { Metric } from '@windrose/core'
 import { COMMIT, VERSION } from '../../version.ts'
 import type { LoopLag } from './loop-lag.ts'
 

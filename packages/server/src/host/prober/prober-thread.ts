@@ -9,6 +9,7 @@ import {
   type Turn,
 } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
+import type { ProberOptions } from '@windrose/core'
 import {
   type CountedProbes,
   type EarlyScores,
@@ -19,7 +20,6 @@ import {
   type TargetIds,
 } from '@windrose/health'
 import { keptFile } from '@windrose/system'
-import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 interface ProberThreadOptions extends ProberOptions {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Host } from '../../core/host.ts'
+import type { Host } from '@windrose/core'
 import { COMMIT, VERSION } from '../../version.ts'
 
 /**

@@ -8,13 +8,12 @@ import {
   SERVER_EXAMPLE,
   type SocketAddress,
 } from '@windrose/config'
+import { CertificateWatch, filesOfChecks, filesOfStores, followKeys } from '@windrose/core'
 import { StartRefused } from '@windrose/snapshot'
 import { storeAccessProblem } from '@windrose/store'
 import { guardDisk, isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
 import type { Logger } from 'pino'
 import { startAgent } from '../../agent/start-agent.ts'
-import { CertificateWatch, filesOfChecks, filesOfStores } from '../../core/credentials/certificate-watch.ts'
-import { followKeys } from '../../core/follow-keys.ts'
 import { BUILD } from '../../version.ts'
 import { openMetricsEndpoint } from '../http/metrics-endpoint.ts'
 import { openStore } from '../open-store.ts'

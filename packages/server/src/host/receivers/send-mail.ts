@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
 import { hostname } from 'node:os'
 import { isLoopback, type ReceiverUrl } from '@windrose/config'
+import { MAIL_MS_MAX, type Mail, NoticeRefused } from '@windrose/core'
 import { allowDistantHosts, type Disk, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { MAIL_MS_MAX, type Mail, NoticeRefused } from '../../core/host.ts'
 import { loadAccess, Untrusted, withAuthorities } from './receiver-files.ts'
 
 interface MailOptions {

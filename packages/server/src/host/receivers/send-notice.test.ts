@@ -5,8 +5,8 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { nameOf } from '@windrose/monitoring/notices/receivers/receivers'
 import { createAuthority } from '../../../../agent/src/testing/certificates.ts'
-import { nameOf } from '../../features/notices/receivers/receivers.ts'
 import { sendHeartbeat, sendNotice } from './send-notice.ts'
 
 const DOWN = { status: 'down', text: 'site fra is down for web' }

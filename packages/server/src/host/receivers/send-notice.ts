@@ -8,9 +8,9 @@ import {
   type ReceiverUrl,
   splitLogin,
 } from '@windrose/config'
+import { type Mail, NoticeRefused } from '@windrose/core'
 import { type Disk, describeConnectionError, realDisk } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { type Mail, NoticeRefused } from '../../core/host.ts'
 import { loadAccess, type ReceiverAccess, Untrusted, withAuthorities } from './receiver-files.ts'
 import { sendMail } from './send-mail.ts'
 

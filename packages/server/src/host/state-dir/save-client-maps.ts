@@ -1,6 +1,6 @@
 import { join } from 'node:path'
+import type { Server } from '@windrose/core'
 import { composeSavedMaps, type Geography, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMaps } from '@windrose/snapshot'
-import type { Server } from '../../core/server.ts'
 
 /** A key is a SHA-256 in base64url. The folder may be a link or a mount point, so other names belong to the operator. */
 const MAP_OR_DRAFT = /^[\w-]{43}($|\.new-)/

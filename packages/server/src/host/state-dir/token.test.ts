@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { tokenFile } from '@windrose/core/control/access/grants'
 import { pino } from 'pino'
 import { instantDisk } from '../../../../system/src/testing/instant-disk.ts'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
-import { tokenFile } from '../../control/access/grants.ts'
 import { followToken } from './token.ts'
 
 test('a new token is accepted without a restart; if it is unusable, the last one stays valid', async () => {

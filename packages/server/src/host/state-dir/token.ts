@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
+import { tokenFile } from '@windrose/core'
 import { StartRefused } from '@windrose/snapshot'
 import { type Disk, followFile, type Machine } from '@windrose/system'
 import type { Logger } from 'pino'
-import { tokenFile } from '../../control/access/grants.ts'
 import { isNotKept } from './no-room.ts'
 import { obtainPrivateFile, type PrivateFile } from './private-file.ts'
 

@@ -1,7 +1,7 @@
 import { realDnsClient } from '@windrose/dns-client'
+import { onceReader } from '@windrose/sources'
 import { realMachine } from '@windrose/system'
 import { runWhatIf, type WhatIfTask } from '@windrose/what-if'
-import { onceReader } from '../../features/sources/declared/read-once.ts'
 
 /** What the what-if thread loads for its first task. A lazy import of the package would load all of it. */
 export function answer(task: WhatIfTask): Promise<unknown> {

@@ -1,4 +1,4 @@
-import { openFleetState } from '@windrose/server'
+import { openFleetState } from '@windrose/core'
 import { realMachine } from '@windrose/system'
 import { type History, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'

@@ -1,0 +1,52 @@
+import { actionWords, type OverrideBody } from '@windrose/api'
+import { type Override, printOverrideTarget } from '@windrose/health'
+import { teamOfAuthor } from '@windrose/system'
+import { printTime, printTimeOrNull } from './print-values.ts'
+import type { Server } from './server.ts'
+
+/** An override as the API shows it. */
+export function printOverride(override: Override): OverrideBody {
+  const { id, target, action, reason, author, createdAt, startsAt = createdAt, expiresAt } = override
+  const team = teamOfAuthor(author)
+  return {
+    id,
+    target: printOverrideTarget(target),
+    kind: target.kind,
+    action,
+    ...(override.percent !== undefined && { share: override.percent / 100 }),
+    ...(override.drill === true && { drill: true }),
+    ...(override.deploy && { deploy: true }),
+    ...(override.outage && { outage: override.outage }),
+    reason,
+    author,
+    ...(team !== undefined && { team }),
+    createdAt: printTime(createdAt),
+    startsAt: printTime(startsAt),
+    expiresAt: printTimeOrNull(expiresAt),
+  }
+}
+
+/** Logs a new override. */
+export function logMade(log: Server['log'], override: Override): void {
+  log.info(
+    { event: 'override_made', ...fieldsOf(override) },
+    `override made by ${override.author}: ${describeOverride(override)}`,
+  )
+}
+
+/** Logs the end of an override before its time. */
+export function logCleared(log: Server['log'], override: Override, by: string): void {
+  log.info(
+    { event: 'override_cleared', ...fieldsOf(override), by },
+    `override cleared by ${by}: ${describeOverride(override)}`,
+  )
+}
+
+function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
+  return { override: id, target: printOverrideTarget(target), action, author, reason }
+}
+
+/** `drain site:fra: kernel update` */
+export function describeOverride(override: Override): string {
+  return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
+}

@@ -1,0 +1,100 @@
+import { type Message, type Name, nameInRdata, printName, Rtype, readName } from '@windrose/dns'
+import { classesOf, FAMILIES } from '@windrose/guarantees'
+import { findClass, type Prefix } from '@windrose/ip'
+import { addressesIn } from '@windrose/monitoring'
+import { namesByService, type Served } from '@windrose/snapshot'
+import { type ClientClass, decide, type Family, type HealthTable, type Service, UNPLACED } from '@windrose/steering'
+import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
+
+export interface Question {
+  readonly qtype: number
+  readonly client?: Prefix
+}
+
+/** The questions for one service to which a server without the drain would answer with the target, and a server with it would not. */
+export interface Survey {
+  readonly qname: Name
+  readonly questions: readonly Question[]
+  readonly hasTarget: (response: Message) => boolean
+  /** False if a server without the drain may pass. */
+  readonly isConclusive: boolean
+}
+
+/** One drain covers all services of its target, so the first ones are enough. */
+export function listSurveys({ compiled, snapshot }: Served['current'], target: DrainedTarget): readonly Survey[] {
+  const { zones, configuration } = compiled
+  const readsSubnets = snapshot.settings.clientSubnet && snapshot.settings.subnetResolvers === undefined
+  const names = namesByService(zones, configuration.services.length, 1)
+  const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(label.split('/').at(-1)!)))
+  const hasTarget = ({ answers }: Message): boolean => {
+    const hosts = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.CNAME ? [nameInRdata(rtype, rdata)!] : []))
+    return [...addressesIn(answers), ...hosts.map((one) => printName(one))].some((one) => labels.has(bare(one)))
+  }
+  const surveys: Survey[] = []
+  for (const service of target.services) {
+    const [name] = names[service.index]!.names
+    if (name === undefined || surveys.length >= SERVICES_MAX) continue
+    const { questions, hits } = chooseQuestions(service, target)
+    if (questions.length === 0 && !movesAnybody(service, target)) continue
+    const isPlaced = service.clientMap < 0 || (service.byResolver !== true && readsSubnets)
+    const isConclusive = isPlaced && hits >= HITS
+    surveys.push({ qname: readName(`${bare(name)}.`) as Name, questions, hasTarget, isConclusive })
+  }
+  return surveys
+}
+
+/** `hits` is the expected number of answers with the target. */
+function chooseQuestions(
+  service: Service,
+  target: DrainedTarget,
+): { readonly questions: readonly Question[]; readonly hits: number } {
+  const map = target.index.maps[service.clientMap]
+  const moved = new Map<ClientClass, readonly number[]>()
+  const questions: Question[] = []
+  let hits = 0
+  for (let i = 1; i <= NETWORKS_MAX && hits < HITS && questions.length < QUESTIONS_MAX; i++) {
+    const address = networkNumber(i)
+    const client = map === undefined ? UNPLACED : map.classes[findClass(map, address, 4)]
+    if (client === undefined) continue
+    if (!moved.has(client)) moved.set(client, movedShares(service, client, target))
+    const [ipv4 = 0, ipv6 = 0] = moved.get(client)!
+    if (ipv4 + ipv6 === 0) continue
+    questions.push({ qtype: ipv4 >= ipv6 ? Rtype.A : Rtype.AAAA, client: { address, length: 24 } })
+    hits += Math.max(ipv4, ipv6)
+  }
+  return { questions, hits }
+}
+
+function movesAnybody(service: Service, target: DrainedTarget): boolean {
+  return classesOf(service, target.index.maps).some((client) => movedShares(service, client, target).some(Boolean))
+}
+
+/** By family: the share of a client's answers that have the target without the drain. It is 0 if some have it with the drain too. */
+function movedShares(
+  service: Service,
+  client: ClientClass,
+  { index, rows, checked }: DrainedTarget,
+): readonly number[] {
+  const shareOf = (family: Family, health: HealthTable): number =>
+    decide(service, family, client, health).variants.reduce(
+      (sum, { endpoints, share }) => (endpoints.some((one) => rows.has(one.index)) ? sum + share : sum),
+      0,
+    )
+  return FAMILIES.map((family) => (shareOf(family, index.table.health) > 0 ? 0 : shareOf(family, checked)))
+}
+
+/** Spreads the numbers evenly over the networks of IPv4, by Fibonacci hashing. */
+function networkNumber(i: number): Uint8Array {
+  const bits = Math.imul(i, 0x9e3779b1)
+  return Uint8Array.of(bits >>> 24, bits >>> 16, bits >>> 8, 0)
+}
+
+function bare(name: string): string {
+  return name.toLowerCase().replace(/\.$/, '')
+}
+
+const SERVICES_MAX = 5
+/** A server without the drain then passes by chance once in 3,000 times. */
+const HITS = 8
+const QUESTIONS_MAX = 200
+const NETWORKS_MAX = 4000

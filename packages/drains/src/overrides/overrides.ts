@@ -1,0 +1,42 @@
+import type { OverridesBody } from '@windrose/api'
+import type { Server } from '@windrose/core'
+import { authorOf, isLimited, printOverride } from '@windrose/core'
+import { clearOverrides } from './clear-overrides.ts'
+import { OverrideMaker } from './override-maker.ts'
+import type { OverrideReach } from './override-reach.ts'
+import { preview } from './preview.ts'
+
+/**
+ * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
+ * (`predictOverride`). The fleet shares and saves them, and applies them to the health table in each `Fleet.step`.
+ */
+export function startOverrides(server: Server, reach: OverrideReach): OverrideMaker {
+  const { routes, fleet } = server
+  const maker = new OverrideMaker(server, reach)
+
+  routes.add('GET /api/v1/overrides', async (_, { caller }): Promise<OverridesBody> => {
+    const { inForce, planned } = fleet.overrides
+    return {
+      overrides: inForce.map(printOverride),
+      planned: planned.map(printOverride),
+      ...reach.spread(),
+      ...(caller && isLimited(caller) && { caller: { author: authorOf(caller, undefined), team: caller.team } }),
+    }
+  })
+
+  routes.add('GET /api/v1/overrides/preview', async ({ from, for: durationMs, ...asked }) => {
+    const expiresAt = durationMs === undefined ? undefined : (from ?? server.host.clock.wallMs()) + durationMs
+    return preview(server, { ...asked, startsAt: from, expiresAt }).effect
+  })
+
+  routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
+    const draft = maker.draft(asked, caller)
+    if (asked.dryRun) return maker.describe(draft, signal)
+    const { response } = maker.make(draft, signal)
+    reply.code(201)
+    return response
+  })
+
+  routes.add('DELETE /api/v1/overrides/{target}', (asked, { caller }) => clearOverrides(server, reach, asked, caller))
+  return maker
+}

@@ -1,0 +1,107 @@
+import { openApi, type TestApi } from '@windrose/server/testing/control-api'
+import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
+import { decide, UNPLACED } from '@windrose/steering'
+import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+
+let memory: SharedMemory
+let server: ServerFixture
+let api: TestApi
+
+beforeEach(async () => {
+  memory = new SharedMemory()
+  server = await openFixture(CONFIG, { memory })
+  api = await openApi(server)
+})
+afterEach(async () => {
+  await api.close()
+  await server.close()
+})
+
+const drain = (more: object) =>
+  api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'load', author: 'alice', ...more })
+
+/** The share of the clients of `plain` that Frankfurt gets. */
+function kept({ fleet: { endpointIndex } } = server): number {
+  const { variants } = decide(endpointIndex.configuration.services[1]!, 'ipv4', UNPLACED, endpointIndex.table.health)
+  return variants.find(({ endpoints }) => endpoints[0]!.id.includes('/fra/'))?.share ?? 0
+}
+
+test('a drain with another share replaces the first, up to a full drain and back', async () => {
+  const first = (await drain({ share: 0.25 })).json()
+  expect([first.override.share, kept()]).toEqual([0.25, 0.75])
+  expect((await drain({ share: 0.5, author: 'bob' })).json().replaced).toEqual([first.override])
+  expect(kept()).toBe(0.5)
+  expect((await drain({ share: 1 })).json().override.share).toBeUndefined()
+  expect(kept()).toBe(0)
+  await drain({ share: 0.25 })
+  expect([server.fleet.overrides.inForce.length, kept()]).toEqual([1, 0.75])
+})
+
+test('a partial drain lifts neither the full drain of another author nor a wider, larger one', async () => {
+  await drain({ author: 'bob' })
+  expect((await drain({ share: 0.5 })).json().warnings.join()).toContain('still in force, and the larger share applies')
+  await drain({ target: 'plain/fra', share: 0.25 })
+  expect(kept()).toBe(0)
+  await api.clear('site:fra?author=bob')
+  expect(kept()).toBe(0.5)
+})
+
+test('a partial drain reaches other servers, in a list of its own', async () => {
+  await drain({ share: 0.25 })
+  expect(server.fleet.state.overrides).toMatchObject({ made: [], partial: [{ percent: 25 }] })
+  const other = await openFixture(CONFIG, { memory, name: 'ns2' })
+  try {
+    for (const one of [server, other, server, other]) await one.fleet.beat()
+    other.fleet.step()
+    expect(kept(other)).toBe(0.75)
+  } finally {
+    await other.close()
+  }
+})
+
+test('a scheduled drain with another share replaces nothing', async () => {
+  await drain({ share: 0.25 })
+  const { replaced } = (await drain({ share: 0.5, from: '2198-01-01T00:00:00Z' })).json()
+  expect([replaced, kept()]).toEqual([undefined, 0.75])
+})
+
+test('a partly drained site still counts as the one that survives the loss of another', async () => {
+  const lossOfSin = async () =>
+    (await api.get('/api/v1/status'))
+      .json()
+      .losses.find(({ of }) => of === 'sin')
+      .missing.join()
+  await drain({ share: 0.99 })
+  expect(await lossOfSin()).not.toContain('plain')
+  await drain({})
+  expect(await lossOfSin()).toContain('plain')
+})
+
+test('a preview moves the share of one pool, or lists every service as its own preview would', async () => {
+  const ask = async (more: string) => (await api.get(`/api/v1/clients?drain=fra%3D25%25&${more}`)).json()
+  const { weighted, moved } = await ask('service=plain&only=service')
+  expect(moved).toBeCloseTo(0.25)
+  expect((await ask('service=web&services=all')).services).toContainEqual({
+    service: 'plain',
+    weighted,
+    moves: [{ from: 'fra', to: 'sin', share: 0.25 }],
+  })
+  expect(await ask('service=web')).not.toHaveProperty('services')
+})
+
+test('a preview moves the share, and replaces the present one', async () => {
+  const moved = async (text: string) =>
+    (await api.get(`/api/v1/clients?service=plain&drain=${encodeURIComponent(text)}`)).json()
+  expect((await moved('fra=75%')).moved).toBeCloseTo(0.75)
+  await drain({ share: 0.75 })
+  expect((await moved('fra=25%')).moved).toBeCloseTo(0.5)
+  expect((await moved('fra=0%')).detail).toContain('invalid share "0%"')
+})
+
+test.each([{ share: 0 }, { share: 25 }, { share: 0.255 }, { share: 0.5, action: 'down' }])(
+  'the request %j is refused',
+  async (more) => {
+    const reply = await drain(more)
+    expect([reply.statusCode, reply.json().detail]).toEqual([400, expect.stringContaining('share')])
+  },
+)

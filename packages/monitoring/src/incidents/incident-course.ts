@@ -1,0 +1,65 @@
+import type { IncidentBody } from '@windrose/api'
+import { printTime } from '@windrose/core'
+import { maxOf } from '@windrose/system'
+import { lengthOf, printDestinations } from './destinations.ts'
+import { type HurtService, type Incident, printIncident } from './incident.ts'
+import { type Period, wasCached } from './periods.ts'
+import { groupOverlapping } from './reports/overlapping.ts'
+
+/** In epoch milliseconds. The end is infinite while nobody knows it. */
+type Span = readonly [from: number, to: number]
+
+/** A status has an incident every second, and a pool may flap for weeks. */
+const SPANS_MAX = 50
+
+/** An incident with its course over all its services. Now, the Timeline and the headlines take their times from that. */
+export function printWithCourse(incident: Incident): IncidentBody {
+  return { ...printIncident(incident), ...printCourse(incident) }
+}
+
+function printCourse({ services, servers, downAt }: Incident): Pick<IncidentBody, 'outages' | 'errors' | 'rerouted'> {
+  if (services.every(({ outages }) => outages === undefined)) return {}
+  const changedAt = maxOf(servers.flatMap(({ answersChangedAt }) => answersChangedAt ?? []))
+  const print = (spans: readonly Span[]): NonNullable<IncidentBody['errors']> =>
+    groupOverlapping(spans, (span) => span)
+      .map((group): Span => [group[0]![0], maxOf(group.map(([, to]) => to))])
+      // A team sees an incident from the last failure of its own services.
+      .filter(([, to]) => to >= downAt)
+      .slice(-SPANS_MAX)
+      .map(([from, to]) => ({ from: printTime(from), to: to === Infinity ? null : printTime(to) }))
+  const largest = findLargestMove(services)
+  return {
+    outages: print(services.flatMap(({ outages = [] }) => outages.map((one): Span => [one.seenAt, endOf(one)]))),
+    errors: print(services.flatMap((one) => listErrors(one, changedAt))),
+    ...(largest && { rerouted: { service: largest.service, periods: largest.destinations!.map(printDestinations) } }),
+  }
+}
+
+/** New connections fail while caches have a pool that is down. `changedAt` is when the last server changed its answers. */
+function listErrors({ outages = [], unserved = [] }: HurtService, changedAt: number): readonly Span[] {
+  const cached = outages.filter(wasCached).map((one): Span => {
+    const leftAt = Math.max(one.leftAt ?? one.seenAt, changedAt)
+    return [one.began.latest!, Math.min(endOf(one), leftAt + one.ttlMs)]
+  })
+  const stranded = unserved.map((one): Span => {
+    const outage = outages.findLast(({ seenAt }) => seenAt <= endOf(one))
+    return [one.began.latest!, Math.max(endOf(one), Math.min(one.cachedUntil ?? 0, outage ? endOf(outage) : 0))]
+  })
+  return [...cached, ...stranded]
+}
+
+function endOf({ ended }: Period): number {
+  return ended?.latest ?? Infinity
+}
+
+/** The service that lost most queries in its longest move, so that a small one does not speak for all. Without queries, the largest share. */
+function findLargestMove(services: readonly HurtService[]): HurtService | undefined {
+  const moves = services.flatMap((service) => {
+    const periods = service.destinations?.filter(({ moved }) => moved.length > 0) ?? []
+    const [longest] = periods.sort((a, b) => lengthOf(b) - lengthOf(a))
+    if (longest === undefined) return []
+    const share = longest.moved.reduce((sum, one) => sum + one.share, 0)
+    return { service, share, queries: longest.by === 'queries' ? longest.units * share : 0 }
+  })
+  return moves.sort((a, b) => b.queries - a.queries || b.share - a.share)[0]?.service
+}

@@ -1,0 +1,32 @@
+import type { ServiceChoice } from '@windrose/core'
+import { maxOf } from '@windrose/system'
+import type { Incident } from './incident.ts'
+import { groupOverlapping } from './reports/overlapping.ts'
+
+/** An incident as a receiver or a team sees it that is limited to some services: it ends when these have recovered. */
+export function limitTo(isChosen: ServiceChoice, incident: Incident): Incident | undefined {
+  if (!LIMITED.has(incident)) LIMITED.set(incident, new WeakMap())
+  const known = LIMITED.get(incident)!
+  if (!known.has(isChosen)) known.set(isChosen, limit(isChosen, incident))
+  return known.get(isChosen)
+}
+
+const LIMITED = new WeakMap<Incident, WeakMap<ServiceChoice, Incident | undefined>>()
+
+function limit(isChosen: ServiceChoice, incident: Incident): Incident | undefined {
+  const matching = incident.services.filter(({ service }) => isChosen(service))
+  // The incident of a site may last through several outages of these services.
+  const outages = groupOverlapping(
+    matching.flatMap((one) => one.outages ?? []),
+    ({ seenAt, ended }) => [seenAt, ended?.latest ?? Number.POSITIVE_INFINITY],
+  ).at(-1)
+  if (outages === undefined) return undefined
+  const first = outages[0]!
+  const services = matching.filter(
+    ({ now, outages: all }) => now !== 'over' || all?.some(({ seenAt }) => seenAt >= first.seenAt),
+  )
+  const own = { ...incident, services, reason: first.reason, firstFailureAt: first.began.latest!, downAt: first.seenAt }
+  if (incident.upAt !== undefined || services.some(({ now }) => now !== 'over')) return own
+  const ended = services.map(({ now: _, overAs, ...one }) => ({ ...one, ...(overAs && { endedAs: overAs }) }))
+  return { ...own, services: ended, upAt: maxOf(outages.map((one) => one.ended?.latest ?? one.seenAt)) }
+}

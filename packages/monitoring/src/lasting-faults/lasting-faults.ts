@@ -1,0 +1,93 @@
+import type { NoteKind } from '@windrose/api'
+import type { Server } from '@windrose/core'
+import { openSavedValue } from '@windrose/core'
+import { type FoundNote, lacksContact } from '@windrose/fleet'
+import { TimeSlice } from '@windrose/system'
+import { printFirst } from '@windrose/text'
+import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { BrokenPaths } from './broken-paths.ts'
+import { findDeadEndpoints } from './dead-endpoints.ts'
+import type { EndpointFault } from './endpoint-fault.ts'
+import { UnreliablePaths } from './unreliable-paths.ts'
+
+/**
+ * Notes the faults that move no client, and so page nobody: a dead machine in a pool that still serves, an address that only some
+ * vantages have lost, and a path that loses packets. If they last, the feature `notices` sends them as tickets.
+ */
+export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
+  const { fleet, host, lifecycle } = server
+  const file = openSavedValue(server, 'broken-paths.json', 'paths')
+  const paths = new BrokenPaths(file.loaded)
+  const reportDead = addNotes(server, incidents, 'endpoint_stays_down')
+  const reportPaths = addNotes(server, incidents, 'path_broken')
+  const unreliablePaths = new UnreliablePaths()
+  let lossy: readonly FoundNote[] = []
+  server.notes.add(
+    'path_unreliable',
+    () => lossy.filter(({ isSymptom }) => !isSymptom),
+    () => lossy,
+  )
+
+  async function scan(): Promise<void> {
+    // A server that is cut off cannot see a repair either.
+    if (lacksContact(fleet.contact)) return
+    reportDead(findDeadEndpoints(fleet))
+    lossy = unreliablePaths.find(fleet, findPaged(server, incidents))
+    reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
+    file.save(paths.saved)
+  }
+
+  const repeat = (): void => void scan().finally(() => host.clock.after(SCAN_MS, repeat))
+  lifecycle.onRunning(repeat)
+}
+
+const SCAN_MS = 4000
+const NAMED = 3
+
+/** `status` gets one note for each service. For tickets each fault counts alone, or the restarts of many machines would add up. */
+function addNotes(
+  server: Server,
+  incidents: IncidentTracker,
+  kind: NoteKind,
+): (faults: readonly EndpointFault[]) => void {
+  let shown: readonly FoundNote[] = []
+  let tickets: readonly FoundNote[] = []
+  server.notes.add(
+    kind,
+    () => shown,
+    () => tickets,
+  )
+  return (faults) => {
+    const isPaged = findPaged(server, incidents)
+    tickets = faults.map((fault) => ({
+      subject: fault.name,
+      about: { services: [fault.service] },
+      message: fault.text,
+      isSymptom: fault.isDormant || isPaged(fault),
+    }))
+    const untold = faults.filter((_, i) => !tickets[i]!.isSymptom)
+    shown = [...Map.groupBy(untold, ({ service }) => service)].map(([service, own]) => {
+      const texts = own.map(({ text }) => text)
+      return {
+        subject: service,
+        about: { services: [service] },
+        message: `service ${service}: ${printFirst(texts, NAMED)}`,
+      }
+    })
+  }
+}
+
+/** Whether an incident has the pool of a fault, or the alarm has its service. */
+function findPaged({ fleet }: Server, { open }: IncidentTracker): (fault: EndpointFault) => boolean {
+  const alarmed = new Set(
+    fleet.problems.all.flatMap(({ kind, subject }) =>
+      kind === 'answers_failing' || kind === 'requests_failing' ? subject : [],
+    ),
+  )
+  const failed = new Set(
+    open.flatMap(({ site, services }) =>
+      services.flatMap(({ service, now }) => (now === 'over' ? [] : `${service}/${site}`)),
+    ),
+  )
+  return ({ servedBy, site }) => servedBy.some((service) => alarmed.has(service) || failed.has(`${service}/${site}`))
+}

@@ -1,0 +1,31 @@
+import type { Mail } from '@windrose/core'
+import { printableText } from '@windrose/text'
+import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+
+export const EMAIL: Format = {
+  ...STATELESS,
+  isMail: true,
+  print: (message, { messageId }) => [printMail(message, messageId)],
+}
+
+/** The subject begins with a fixed tag, so that a mail filter can tell pages from tickets. */
+function printMail(message: Message, id: string): Mail {
+  const { status, severity, text, link, incident } = message
+  // The headline before the news may be about other services.
+  const news = text.replace(/^(.*?\. )??((New|Resolved): |(?=(New|Resolved), seen from))/, '')
+  // Mail programs would decode "=?...?=" in a name or reason as an encoded word (RFC 2047).
+  const summary = shorten(printableText(news, TEXT_OCTETS_MAX), SUMMARY_OCTETS).replaceAll('=?', '= ?')
+  const lines = [
+    `${shorten(text, TEXT_OCTETS_MAX)}${remedyOf(message)}`,
+    '',
+    `Incident: ${incident.id}`,
+    `Dashboard: ${link}`,
+  ]
+  return {
+    id,
+    subject: `[windrose ${status === 'up' ? 'resolved' : severity}] ${summary}`,
+    text: `${lines.join('\n')}\n`,
+  }
+}
+
+const SUMMARY_OCTETS = 140

@@ -1,0 +1,11 @@
+import type { Server } from '@windrose/core'
+import { watchReceivers } from './receiver-problems.ts'
+import { Receivers } from './receivers.ts'
+import { addTestRoute } from './test-route.ts'
+
+/** The receivers of a server, with their problems and their test. */
+export function startReceivers(server: Server): Receivers {
+  const onResult = watchReceivers(server)
+  addTestRoute(server, onResult)
+  return new Receivers(server, onResult)
+}

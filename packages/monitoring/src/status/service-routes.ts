@@ -1,0 +1,180 @@
+import type { ServiceBody, ServicesBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
+import type { Server } from '@windrose/core'
+import { ApiError, chooseServices, countedLoad, VERDICT_WORDS } from '@windrose/core'
+import { createReporter, type EndpointIndex } from '@windrose/fleet'
+import { isHealthy } from '@windrose/guarantees'
+import { BEAT_MS } from '@windrose/health'
+import { namesByService } from '@windrose/snapshot'
+import { isDeadCell, isPassiveCell } from '@windrose/steering'
+import { LastResult } from '@windrose/system'
+import { listAvoided } from '../unreliable/unreliable.ts'
+import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
+import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
+import { listEndpoints } from './endpoints.ts'
+import { find } from './find.ts'
+import { ProbeLatencies } from './probe-latencies.ts'
+
+/** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
+export function addServiceRoutes(server: Server): void {
+  const { routes, fleet, answering } = server
+  const { clock } = server.host
+  const beatLog = new BeatLog(fleet)
+  clock.every(BEAT_MS, () => beatLog.watch())
+  clock.every(BEAT_LOG_MS, () => beatLog.take())
+  const answerRates = new AnswerRates(clock.monotonicMs())
+  clock.every(ANSWER_RATES_MS, () => answerRates.take(countedLoad(answering), clock.monotonicMs()))
+  const latencies = new ProbeLatencies(fleet)
+  clock.every(ANSWER_RATES_MS, () => latencies.take())
+
+  routes.add('GET /api/v1/services', async ({ team }) => listServices(server, answerRates, team))
+  routes.add('GET /api/v1/services/{service}', async (asked) =>
+    describeService(server, { beatLog, answerRates, latencies }, asked),
+  )
+  routes.add('GET /api/v1/find', async ({ text }, { signal }) => find(server, text.toLowerCase(), signal))
+}
+
+const SERVICES_SHOWN = 100
+const NAMES_SHOWN = 20
+const ENDPOINTS_SHOWN = 100
+
+/** Lists all services in a single pass over names and endpoints, because there may be many. */
+function listServices(server: Server, answerRates: AnswerRates, team: string | undefined): ServicesBody {
+  const { configuration } = server.served.current.compiled
+  const isChosen = chooseServices(configuration, team)
+  const names = namesOf(server)
+  const sites = sitesByService(server)
+  const lost = sites.map(severity)
+  const order = configuration.services
+    .flatMap(({ name, index }) => (isChosen(name) ? index : []))
+    .sort((a, b) => lost[b]! - lost[a]! || a - b)
+  return {
+    services: order.slice(0, SERVICES_SHOWN).map((index) => ({
+      service: configuration.services[index]!.name,
+      ...names[index]!,
+      sites: sites[index]!,
+      answersPerSecond: sumLast(
+        sites[index]!.map(({ site }) => answerRates.of(configuration.services[index]!.name, site)),
+      ),
+    })),
+    servicesLeftOut: Math.max(0, order.length - SERVICES_SHOWN),
+  }
+}
+
+/** The share of a service's endpoints that are not up; 2 if none is up and some are down. */
+function severity(pools: ServiceSites): number {
+  const sum = (key: 'endpoints' | 'up' | 'down' | 'passive'): number =>
+    pools.reduce((all, pool) => all + (pool[key] ?? 0), 0)
+  if (sum('up') === 0 && sum('down') + sum('passive') > 0) return 2
+  return (sum('endpoints') - sum('up') - sum('passive')) / Math.max(1, sum('endpoints'))
+}
+
+/** The rates of the last minute together; null before the first minute is over. */
+function sumLast(rates: readonly (readonly number[])[]): number | null {
+  return rates.reduce<number | null>(
+    (sum, minutes) => (minutes.length === 0 ? sum : (sum ?? 0) + minutes.at(-1)!),
+    null,
+  )
+}
+
+/** The first names of each service. Finding them reads all zones. */
+function namesOf({ served }: Server): ReturnType<typeof namesByService> {
+  const { compiled } = served.current
+  return NAMES.of(compiled, [], () =>
+    namesByService(compiled.zones, compiled.configuration.services.length, NAMES_SHOWN),
+  )
+}
+
+type ServiceSites = ServicesBody['services'][number]['sites']
+
+const NAMES = new LastResult<ReturnType<typeof namesByService>>()
+const SITES = new LastResult<readonly ServiceSites[]>()
+
+/** The sites of each service, with the number of their endpoints. All open dashboards ask for them after the same change. */
+function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
+  const { configuration } = served.current.compiled
+  const { cells } = fleet.endpointIndex.table.health
+  const avoided = listAvoided(fleet)
+  return SITES.of(configuration, [cells, avoided.join()], () => countPools(configuration, cells, new Set(avoided)))
+}
+
+function countPools(
+  { services, sites, endpoints }: Configuration,
+  cells: Uint32Array,
+  avoided: ReadonlySet<string>,
+): readonly ServiceSites[] {
+  const pools = services.map(
+    () => new Map<number, { site: string; endpoints: number; up: number; down: number; passive?: number }>(),
+  )
+  for (const { endpoint, service, site } of endpoints) {
+    const cell = cells[endpoint.index]!
+    const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
+    pools[service]!.set(site, pool)
+    pool.endpoints++
+    if (isHealthy(cell)) pool.up++
+    if (isDeadCell(cell)) pool.down++
+    if (isPassiveCell(cell)) pool.passive = (pool.passive ?? 0) + 1
+  }
+  return pools.map((own, i) =>
+    [...own.values()].map((pool) =>
+      avoided.has(`${services[i]!.name}/${pool.site}`) ? { ...pool, isAvoided: true as const } : pool,
+    ),
+  )
+}
+
+interface Series {
+  readonly beatLog: BeatLog
+  readonly answerRates: AnswerRates
+  readonly latencies: ProbeLatencies
+}
+
+function describeService(
+  server: Server,
+  { beatLog, answerRates, latencies }: Series,
+  { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
+): ServiceBody {
+  const { served, fleet } = server
+  const { configuration } = served.current.compiled
+  const index = configuration.services.findIndex((service) => service.name === name)
+  const service = configuration.services[index]
+  if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
+  const { listed, leftOut } = listEndpoints(server, { service: name, limit: ENDPOINTS_SHOWN, wanted })
+  const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
+  const byId = new Map(fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
+  const report = createReporter(fleet)
+  const endpoints = [...shown.values()].map((endpoint) => {
+    const own = byId.get(endpoint.id)!
+    const seen = report(own)
+      .seen()
+      .map(({ verdict, latencyMs = null, ...sight }) => {
+        const probes = beatLog.of(sight.vantage, sight.name, own)
+        return { ...sight, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
+      })
+    return { ...endpoint, seen }
+  })
+  return {
+    service: name,
+    ...namesOf(server)[index]!,
+    sites: sitesByService(server)[index]!.map((one) => ({
+      ...one,
+      answersPerSecond: answerRates.of(name, one.site),
+      latencyMs: latencies.of(name, one.site),
+    })),
+    answers: Number.isFinite(service.answers) ? service.answers : null,
+    checks: checksOf(fleet.endpointIndex, byId.values()),
+    endpoints,
+    endpointsLeftOut: leftOut,
+  }
+}
+
+function checksOf(
+  { targets }: EndpointIndex,
+  endpoints: Iterable<EndpointIndex['endpoints'][number]>,
+): ServiceBody['checks'] {
+  const positions = [...endpoints].flatMap((endpoint) => [...endpoint.positions.values()])
+  const checks = new Map(positions.map((position) => [targets[position]!.check.name, targets[position]!.check]))
+  return [...checks.values()].map(({ name, type, intervalMs, fall, rise }) => ({
+    ...{ name, type, fall, rise },
+    intervalSeconds: intervalMs / 1000,
+  }))
+}
