@@ -242,15 +242,15 @@ importers:
       '@windrose/answering':
         specifier: workspace:*
         version: link:../packages/answering
-      '@windrose/config':
-        specifier: workspace:*
-        version: link:../packages/config
       '@windrose/dns':
         specifier: workspace:*
         version: link:../packages/dns
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../packages/dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../packages/dnssec
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../packages/fleet
@@ -263,9 +263,6 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../packages/ip
-      '@windrose/nameserver':
-        specifier: workspace:*
-        version: link:../packages/nameserver
       '@windrose/server':
         specifier: workspace:*
         version: link:../packages/server
@@ -317,15 +314,15 @@ importers:
 
   packages/answering:
     dependencies:
-      '@windrose/config':
-        specifier: workspace:*
-        version: link:../config
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../dnssec
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
@@ -398,6 +395,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
@@ -449,6 +449,9 @@ importers:
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../dnssec
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
@@ -470,6 +473,9 @@ importers:
       '@windrose/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/monitoring':
         specifier: workspace:*
         version: link:../monitoring
@@ -512,12 +518,15 @@ importers:
 
   packages/config:
     dependencies:
-      '@windrose/api':
-        specifier: workspace:*
-        version: link:../api
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../dnssec
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
@@ -548,9 +557,6 @@ importers:
       js-yaml:
         specifier: 5.7.1
         version: 5.7.1
-      undici:
-        specifier: 8.14.1
-        version: 8.14.1
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -587,12 +593,18 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -626,6 +638,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/text':
         specifier: workspace:*
         version: link:../text
@@ -650,6 +665,21 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+
+  packages/dnssec:
+    dependencies:
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/migrations':
+        specifier: workspace:*
+        version: link:../migrations
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -683,18 +713,27 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/monitoring':
         specifier: workspace:*
         version: link:../monitoring
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -731,6 +770,9 @@ importers:
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
@@ -749,9 +791,6 @@ importers:
 
   packages/geo:
     dependencies:
-      '@windrose/dns':
-        specifier: workspace:*
-        version: link:../dns
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
@@ -776,9 +815,6 @@ importers:
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
-      '@windrose/dns':
-        specifier: workspace:*
-        version: link:../dns
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
@@ -797,9 +833,6 @@ importers:
 
   packages/health:
     dependencies:
-      '@windrose/dns':
-        specifier: workspace:*
-        version: link:../dns
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
@@ -836,15 +869,18 @@ importers:
       '@windrose/guarantees':
         specifier: workspace:*
         version: link:../guarantees
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -854,6 +890,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -920,6 +959,15 @@ importers:
         specifier: 4.7.4
         version: 4.7.4
 
+  packages/messages:
+    dependencies:
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+
   packages/migrations:
     dependencies:
       '@windrose/health':
@@ -928,12 +976,18 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -958,6 +1012,9 @@ importers:
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../dnssec
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
@@ -973,18 +1030,27 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -1022,6 +1088,18 @@ importers:
         specifier: workspace:*
         version: link:../zone
 
+  packages/overrides:
+    dependencies:
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+
   packages/provisioning:
     dependencies:
       '@peculiar/x509':
@@ -1036,9 +1114,6 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
-      '@windrose/fleet':
-        specifier: workspace:*
-        version: link:../fleet
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
@@ -1111,6 +1186,9 @@ importers:
       '@windrose/history':
         specifier: workspace:*
         version: link:../history
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
@@ -1186,6 +1264,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
@@ -1237,6 +1318,9 @@ importers:
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/dnssec':
+        specifier: workspace:*
+        version: link:../dnssec
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
@@ -1255,6 +1339,9 @@ importers:
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
@@ -1303,6 +1390,9 @@ importers:
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -1339,9 +1429,6 @@ importers:
 
   packages/store:
     dependencies:
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -1363,18 +1450,15 @@ importers:
       koffi:
         specifier: 3.5.1
         version: 3.5.1
+      undici:
+        specifier: 8.14.1
+        version: 8.14.1
       yaml:
         specifier: 2.9.1
         version: 2.9.1
 
   packages/terminal:
     dependencies:
-      '@windrose/config':
-        specifier: workspace:*
-        version: link:../config
-      '@windrose/dns':
-        specifier: workspace:*
-        version: link:../dns
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -1413,12 +1497,18 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/messages':
+        specifier: workspace:*
+        version: link:../messages
       '@windrose/migrations':
         specifier: workspace:*
         version: link:../migrations
       '@windrose/nameserver':
         specifier: workspace:*
         version: link:../nameserver
+      '@windrose/overrides':
+        specifier: workspace:*
+        version: link:../overrides
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -1440,6 +1530,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
 packages:
 

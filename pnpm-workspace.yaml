@@ -11,9 +11,12 @@ packages:
   - packages/dns-client
   - packages/health
   - packages/store
+  - packages/overrides
   - packages/migrations
+  - packages/dnssec
   - packages/agent
   - packages/api
+  - packages/messages
   - packages/config
   - packages/importers
   - packages/guarantees

@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { printProblems, readConfiguration } from '@windrose/config'
+import { readConfiguration } from '@windrose/config'
+import { printProblems } from '@windrose/system'
 import { explainFromFile, simulateFromFile } from '@windrose/what-if'
 import { ROOT } from './source-files.ts'
 

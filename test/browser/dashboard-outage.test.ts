@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { reportWith } from '../../packages/api/src/testing/incident-report.ts'
+import { reportWith } from '../../packages/messages/src/testing/incident-report.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import {
   findBarriers,

@@ -1,4 +1,4 @@
-import { hashToken } from '@windrose/config'
+import { hashToken } from '@windrose/system'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { findBarriers, keepPicture, signIn, textOf, untilHeading } from '../support/browser.ts'

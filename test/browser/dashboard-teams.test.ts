@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { hashToken } from '@windrose/config'
+import { hashToken } from '@windrose/system'
 import type { Browser } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { BEAT_MS, SILENCE_MS } from '../../packages/health/src/beat.ts'
+import { BEAT_MS, SILENCE_MS } from '../../packages/system/src/time/beat.ts'
 import { timeExplanation } from './blind-faults.ts'
 import { Clients, type Outcome } from './clients.ts'
 import type { Fault } from './faults.ts'

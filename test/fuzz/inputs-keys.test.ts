@@ -1,7 +1,7 @@
 import { readTsigKey } from '@windrose/config'
 import { Algorithm, type Name, readName } from '@windrose/dns'
-import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
-import { signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
+import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/dnssec/src/zone-key.ts'
+import { signingOf } from '../../packages/dnssec/src/zone-signing.ts'
 import { mutated, seededRandom } from '../support/mutations.ts'
 
 /** As in inputs.test.ts. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Rcode } from '@windrose/dns'
-import { readKeyFolder } from '../../packages/config/src/dnssec/read-key-folder.ts'
+import { readKeyFolder } from '../../packages/dnssec/src/read-key-folder.ts'
 import { nameOf } from '../../packages/nameserver/src/testing/fixture.ts'
 import { dig } from '../support/dig.ts'
 import { eventually, windrose } from '../support/processes.ts'

@@ -1,9 +1,9 @@
 import { createPublicKey } from 'node:crypto'
 import { Algorithm, printRdata, printRr, Rtype } from '@windrose/dns'
-import { dsRdata } from '../../packages/config/src/dnssec/ds-record.ts'
-import type { KeyTimes } from '../../packages/config/src/dnssec/key-times.ts'
-import { makeZoneKey, type ZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
-import { signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
+import { dsRdata } from '../../packages/dnssec/src/ds-record.ts'
+import type { KeyTimes } from '../../packages/dnssec/src/key-times.ts'
+import { makeZoneKey, type ZoneKey } from '../../packages/dnssec/src/zone-key.ts'
+import { signingOf } from '../../packages/dnssec/src/zone-signing.ts'
 import { Fixture, type KeyPair, makeKey, nameOf } from '../../packages/nameserver/src/testing/fixture.ts'
 
 /** A trust anchor for a resolver: the key of a zone. */

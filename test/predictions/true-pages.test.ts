@@ -1,4 +1,4 @@
-import { clock, incidentText, statusHeadline, worstIncidentsFirst } from '@windrose/api'
+import { clock, incidentText, statusHeadline, worstIncidentsFirst } from '@windrose/messages'
 import fc from 'fast-check'
 import { incidentLine, incidentRows } from '../../packages/cli/src/status/incident-rows.ts'
 import { listChanges } from '../../packages/dashboard/src/now/changes.ts'

@@ -1,8 +1,8 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/config'
 import { readName } from '@windrose/dns'
+import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { makeMmdb } from '@windrose/geo/testing/mmdb'
 import { printFleetKeys } from '@windrose/system'
 

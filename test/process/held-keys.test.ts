@@ -1,13 +1,6 @@
 import { chmodSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import {
-  ALGORITHMS,
-  CHAINS_FILE,
-  dsRdata,
-  makeZoneKey,
-  printChains,
-  printZoneKey,
-} from '../../packages/config/src/index.ts'
+import { ALGORITHMS, CHAINS_FILE, dsRdata, makeZoneKey, printChains, printZoneKey } from '@windrose/dnssec'
 import { readName } from '../../packages/dns/src/index.ts'
 import { realMachine, StateFile } from '../../packages/system/src/index.ts'
 import { addresses, dig } from '../support/dig.ts'

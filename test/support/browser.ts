@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { hashToken } from '@windrose/config'
+import { hashToken } from '@windrose/system'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { ROOT } from '../source-files.ts'
 import type { TestServer } from './server.ts'

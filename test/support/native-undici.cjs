@@ -1,4 +1,4 @@
 // Node must load this library itself: it declares a global that the sandbox of the tests has too.
 const { createRequire } = require('node:vm').runInThisContext('process').getBuiltinModule('node:module')
 
-module.exports = createRequire(__filename)('../../packages/config/node_modules/undici')
+module.exports = createRequire(__filename)('../../packages/system/node_modules/undici')

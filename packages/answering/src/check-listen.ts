@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram'
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { SocketAddress } from '@windrose/config'
+import type { SocketAddress } from '@windrose/ip'
 import { ListenError } from './listen-error.ts'
 import type { HeldSockets } from './sockets/held-sockets.ts'
 

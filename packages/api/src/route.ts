@@ -1,5 +1,5 @@
+import type { Role } from '@windrose/system'
 import type * as z from 'zod'
-import type { Role } from './roles.ts'
 
 /** All that the server, its clients and the OpenAPI document know about a route. */
 export interface Route {

@@ -6,13 +6,13 @@ import { implyHosts } from './checks/implied-hosts.ts'
 import { findInheritingVantages } from './checks/inherit-defaults.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import type { Configuration, ZoneSummary } from './configuration.ts'
-import type { ConfiguredZone } from './dnssec/sign-zone.ts'
 import { compileDatabases, includedAmong, openDatabases } from './geo/compile-databases.ts'
 import { compileLearnt } from './geo/compile-learnt.ts'
 import { compileNetworks } from './geo/compile-networks.ts'
 import { compileVantages, compileViews } from './geo/compile-views.ts'
 import { refuseBadAreas } from './geo/named-areas.ts'
 import { compileGuarantees } from './guarantees/compile-guarantees.ts'
+import { printFleetSettings } from './owners.ts'
 import { compileControl } from './process/compile-control.ts'
 import { compileHealth } from './process/compile-health.ts'
 import { compileListen } from './process/compile-listen.ts'
@@ -20,7 +20,6 @@ import { compileNotify } from './process/compile-notify.ts'
 import { compileProxyProtocol } from './process/compile-proxy-protocol.ts'
 import { compileServer } from './process/compile-server.ts'
 import { stateDirOf } from './process/state-dir.ts'
-import { printFleetSettings } from './revision/owners.ts'
 import { findLoadTargets } from './services/compile-capacity.ts'
 import type { Inventory } from './services/compile-pools.ts'
 import { compileServices } from './services/compile-services.ts'
@@ -31,14 +30,16 @@ import { reportCircles } from './services/report-circles.ts'
 import { findWaysToServices } from './services/steered-services.ts'
 import { compileTemplates } from './templates/compile-templates.ts'
 import { warnOfOverruledAreas, warnOfUnknownAreas } from './warnings/areas.ts'
+import { warnOfIdleSites } from './warnings/idle-sites.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
 import { refuseGroupedDigits, warnOfLowRates } from './warnings/numbers.ts'
 import { warnOfMissingFamilies, warnOfNestedKeys, warnOfSmallPools } from './warnings/services.ts'
-import { warnOfMisplacedSites } from './warnings/sites.ts'
+import { warnOfMisplacedSites, warnOfNearSites } from './warnings/sites.ts'
 import { warnOfUnused } from './warnings/unused.ts'
 import { warnOfOrderingWeights } from './warnings/weights.ts'
-import { listSteerFiles } from './zones/compile-steer-file.ts'
+import { listSteerFiles, steeredServices } from './zones/compile-steer-file.ts'
 import { compileZones } from './zones/compile-zones.ts'
+import type { ConfiguredZone } from './zones/sign-zone.ts'
 
 /**
  * Turns settings into the configuration that `serve` runs on: names become indexes, texts become addresses, files are read.
@@ -72,8 +73,13 @@ export function compileConfiguration(
     views,
     learnt: learnt?.map,
     databases: opened,
+    listSteered: () => steeredServices(compilation),
   })
-  const databases = compileDatabases(compilation, opened, { sites, services, mapSpecs })
+  const databases = compileDatabases(compilation, opened, mapSpecs)
+  if (opened !== undefined && mapSpecs.some((spec) => spec.sites.length > 0)) {
+    const inUse = { sites, services, mapSpecs }
+    warnOfIdleSites(compilation, inUse, warnOfNearSites(compilation, inUse, opened))
+  }
   const { zones, transfers, updates } = compileZones(compilation, services, options.onlyZone)
   const templates = compileTemplates(compilation, services)
   reportCircles(compilation, services, zones)

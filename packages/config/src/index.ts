@@ -19,40 +19,28 @@ export type {
   Site,
   ZoneSummary,
 } from './configuration.ts'
-export { dsRdata, hasKnownDigest, isOfKey } from './dnssec/ds-record.ts'
-export type { Chain, HeldKeys } from './dnssec/hold-keys.ts'
-export { type KeyTimes, keyState } from './dnssec/key-times.ts'
-export { readKeyFolder } from './dnssec/read-key-folder.ts'
-export { CHAINS_FILE, loadChains, printChains, readChains } from './dnssec/saved-chains.ts'
-export { signWithKey } from './dnssec/sign-with-key.ts'
-export type { ConfiguredZone } from './dnssec/sign-zone.ts'
-export { ALGORITHMS, makeZoneKey, printZoneKey, readZoneKey, type ZoneKey } from './dnssec/zone-key.ts'
-export { DNSKEY_TTL } from './dnssec/zone-signing.ts'
 export { buildKey } from './files/build-key.ts'
-export { findExposure } from './files/exposed-secret.ts'
 export { stampOf } from './files/file-content.ts'
 export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
 export { SERVER_NEEDS_FILE } from './files/own-file.ts'
 export { digestOfContents, readAgain } from './files/read-again.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export type { Guarantee } from './guarantees/guarantee.ts'
+export { isInNetworks, type Team, teamOfName } from './ownership/team.ts'
+export { findOtherTeam, teamOfService, teamsIn } from './ownership/team-of-service.ts'
 export { shownProblems } from './problems/hint.ts'
 export { isError } from './problems/is-error.ts'
-export { printProblem, printProblems } from './problems/print-problem.ts'
 export { factsOf } from './problems/problem-facts.ts'
 export { findServicesProblem, receivesService } from './process/compile-notify.ts'
 export {
   findLimitProblem,
-  findToken,
   type Grant,
   hasExpired,
-  hashToken,
   type KeptToken,
   printTokens,
   readTokens,
   type TokenLimits,
 } from './process/control-tokens.ts'
-export { type FetchOptions, fetchByProxy, isLoopbackUrl, type Proxies, proxiesOf } from './process/fetch-by-proxy.ts'
 export {
   type ReceiverValue,
   readAuthorities,
@@ -65,6 +53,7 @@ export {
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { type KnownKeys, type ReadConfiguration, readConfiguration } from './read-configuration.ts'
+export { configurationJsonSchema } from './reference/json-schema.ts'
 export { maySendSecret } from './revision/inline-secrets.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
@@ -84,7 +73,6 @@ export {
   withRevisionUnpacked,
 } from './revision/revision-files.ts'
 export { editHashOf, hasSameSettings } from './revision/same-settings.ts'
-export { configurationJsonSchema } from './schema/json-schema.ts'
 export { withLoadField } from './services/compile-pools.ts'
 export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts'
 export { withImpliedSettings } from './services/implied-settings.ts'
@@ -92,7 +80,6 @@ export { servicesWithin } from './services/nest-services.ts'
 export { teamsWithRemovedSites } from './teams/drop-sites.ts'
 export { type Changer, heldGuarantees } from './teams/held-guarantees.ts'
 export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
-export { isInNetworks, type Team, teamOfName } from './teams/team.ts'
 export {
   filesOfTeam,
   isBlank,
@@ -105,26 +92,17 @@ export {
   upgradedTeamTexts,
 } from './teams/team-files.ts'
 export { TEAM_LIMITS } from './teams/team-limits.ts'
-export { findOtherTeam, teamOfService, teamsIn } from './teams/team-of-service.ts'
 export { chooseHosts } from './templates/copy-services.ts'
-export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'
-export {
-  isLoopback,
-  readServerAddress,
-  readSocketAddress,
-  SERVER_EXAMPLE,
-  type SocketAddress,
-} from './values/socket-address.ts'
-export { splitLogin } from './values/url-login.ts'
+export { readChallengeName } from './values/challenge-name.ts'
+export { findHostClash, HOSTS_MAX, templateOf } from './values/template.ts'
 export { CITY_KM, NEAREST_CITY } from './warnings/idle-sites.ts'
 export { findOrderingWeights } from './warnings/weights.ts'
 export type { DocumentPath } from './yaml/document-path.ts'
 export { declareYaml12, readDocument } from './yaml/read-document.ts'
 export { entriesInOrder, positionOf, type SourceDocument, scalarSource, tagAt } from './yaml/source-document.ts'
-export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'
-export type { Primary } from './zones/compile-transfer.ts'
 export type { UpdateRule } from './zones/compile-updates.ts'
+export type { ConfiguredZone } from './zones/sign-zone.ts'
 export { readTsigKey } from './zones/tsig-key.ts'
 export { zoneNamesOf } from './zones/zone-names.ts'

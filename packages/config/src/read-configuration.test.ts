@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { printProblem } from '@windrose/system/print-problem'
 import fc from 'fast-check'
-import { printProblem } from './problems/print-problem.ts'
 import { readConfiguration } from './read-configuration.ts'
 import { listProblems, readWritten, ZONE_FILE } from './testing/written-configuration.ts'
 

@@ -1,15 +1,13 @@
 import { basename, resolve } from 'node:path'
-import type { Problem } from '@windrose/dns'
+import type { Chain, HeldKeys, ZoneKey } from '@windrose/dnssec'
 import { FILES_FORMAT } from '@windrose/migrations'
 import { shared } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { BuildCache } from '@windrose/zone'
 import { keepSettings } from './compare/keep-settings.ts'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
-import type { Chain, HeldKeys } from './dnssec/hold-keys.ts'
-import type { ConfiguredZone } from './dnssec/sign-zone.ts'
-import type { ZoneKey } from './dnssec/zone-key.ts'
 import {
   createFileReader,
   type FileContents,
@@ -18,6 +16,7 @@ import {
   type Sandbox,
 } from './files/file-reader.ts'
 import { readNamedFiles } from './files/read-named-files.ts'
+import { machineDigests, machinePathsIn, printFleetSettings } from './owners.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
 import { factsOf } from './problems/problem-facts.ts'
@@ -25,7 +24,6 @@ import { withMachineSettings } from './process/environment.ts'
 import { stateDirOf } from './process/state-dir.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
-import { machineDigests, machinePathsIn, printFleetSettings } from './revision/owners.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareDigestsOf, bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { MAIN_FILE, type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
@@ -35,6 +33,7 @@ import { filesOfTeam, readTeamFileName, type TeamsFiles, withTeamHashes } from '
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
 import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
+import type { ConfiguredZone } from './zones/sign-zone.ts'
 
 /** The configuration, if it has no errors, and all problems including warnings. */
 export interface ReadConfiguration {

@@ -1,8 +1,8 @@
-import { suggestName } from '@windrose/dns'
+import { suggestName } from '@windrose/text'
 import type { z } from 'zod'
+import { NAMED_SECTIONS } from './include-parts.ts'
 import { allowedKeys } from './schema/allowed-keys.ts'
 import { issueMessage, schemaFindings } from './schema/findings.ts'
-import { NAMED_SECTIONS } from './yaml/include-parts.ts'
 import type { DocumentFinding, SourceDocument } from './yaml/source-document.ts'
 
 /** The settings of a document, as far as its shape is valid. */

@@ -1,4 +1,4 @@
-import { isDown, shownCounts } from '@windrose/api'
+import { isDown, shownCounts } from '@windrose/messages'
 import { fixture } from '@windrose/steering/testing/fixtures'
 import { countEndpoints } from './fleet-summary.ts'
 

@@ -1,7 +1,6 @@
 import { existsSync, rmSync } from 'node:fs'
-import { BEAT_MS } from '@windrose/health'
 import { CONFIG, openFixture, startAgain } from '@windrose/server/testing/server'
-import { realClock } from '@windrose/system'
+import { BEAT_MS, realClock } from '@windrose/system'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
 import { STATE_FILE } from './open-fleet.ts'
 

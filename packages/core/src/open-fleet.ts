@@ -7,10 +7,10 @@ import {
   readSavedFleet,
   type VerdictChange,
 } from '@windrose/fleet'
-import { BEAT_MS, NOT_BEFORE_MS } from '@windrose/health'
 import { openStateFile, readFirstVerdicts } from '@windrose/migrations'
 import type { Store } from '@windrose/store'
 import type { Disk, StateFile } from '@windrose/system'
+import { BEAT_MS, NOT_BEFORE_MS } from '@windrose/system'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
 import { type TransitionLog, VERDICT_WORDS } from './transition-log.ts'

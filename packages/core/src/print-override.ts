@@ -1,5 +1,6 @@
-import { actionWords, type OverrideBody } from '@windrose/api'
-import { type Override, printOverrideTarget } from '@windrose/health'
+import type { OverrideBody } from '@windrose/api'
+import { actionWords } from '@windrose/messages'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
 import { printTime, printTimeOrNull } from './print-values.ts'
 import type { Server } from './server.ts'

@@ -1,5 +1,5 @@
 import type { ProblemBody } from '@windrose/api'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 
 /** Prints epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
 export function printTime(timeMs: number): string {

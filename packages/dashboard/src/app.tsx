@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, printBuild, statusHeadline } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { clock, statusHeadline } from '@windrose/messages'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'

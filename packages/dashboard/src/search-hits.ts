@@ -1,6 +1,6 @@
 import type { FoundBody } from '@windrose/api'
-import { nameCountry } from '@windrose/api'
 import { countryCodes } from '@windrose/geo'
+import { nameCountry } from '@windrose/messages'
 import { linkTo } from './route.ts'
 
 /** A search result. */

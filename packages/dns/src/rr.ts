@@ -1,5 +1,5 @@
+import type { Position } from '@windrose/text'
 import type { Name } from './name.ts'
-import type { Position } from './problem.ts'
 
 /**
  * A resource record. Its rdata is always in uncompressed wire format, the same for files, messages and compiled zones. `ttl` is

@@ -1,4 +1,5 @@
-import { SILENCE_MS, TargetState } from '@windrose/health'
+import { TargetState } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
 import { firstContact, nextContact, SELF, steadyMs, votingMs } from './contact.ts'
 import { passTogether, TestServer } from './testing/fleet.ts'

@@ -1,16 +1,14 @@
+import { isUpState, type ProbeTarget, TargetState } from '@windrose/health'
 import {
   BEAT_MS,
   earlierOf,
   elapsedMs,
-  isUpState,
   type LivedTime,
   LONG_AGO,
   type Moment,
   NO_END,
-  type ProbeTarget,
   SILENCE_MS,
-  TargetState,
-} from '@windrose/health'
+} from '@windrose/system'
 import { isVoting, type Peer } from './verdicts/peers.ts'
 
 /**

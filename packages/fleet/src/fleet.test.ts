@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
 import { lossesOfSites, lossOfStores } from './testing/losses.ts'

@@ -1,27 +1,15 @@
-import {
-  type AlertEnd,
-  type Challenge,
-  type Clearing,
-  type Clocks,
-  type DetailLookup,
-  type Instruction,
-  isUnready,
-  type Moment,
-  type Override,
-  type ProbeTarget,
-  type Push,
-  type Revocation,
-  startClocks,
-} from '@windrose/health'
+import { type DetailLookup, isUnready, type ProbeTarget, type Push } from '@windrose/health'
 import { PART_UPGRADES } from '@windrose/migrations'
-import { Replicator } from '@windrose/store'
+import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
+import type { Clearing, Instruction } from '@windrose/store'
+import { PARTS, Replicator } from '@windrose/store'
+import { type Clocks, type Moment, startClocks } from '@windrose/system'
 import { AuxiliaryTargets } from './auxiliary-targets.ts'
 import { LoadSharing } from './capacity/load-sharing.ts'
 import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './contact.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { MoveExchange } from './entries/move-exchange.ts'
 import { SharedParts, type Sharing } from './entries/part-sharing.ts'
-import { PARTS } from './entries/parts.ts'
 import { TargetDistributor } from './entries/target-distributor.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SetChange } from './instructions/fleet-set.ts'

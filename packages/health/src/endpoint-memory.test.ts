@@ -1,5 +1,5 @@
+import { BEAT_MS, LivedClock } from '@windrose/system/time/beat'
 import fc from 'fast-check'
-import { BEAT_MS, LivedClock } from './beat.ts'
 import {
   type EndpointMemory,
   isStale,

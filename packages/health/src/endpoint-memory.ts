@@ -1,5 +1,5 @@
+import { addMs, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
 import { isUpState, TargetState } from './target-state.ts'
-import { addMs, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from './time.ts'
 
 /** The history of one endpoint as seen from one vantage. It survives changed checks, reloads and restarts. */
 export interface EndpointMemory {

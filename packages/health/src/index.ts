@@ -1,10 +1,9 @@
 /**
- * The rules of health as plain functions and values: checks, rise and fall, votes, flapping, overrides. No I/O.
+ * The rules of health as plain functions and values: checks, rise and fall, votes and flapping. No I/O.
  *
  * Read `rise-fall.ts` first: what one process makes of its probe results. `vote.ts` then counts the states of all processes.
  */
 
-export { BEAT_MS, type Clocks, LivedClock, NOT_BEFORE_MS, SILENCE_MS, startClocks } from './beat.ts'
 export {
   CHECK_DEFAULTS,
   type Check,
@@ -98,43 +97,6 @@ export {
   PROBES_TO_CLEAN,
   type Sample,
 } from './failure-score.ts'
-export {
-  type Clearing,
-  EMPTY_SET,
-  foldCleared,
-  type GrowingSet,
-  type Instruction,
-  isCleared,
-  isExpired,
-  isInForceAt,
-  listInForce,
-  listPlanned,
-  mergeSets,
-  tidySet,
-} from './growing-set.ts'
-export { hasId, idOfNumber, printRange, readRanges } from './id-ranges.ts'
-export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
-export { drainAfterFall, isDrainAfterFall, movedTo, printHeldPool } from './overrides/drain-after-fall.ts'
-export { isGlob, matchGlob } from './overrides/glob.ts'
-export {
-  compileTarget,
-  differInShare,
-  findUnmatched,
-  matchesOverride,
-  matchOverrides,
-  rankOverrides,
-  splitEndpointId,
-} from './overrides/match.ts'
-export {
-  announcedOutages,
-  type FiringAlert,
-  type Override,
-  type OverrideTarget,
-  printOverrideTarget,
-  type TeamOf,
-} from './overrides/override.ts'
-export { isOfPlatform, ownerOf } from './overrides/owner.ts'
-export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
@@ -173,18 +135,4 @@ export {
 } from './targets/target-list.ts'
 export { findTwins, probeText, timingText } from './targets/twins.ts'
 export { hasFamily, mayVote } from './targets/vantages.ts'
-export {
-  addMs,
-  earlierOf,
-  elapsedMs,
-  type LivedTime,
-  LONG_AGO,
-  laterOf,
-  livedTimeOf,
-  type Moment,
-  NO_END,
-  PROCESS_START,
-  trueUntil,
-  type WallTime,
-} from './time.ts'
 export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'

@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import type { Finding } from './finding.ts'
 import { freeName } from './names.ts'
 import type { Piece } from './piece.ts'

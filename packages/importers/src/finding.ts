@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 
 /**
  * A part of the source that the result does not contain, or not exactly:

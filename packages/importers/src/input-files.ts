@@ -1,6 +1,6 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs'
-import type { Position } from '@windrose/dns'
 import { decodeText, readRegularFile, reasonOf } from '@windrose/system'
+import type { Position } from '@windrose/text'
 import { printUnreadable, type Unreadable } from '@windrose/text'
 import type { Draft } from './draft.ts'
 

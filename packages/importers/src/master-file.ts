@@ -1,14 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import {
-  EntryReader,
-  findUnreadableInMaster,
-  type Name,
-  type Position,
-  printName,
-  readName,
-  type Word,
-} from '@windrose/dns'
+import { EntryReader, findUnreadableInMaster, type Name, printName, readName, type Word } from '@windrose/dns'
 import { decodeKeepingOctets } from '@windrose/system'
+import type { Position } from '@windrose/text'
 import { printOctet } from './character-strings.ts'
 import type { Draft } from './draft.ts'
 import { IncludedFiles } from './input-files.ts'

@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { CST, Lexer } from 'yaml'
 import type { Draft } from './draft.ts'
 

@@ -1,4 +1,5 @@
-import type { Name, Position, Word } from '@windrose/dns'
+import type { Name, Word } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 
 /** A record of a master file, or the text between records, for the new file. */
 export interface Piece {

@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { areasAround } from './areas.ts'
 import { type Draft, valueKey } from './draft.ts'
 import { freeName } from './names.ts'

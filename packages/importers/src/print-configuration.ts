@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { DocumentPath } from '@windrose/config'
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { Document, isMap, isScalar, isSeq, type Node, Pair, parseDocument, type Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { Noted, type Section, valueKey, type YamlValue } from './draft.ts'
 

@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { type Draft, type Origin, section, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
 

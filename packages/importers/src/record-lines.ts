@@ -1,5 +1,6 @@
 import { asciiName } from '@windrose/config'
-import { type Name, type Position, TTL_MAX } from '@windrose/dns'
+import { type Name, TTL_MAX } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import type { Origin } from './draft.ts'
 import { steeredName } from './names.ts'
 import type { Piece } from './piece.ts'

@@ -9,7 +9,7 @@ import {
   type SourceDocument,
   tagAt,
 } from '@windrose/config'
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { visit } from 'yaml'
 import type { Draft, Origin } from './draft.ts'
 import { includeLimitProblem, readInput } from './input-files.ts'

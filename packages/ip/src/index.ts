@@ -16,4 +16,12 @@ export { findClass, findList, findScope } from './find-scope.ts'
 export { containsAddress, maskAddress, type Prefix, printPrefix, readPrefix } from './prefix.ts'
 export { buildPrefixList, isListed, type PrefixList } from './prefix-list.ts'
 export { findLeaf, firstEntry, leafLength, leafNumber, touchEntry } from './prefix-trie.ts'
+export type { SocketAddress } from './socket-address.ts'
+export {
+  isLoopback,
+  printSocketAddress,
+  readServerAddress,
+  readSocketAddress,
+  SERVER_EXAMPLE,
+} from './socket-address.ts'
 export { isPrivateAddress, isSpecialPurpose, SPECIAL_PURPOSE } from './special-purpose.ts'

@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { printPlainCount } from '@windrose/text'
 
 /** Why the server cannot start, in one line. */

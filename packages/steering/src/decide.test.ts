@@ -1,7 +1,7 @@
 import { UNPLACED } from './client-map.ts'
 import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
-import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
+import { healthCell, STABILITY_MAX, Verdict } from './health/health-table.ts'
 import type { Family, Service, Step } from './service.ts'
 import { type Fixture, fixture, placedAt, probabilities, served, table } from './testing/fixtures.ts'
 

@@ -7,7 +7,6 @@
 
 export { answerLength, wholeAnswer } from './answers/circle.ts'
 export { BUCKETS, bucketOf, bucketSeed, FINE_BUCKETS } from './answers/client-bucket.ts'
-export { mixHash } from './answers/mix-hash.ts'
 export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
 export { losesWeights, shuffledShares } from './answers/shuffled-shares.ts'
 export { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from './client-map.ts'
@@ -23,6 +22,7 @@ export {
   type Stage,
   type Variant,
 } from './decision.ts'
+export { canSpare } from './health/can-spare.ts'
 export {
   ABSENT,
   BY_TEAM,
@@ -68,19 +68,13 @@ export {
   UNREADY,
   Verdict,
   WARMING,
-} from './health-table.ts'
+} from './health/health-table.ts'
+export { isCandidate, sumWeights } from './health/pool-state.ts'
+export { FULL_RAMP, type RampStep } from './health/ramp.ts'
+export { mixHash } from './mix-hash.ts'
 export { poolsAfter, reachPools } from './policies/fences.ts'
-export { canSpare } from './pools/can-spare.ts'
+export { type PoolFailure, type PoolHealth, poolFailure, poolHealth, presentState } from './pool-health.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
-export {
-  type PoolFailure,
-  type PoolHealth,
-  poolFailure,
-  poolHealth,
-  presentState,
-} from './pools/pool-health.ts'
-export { isCandidate, sumWeights } from './pools/pool-state.ts'
-export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
 export {
   allSteps,

@@ -1,5 +1,5 @@
 import { decide } from './decide.ts'
-import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
+import { healthCell, STABILITY_MAX, Verdict } from './health/health-table.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
 import { fixture, placedAt, probabilities, SMALL_DECISION_MAX, served, table } from './testing/fixtures.ts'
 

@@ -1,6 +1,6 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { SILENCE_MS } from '@windrose/health'
 import type { FleetKeys } from '@windrose/system'
+import { SILENCE_MS } from '@windrose/system'
 import { AMS, ORD, PROBE, type Process, World } from './testing/world.ts'
 
 let world: World

@@ -4,6 +4,10 @@
  * Read `replicator.ts` first. `entry.ts` is the format of an entry, and `redis/` the only folder that speaks to Redis.
  */
 
+export type { LevelName } from './level-names.ts'
+export { levelNames, levelParts } from './level-names.ts'
+export type { PartName } from './parts.ts'
+export { AGENT_PARTS, PARTS, WRITTEN_BY_AGENTS } from './parts.ts'
 export type { PeerEntry, PeerPart } from './peer-entry.ts'
 export { changeUser } from './redis/change-user.ts'
 export { openRedis } from './redis/open-redis.ts'
@@ -11,4 +15,17 @@ export { ADMINISTRATOR_ACL, agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, se
 export { storeAccessProblem } from './redis/redis-login.ts'
 export { type Visit, type Visitor, visitRedis } from './redis/visit-redis.ts'
 export { Replicator, type ReplicatorMemory, type StoreProblem } from './replicator.ts'
+export type { Clearing, GrowingSet, Instruction } from './sets/growing-set.ts'
+export {
+  EMPTY_SET,
+  foldCleared,
+  isCleared,
+  isExpired,
+  isInForceAt,
+  listInForce,
+  listPlanned,
+  mergeSets,
+  tidySet,
+} from './sets/growing-set.ts'
+export { hasId, idOfNumber, printRange, readRanges } from './sets/id-ranges.ts'
 export { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from './store.ts'

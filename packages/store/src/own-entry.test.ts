@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 import { AMS, ORD, PROBE, type Process, World } from './testing/world.ts'
 
 let world: World

@@ -1,5 +1,5 @@
 import type { KeyObject } from 'node:crypto'
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import {
   type Beat,
   type BodyUpgrades,

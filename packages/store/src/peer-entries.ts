@@ -1,5 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { readWriterKey } from '@windrose/system'
+import { BEAT_MS, readWriterKey, SILENCE_MS } from '@windrose/system'
 import { type Beat, type BodyUpgrades, type EntryPart, isNewer, NEWER_FORMAT, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { PeerEntry } from './peer-entry.ts'

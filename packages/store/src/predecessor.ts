@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 
 /**
  * The process whose saved state this one started with. Usually it has ended, and its entries are no conflict, however late a store

@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { AMS, ORD, PARTS, PROBE, type Process, SIN, settled, World } from './testing/world.ts'
 
 let world: World

@@ -1,5 +1,4 @@
 import type { KeyObject } from 'node:crypto'
-import { SILENCE_MS } from '@windrose/health'
 import {
   type EntryWriter,
   type FleetKeys,
@@ -7,6 +6,7 @@ import {
   memberOf,
   printPublicKey,
   readWriterKey,
+  SILENCE_MS,
   Throttle,
   type Timing,
   within,

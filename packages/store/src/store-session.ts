@@ -1,5 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { Throttle, type Timing } from '@windrose/system'
+import { BEAT_MS, SILENCE_MS, Throttle, type Timing } from '@windrose/system'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
 import type { PeerEntries, StoreCache } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'

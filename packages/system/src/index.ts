@@ -8,11 +8,15 @@
 export { authorInTeam, findOverflow, findOveruse, holderOf, teamOfAuthor, Usage } from './caller-limits.ts'
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { ADDRESS_ATTEMPT_MS, allowDistantHosts, describeConnectionError } from './connections.ts'
+export { findExposure, modeOf } from './credentials/exposed-secret.ts'
 export { type FleetKeys, isReplicas, memberOf, printFleetKeys, readFleetKeys } from './credentials/fleet-keys.ts'
 export { findLocalFile, findLocalFileSync } from './credentials/local-files.ts'
 export { trustMachineAuthorities } from './credentials/machine-authorities.ts'
+export type { Role } from './credentials/roles.ts'
+export { ROLES } from './credentials/roles.ts'
 export { printPublicKey, readPrivateKey, readPublicKey } from './credentials/signing-key.ts'
 export { type RedisUrl, readRedisUrl, type StoreAccess, withoutPassword } from './credentials/store-access.ts'
+export { findToken, hashToken } from './credentials/token-hash.ts'
 export { type EntryWriter, isName, nameProblem, readWriterKey, writerKey } from './credentials/writer.ts'
 export { decodeKeepingOctets, decodeText, escapeOctets, hasMoreLines, isUtf16 } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
@@ -21,6 +25,9 @@ export { type Cancel, type Clock, realClock, stoppable, TimeSlice, within } from
 export { type Disk, type FileInfo, realDisk } from './host/disk.ts'
 export { guardDisk, isDiskHang } from './host/guard-disk.ts'
 export { type Chance, type Machine, realMachine } from './host/machine.ts'
+export type { FetchOptions, Proxies } from './http/fetch-by-proxy.ts'
+export { fetchByProxy, isLoopbackUrl, proxiesOf } from './http/fetch-by-proxy.ts'
+export { splitLogin } from './http/url-login.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { LastResult } from './last-result.ts'
 export { type Libc, loadLibc } from './libc.ts'
@@ -28,6 +35,7 @@ export { freshOrLast, loadRegularFile, loadSecret, loadText } from './load-file.
 export type { Log } from './log.ts'
 export { nameThread } from './name-thread.ts'
 export { Throttle, TimeShare, type Timing } from './pacing.ts'
+export { printProblem, printProblems } from './print-problem.ts'
 export { readCells } from './read-cells.ts'
 export { type ReadProblem, readRegularFile, reasonOf, shared } from './read-regular-file.ts'
 export { findTextProblem, readSecret, readText, secretOf, streamLines, streamText } from './read-text.ts'
@@ -55,3 +63,17 @@ export {
   yieldHelpers,
   yieldThread,
 } from './thread-priority.ts'
+export type { Clocks } from './time/beat.ts'
+export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS, startClocks } from './time/beat.ts'
+export type { LivedTime, Moment, WallTime } from './time/lived-time.ts'
+export {
+  addMs,
+  earlierOf,
+  elapsedMs,
+  LONG_AGO,
+  laterOf,
+  livedTimeOf,
+  NO_END,
+  PROCESS_START,
+  trueUntil,
+} from './time/lived-time.ts'

@@ -1,5 +1,5 @@
-import { printProblems } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
+import { printProblems } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { ownStyles, printNote } from './output.ts'
 import { surroundings } from './surroundings.ts'
 

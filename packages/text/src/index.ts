@@ -7,9 +7,11 @@
 
 export { type DecimalMark, isFillerLine, readCellNumber } from './cells.ts'
 export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
+export { compileGlob, isGlob, matchGlob } from './glob.ts'
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
 export { printableText } from './printable-text.ts'
+export type { Position, Problem } from './problem.ts'
 export {
   printAlignedPercent,
   printFraction,
@@ -18,6 +20,7 @@ export {
   printWholePercent,
   readPercent,
 } from './shares.ts'
+export { suggestName } from './suggest-name.ts'
 export {
   type CommentRemover,
   findUndecoded,

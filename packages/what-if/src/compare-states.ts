@@ -1,10 +1,9 @@
 import type { SimulatedSideBody } from '@windrose/api'
 import { type Configuration, chooseHosts } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
 import { followOverrides } from '@windrose/fleet'
 import type { MeasuredLoads } from '@windrose/guarantees'
-import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
+import type { Override } from '@windrose/overrides'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import {
   buildSnapshot,
@@ -18,6 +17,7 @@ import {
 } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { printFirst } from '@windrose/text'
 import type { Referrers } from './orphans.ts'
 import { newTargets } from './plan/try-checks.ts'

@@ -1,5 +1,5 @@
 import { type Configuration, teamsIn } from '@windrose/config'
-import { type OverridableNames, readOverrideTarget } from '@windrose/health'
+import { type OverridableNames, readOverrideTarget } from '@windrose/overrides'
 import type { Service } from '@windrose/steering'
 
 /** The names that targets can refer to. */

@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { noteMovedOverrides } from './moved-overrides.ts'
 
 const at = (id: string, ...sites: readonly string[]): Override[] =>

@@ -1,4 +1,4 @@
-import { type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import { printFirst } from '@windrose/text'
 
 /** A line for each override that has a target after a change of the configuration which it did not have before. */

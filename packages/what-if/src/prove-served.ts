@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { type GuaranteeProof, proveGuarantees } from '@windrose/guarantees'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import type { ClientMap } from '@windrose/steering'
 import { allUp, underOverrides } from './verdict-tables.ts'
 

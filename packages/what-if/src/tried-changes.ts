@@ -1,6 +1,6 @@
 import type { WhatIf } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import type { Override, OverrideTarget } from '@windrose/health'
+import type { Override, OverrideTarget } from '@windrose/overrides'
 import { Verdict } from '@windrose/steering'
 import { readPercent } from '@windrose/text'
 import { knownNames, readKnownTarget } from './known-names.ts'

@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import {
   allUp,

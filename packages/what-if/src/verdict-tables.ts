@@ -1,6 +1,6 @@
 import { type Configuration, teamsIn } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
-import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/health'
+import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/overrides'
 import {
   cellStability,
   FORCED,

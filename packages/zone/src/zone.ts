@@ -1,4 +1,5 @@
-import { type Name, type Position, Rtype } from '@windrose/dns'
+import { type Name, Rtype } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import type { ZoneImage } from './image/layout.ts'
 
 /** A zone that has passed its checks. Never edited. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { explainHeadline, lastDecided, sitesOf } from '@windrose/api'
+import { explainHeadline, lastDecided, sitesOf } from '@windrose/messages'
 import { ZONE } from '../world.ts'
 import { SERVICES } from './play-history.ts'
 

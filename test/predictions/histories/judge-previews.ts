@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { drainHeadline } from '@windrose/api'
+import { drainHeadline } from '@windrose/messages'
 import { SITE_NAMES } from '../world.ts'
 import { SERVICES } from './play-history.ts'
 

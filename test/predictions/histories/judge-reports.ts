@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { reportSummary, reportTables, statusHeadline } from '@windrose/api'
+import { reportSummary, reportTables, statusHeadline } from '@windrose/messages'
 import { listChanges } from '../../../packages/dashboard/src/now/changes.ts'
 import { userImpact } from '../../../packages/dashboard/src/now/user-impact.ts'
 import { timelineHeadline } from '../../../packages/dashboard/src/timeline/headline.ts'

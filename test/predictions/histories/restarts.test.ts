@@ -1,4 +1,4 @@
-import { reportSummary, trafficGaps } from '@windrose/api'
+import { reportSummary, trafficGaps } from '@windrose/messages'
 import { RandomConfigurations, seedsOf } from '../random-configurations.ts'
 import { addressAt, ZONE } from '../world.ts'
 import { withHistory } from './play-history.ts'

@@ -8,7 +8,7 @@ import {
   type Machine,
   realMachine,
 } from '@windrose/system'
-import { Allowance } from '../schedule/allowance.ts'
+import { Allowance } from '../allowance.ts'
 
 type Reading = Pick<Machine, 'clock' | 'disk'>
 

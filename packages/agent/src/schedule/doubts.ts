@@ -1,6 +1,6 @@
 import { FOLLOW_UP_MS, OVERDUE_MIN_MS, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
-import { Allowance } from './allowance.ts'
+import { Allowance } from '../allowance.ts'
 import type { Turns } from './turns.ts'
 
 export interface DoubtsOptions {

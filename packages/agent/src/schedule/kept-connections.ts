@@ -1,8 +1,8 @@
 import { type Check, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Timing } from '@windrose/system'
+import { Allowance } from '../allowance.ts'
 import type { ProbeSignal } from '../probes/probe-signal.ts'
 import type { IdleConnection, Reuse } from '../probes/probing.ts'
-import { Allowance } from './allowance.ts'
 import { PoolQueue } from './pool-queue.ts'
 
 interface Kept {

@@ -1,4 +1,4 @@
-import { FairQueue } from './fair-queue.ts'
+import { FairQueue } from '../fair-queue.ts'
 
 /**
  * Items that wait in groups, such as sites, and in pools within each. The groups take turns. Every second turn of a group goes to its

@@ -1,7 +1,7 @@
 import { type Check, hasVerdict, isSuspect, mayUseTls, PATTERN, type Sample, SUSPICION } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
+import { Allowance } from '../allowance.ts'
 import type { Scores } from '../scores.ts'
-import { Allowance } from './allowance.ts'
 import type { Entry } from './entry.ts'
 import { type Owner, OwnerCounts } from './owner-counts.ts'
 

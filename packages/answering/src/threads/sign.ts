@@ -1,5 +1,5 @@
 import type { KeyObject } from 'node:crypto'
-import { signWithKey } from '@windrose/config'
+import { signWithKey } from '@windrose/dnssec'
 import type { Sign } from '@windrose/nameserver'
 
 /** Signs on the answering thread itself: waiting for another thread would take longer than signing. */

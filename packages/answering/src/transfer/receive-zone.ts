@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto'
 import { connect, type Socket } from 'node:net'
-import type { Primary } from '@windrose/config'
 import {
   composeMessage,
   equalNames,
@@ -15,6 +14,7 @@ import {
   readSoa,
   type SoaTimes,
 } from '@windrose/dns'
+import type { ServerAddress } from '@windrose/dns-client'
 import { FrameReader, frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
@@ -49,7 +49,7 @@ const OCTETS_MAX = 128 << 20
  * Asks a primary for the serial of a zone. If it is newer than ours, transfers the whole zone (AXFR, RFC 5936) over the same TCP
  * connection. Never rejects.
  */
-export async function receiveZone(primary: Primary, request: ZoneRequest): Promise<ReceivedZone> {
+export async function receiveZone(primary: ServerAddress, request: ZoneRequest): Promise<ReceivedZone> {
   const socket = connect({
     host: primary.address,
     port: primary.port,

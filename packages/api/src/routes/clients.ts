@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
 import { moment, share } from './fields.ts'
-import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './simulation.ts'
+import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './what-if/simulation.ts'
 
 export type ClientsBody = BodyOf<typeof ClientsBody>
 export const ClientsBody = named('ClientsBody', () =>

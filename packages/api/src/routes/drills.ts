@@ -4,7 +4,7 @@ import type { BodyOf, Routes } from '../route.ts'
 import { ClientsBody } from './clients.ts'
 import { line, share, target, textFor, time, Weight } from './fields.ts'
 import { OverrideBody, ReachedServers } from './overrides.ts'
-import { MoveBody } from './simulation.ts'
+import { MoveBody } from './what-if/simulation.ts'
 
 export type DrillMadeBody = BodyOf<typeof DrillMadeBody>
 export const DrillMadeBody = () =>

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/config'
 import { type Name, nameKey, readName } from '@windrose/dns'
+import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/dnssec'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '@windrose/server/testing/server'
 import { compileRequest } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'

@@ -1,5 +1,5 @@
-import { SILENCE_MS } from '@windrose/health'
 import { realCompression } from '@windrose/server/host/real-host'
+import { SILENCE_MS } from '@windrose/system'
 import { compressRevision } from './revision-cache.ts'
 import { RolloutPeers, readRolloutsPart } from './rollout-peers.ts'
 

@@ -1,6 +1,6 @@
 import type { Server } from '@windrose/core'
 import { type ForeignFields, fieldsOf, type SharedPart } from '@windrose/fleet'
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import * as z from 'zod'
 import { type RolloutLedger, readLedger } from './ledger.ts'
 import { type PackedRevision, unpackRevision } from './revision-cache.ts'

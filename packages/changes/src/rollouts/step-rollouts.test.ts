@@ -1,4 +1,4 @@
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import fc from 'fast-check'
 import {
   headOf,

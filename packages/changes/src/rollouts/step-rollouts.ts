@@ -1,5 +1,4 @@
-import { SILENCE_MS } from '@windrose/health'
-import { maxOf, minOf } from '@windrose/system'
+import { maxOf, minOf, SILENCE_MS } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import {
   doneRollouts,

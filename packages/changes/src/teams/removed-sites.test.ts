@@ -1,4 +1,4 @@
-import { shownNotes } from '@windrose/api'
+import { shownNotes } from '@windrose/messages'
 import { openTeams, PLATFORM, SHOP } from '@windrose/server/testing/teams'
 
 test("a team's status names its pools at a removed site, until its files no longer have them", async () => {

@@ -11,7 +11,7 @@ import {
 } from '@windrose/config'
 import type { Host } from '@windrose/core'
 import { ApiError } from '@windrose/core'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { printNumber } from '@windrose/text'
 import { compressRevision, PACKED_OCTETS_MAX } from '../rollouts/revision-cache.ts'
 

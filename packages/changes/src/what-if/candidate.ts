@@ -8,9 +8,9 @@ import {
 } from '@windrose/config'
 import type { Caller } from '@windrose/core'
 import { ApiError, administersFleet, orThrow } from '@windrose/core'
-import type { Problem } from '@windrose/dns'
 import { type Compiled, type ConfigurationFiles, withServedKeys } from '@windrose/snapshot'
 import { type Disk, decodeText, isDiskHang } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import type { WhatIfRefusal } from '@windrose/what-if'
 import { adviseOverruling, withTeamsOf } from './with-teams.ts'
 

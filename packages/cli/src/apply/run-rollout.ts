@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Input, type PlanBody, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import type { Input, PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
+import { rolloutOutcome } from '@windrose/messages'
 import {
   CommandFailure,
   ExitCode,

@@ -1,11 +1,5 @@
 import { existsSync } from 'node:fs'
-import {
-  type Configuration,
-  type ConfiguredZone,
-  readConfiguration,
-  readServerAddress,
-  SERVER_EXAMPLE,
-} from '@windrose/config'
+import { type Configuration, type ConfiguredZone, readConfiguration } from '@windrose/config'
 import {
   equalNames,
   type FileRr,
@@ -20,7 +14,7 @@ import {
   readName,
 } from '@windrose/dns'
 import { askServer, realDnsClient, resolverAddresses, type ServerAddress } from '@windrose/dns-client'
-import { printAddress } from '@windrose/ip'
+import { printAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/monitoring'
 import { realClock } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'

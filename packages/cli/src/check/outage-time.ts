@@ -1,7 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import {
   awaitedRiseMs,
-  BEAT_MS,
   type Check,
   type CheckRule,
   checkTimeMs,
@@ -11,7 +10,7 @@ import {
   upForMs,
   whileAwaited,
 } from '@windrose/health'
-import { maxOf, minOf } from '@windrose/system'
+import { BEAT_MS, maxOf, minOf } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
 import { findRenewalTime, printRenewalTime, type RenewalTime } from './renewal-time.ts'

@@ -10,8 +10,8 @@ import {
   type ErrorBody,
   readLateOutcome,
 } from '@windrose/api'
-import { findExposure, isLoopback, isLoopbackUrl } from '@windrose/config'
-import { allowDistantHosts, readText } from '@windrose/system'
+import { isLoopback } from '@windrose/ip'
+import { allowDistantHosts, findExposure, isLoopbackUrl, readText } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote, surroundings, withForeignTexts } from '@windrose/terminal'
 import { printAge } from '@windrose/text'
 import { readApiAddress } from './api-addresses.ts'

@@ -1,6 +1,6 @@
 import type { PeerCertificate } from 'node:tls'
 import type { ProblemBody } from '@windrose/api'
-import { isLoopback } from '@windrose/config'
+import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** The token is wrong, expired or revoked. */

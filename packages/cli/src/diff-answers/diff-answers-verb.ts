@@ -1,7 +1,6 @@
-import { readSocketAddress } from '@windrose/config'
 import { type Name, readName, rtypeOf } from '@windrose/dns'
 import type { ServerAddress } from '@windrose/dns-client'
-import { isSpecialPurpose, maskAddress, type Prefix } from '@windrose/ip'
+import { isSpecialPurpose, maskAddress, type Prefix, readSocketAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode, print, printJson } from '@windrose/terminal'
 import { readQueryLog } from '@windrose/what-if'
 import type { InputOf } from '../verbs/define-verb.ts'

@@ -1,4 +1,4 @@
-import { WEIGHT_WORDS } from '@windrose/api'
+import { WEIGHT_WORDS } from '@windrose/messages'
 import { printPercent } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'
 import { printTime } from '../times.ts'

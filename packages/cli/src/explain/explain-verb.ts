@@ -7,7 +7,7 @@ import type {
   PickBody,
   UnitsBody,
 } from '@windrose/api'
-import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/api'
+import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/messages'
 import { paint, print, printJson } from '@windrose/terminal'
 import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
-import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/config'
-import { describeConnectionError } from '@windrose/system'
+import { describeConnectionError, fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'

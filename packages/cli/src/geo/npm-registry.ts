@@ -1,7 +1,6 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { type Proxies, proxiesOf } from '@windrose/config'
-import { readText } from '@windrose/system'
+import { type Proxies, proxiesOf, readText } from '@windrose/system'
 
 /** The npm registry that is configured on this machine. */
 export interface Registry {

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { printProblems, readConfiguration } from '@windrose/config'
+import { readConfiguration } from '@windrose/config'
 import {
   type Finding,
   groupFindings,
@@ -10,6 +10,7 @@ import {
   readInput,
   subjectOf,
 } from '@windrose/importers'
+import { printProblems } from '@windrose/system'
 import { CommandFailure, ExitCode, ownStyles, print, printJson, printNote, surroundings } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import type { InputOf } from '../verbs/define-verb.ts'

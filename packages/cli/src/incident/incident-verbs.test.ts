@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { incidentAt, second } from '../../../api/src/testing/incident.ts'
-import { reportWith, stranded } from '../../../api/src/testing/incident-report.ts'
+import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
+import { reportWith, stranded } from '../../../messages/src/testing/incident-report.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { run } from '../run.ts'
 

@@ -1,4 +1,5 @@
-import { type IncidentReportBody, reportSummary, reportTables } from '@windrose/api'
+import type { IncidentReportBody } from '@windrose/api'
+import { reportSummary, reportTables } from '@windrose/messages'
 import { paint, table } from '@windrose/terminal'
 import { printableText, printCount } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'

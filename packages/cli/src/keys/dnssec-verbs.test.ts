@@ -1,8 +1,8 @@
 import { chownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { makeZoneKey, printZoneKey } from '@windrose/config'
 import { Algorithm, type Name, readName } from '@windrose/dns'
+import { makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { generateKey, importKey, listKeys, printDs, rollOver } from './dnssec-verbs.ts'
 
 const zone = 'example.org'

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
+import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
 import {
   ALGORITHMS,
   DNSKEY_TTL,
@@ -11,8 +12,7 @@ import {
   readKeyFolder,
   readZoneKey,
   type ZoneKey,
-} from '@windrose/config'
-import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
+} from '@windrose/dnssec'
 import { isFleetFolder, SHARED_FOLDER } from '@windrose/provisioning'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote, readTextFile, table } from '@windrose/terminal'

@@ -1,7 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
-import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
-import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
+import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
 import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { printBuild } from '@windrose/api'
-import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/config'
+import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
 import { BUILD, createLog, ListenRefused, notifyReady, openMetricsEndpoint } from '@windrose/server'
 import { readText } from '@windrose/system'

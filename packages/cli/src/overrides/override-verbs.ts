@@ -1,4 +1,5 @@
-import { actionWords, describeUnconfirmed, type Input, type OverrideBody, type OverrideMadeBody } from '@windrose/api'
+import type { Input, OverrideBody, OverrideMadeBody } from '@windrose/api'
+import { actionWords, describeUnconfirmed } from '@windrose/messages'
 import { CommandFailure, ExitCode, print, printJson, printNote, userName } from '@windrose/terminal'
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

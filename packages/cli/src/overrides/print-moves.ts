@@ -1,4 +1,5 @@
-import { drainHeadline, type OverrideMadeBody, WEIGHT_WORDS } from '@windrose/api'
+import type { OverrideMadeBody } from '@windrose/api'
+import { drainHeadline, WEIGHT_WORDS } from '@windrose/messages'
 import { print, printNote, progress } from '@windrose/terminal'
 import { printPercent, printPlainCount } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'

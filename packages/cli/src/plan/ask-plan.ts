@@ -9,9 +9,9 @@ import {
   TEAM_FILE,
   type TeamTexts,
 } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '@windrose/terminal'
+import type { Problem } from '@windrose/text'
 import { ownerView } from '../apply/owner-view.ts'
 import { type AuthoredChange, compareOrigin, isOwnChange } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'

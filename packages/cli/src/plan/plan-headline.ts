@@ -1,4 +1,5 @@
-import { type OrphanBody, type PlanBody, type PlannedLoadBody, WEIGHT_WORDS } from '@windrose/api'
+import type { OrphanBody, PlanBody, PlannedLoadBody } from '@windrose/api'
+import { WEIGHT_WORDS } from '@windrose/messages'
 import { printAlignedPercent, printCount, printList } from '@windrose/text'
 
 /** The plan in one sentence, the worst first. Many people read nothing else. */

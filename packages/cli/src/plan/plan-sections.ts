@@ -10,7 +10,7 @@ import type {
   PlannedShiftBody,
   PlannedSourceBody,
 } from '@windrose/api'
-import { WEIGHT_WORDS } from '@windrose/api'
+import { WEIGHT_WORDS } from '@windrose/messages'
 import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
 import { rolloutTitle } from '../apply/rollout-lines.ts'
 import { printSite, shareAt } from '../what-if/print-shares.ts'

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises'
-import { isLoopback, readServerAddress } from '@windrose/config'
 import type { ServerAddress } from '@windrose/dns-client'
+import { isLoopback, readServerAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type ApiOptions, clientOf } from '../client/api-options.ts'
 

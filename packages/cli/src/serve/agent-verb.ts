@@ -1,7 +1,7 @@
 import { once } from 'node:events'
-import { findExposure } from '@windrose/config'
 import { createLog, ListenRefused, notifyReady, type RunningAgent, runAgent } from '@windrose/server'
 import { StartRefused } from '@windrose/snapshot'
+import { findExposure } from '@windrose/system'
 import { CommandFailure, ExitCode, interruptible } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AGENT } from '../verbs/start.ts'

@@ -4,7 +4,7 @@ import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Reads the value of `--dashboard`. Throws a usage error. */
 export async function readDashboard(text: string): Promise<NonNullable<StartOptions['dashboard']>> {
-  const { readSocketAddress } = await import('@windrose/config')
+  const { readSocketAddress } = await import('@windrose/ip')
   const address = readSocketAddress(text)
   if ('problem' in address) {
     const message = `invalid --dashboard ${JSON.stringify(text.slice(0, 100))}: expected ADDRESS:PORT, such as 0.0.0.0:8443`

@@ -1,5 +1,5 @@
 import type { SourceListBody } from '@windrose/api'
-import { shownVerdict } from '@windrose/api'
+import { shownVerdict } from '@windrose/messages'
 import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { printTime, readDurationOption } from '../times.ts'

@@ -1,5 +1,5 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
-import { shownVerdict } from '@windrose/api'
+import { shownVerdict } from '@windrose/messages'
 import { age, paint, table } from '@windrose/terminal'
 
 /** The answers of this server that led to each site. */

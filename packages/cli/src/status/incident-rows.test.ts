@@ -1,4 +1,4 @@
-import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { incidentRows } from './incident-rows.ts'
 
 test('an incident has a row for each server that changed its answers, for the caches, and for each site that was full', () => {

@@ -8,7 +8,7 @@ import {
   reroutedWords,
   stagesOf,
   WEIGHT_WORDS,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { paint } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
 

@@ -1,4 +1,5 @@
-import { type AvailabilityBody, availabilityWords, estimateWords, secondsWords } from '@windrose/api'
+import type { AvailabilityBody } from '@windrose/api'
+import { availabilityWords, estimateWords, secondsWords } from '@windrose/messages'
 import { numberTable, print, printJson, printNote, table } from '@windrose/terminal'
 import { printCount, printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

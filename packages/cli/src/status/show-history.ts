@@ -1,4 +1,5 @@
-import { type ActionBody, actionWords, type LoadHistoryBody, type RolloutBody, rolloutOutcome } from '@windrose/api'
+import type { ActionBody, LoadHistoryBody, RolloutBody } from '@windrose/api'
+import { actionWords, rolloutOutcome } from '@windrose/messages'
 import { numberTable, paint, print, printJson, printNote, table } from '@windrose/terminal'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'

@@ -1,6 +1,6 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { withSurroundings } from '@windrose/terminal'
-import { incidentAt, movedTo } from '../../../api/src/testing/incident.ts'
+import { incidentAt, movedTo } from '../../../messages/src/testing/incident.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { showStatus } from './show-status.ts'

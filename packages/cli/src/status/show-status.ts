@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { shownVerdict, statusHeadline } from '@windrose/api'
+import { shownVerdict, statusHeadline } from '@windrose/messages'
 import { CommandFailure, ExitCode, paint, pause, print, printJson } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

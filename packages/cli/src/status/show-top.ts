@@ -1,5 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryRate, trafficGaps, trafficWords } from '@windrose/api'
+import { queryRate, trafficGaps, trafficWords } from '@windrose/messages'
 import { numberTable, print, printJson, table } from '@windrose/terminal'
 import { printNumber, printPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'

@@ -1,16 +1,14 @@
+import { type CauseBody, type StatusBody, seeRemedies } from '@windrose/api'
 import {
-  type CauseBody,
   connectedClientsIn,
   countAlive,
   departuresOf,
   listLosses,
   nextLosses,
   repeatsIncident,
-  type StatusBody,
-  seeRemedies,
   shownNotes,
   worstIncidentsFirst,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { age, paint } from '@windrose/terminal'
 import { incidentLine } from './incident-rows.ts'
 

@@ -1,13 +1,5 @@
-import {
-  actionWords,
-  countAlive,
-  isDown,
-  type OverridesBody,
-  passiveWords,
-  printBuild,
-  type SiteBody,
-  type StatusBody,
-} from '@windrose/api'
+import { type OverridesBody, printBuild, type SiteBody, type StatusBody } from '@windrose/api'
+import { actionWords, countAlive, isDown, passiveWords } from '@windrose/messages'
 import { age, paint, table } from '@windrose/terminal'
 import { printSpan, printWholePercent } from '@windrose/text'
 import { printTime } from '../times.ts'

@@ -1,5 +1,6 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
-import { describeUnconfirmed, failingNotes, printBuild, shownVerdict } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { describeUnconfirmed, failingNotes, shownVerdict } from '@windrose/messages'
 import { age, paint } from '@windrose/terminal'
 import { printPlainCount } from '@windrose/text'
 import { printTime } from '../times.ts'

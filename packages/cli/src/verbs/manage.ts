@@ -1,4 +1,4 @@
-import type { Role } from '@windrose/api'
+import type { Role } from '@windrose/system'
 import { defineVerb } from './define-verb.ts'
 import {
   API_OPTIONS,

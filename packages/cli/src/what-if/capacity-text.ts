@@ -1,5 +1,5 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { numberTable } from '@windrose/terminal'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printRate } from './print-shares.ts'

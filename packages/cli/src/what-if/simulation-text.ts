@@ -1,5 +1,5 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
+import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/messages'
 import { numberTable, paint } from '@windrose/terminal'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'

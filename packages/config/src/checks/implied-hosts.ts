@@ -12,7 +12,7 @@ import {
 } from '@windrose/health'
 import { isChallenge } from '@windrose/zone'
 import type { Configuration, JoinRule } from '../configuration.ts'
-import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
+import type { ConfiguredZone } from '../zones/sign-zone.ts'
 
 type Probed = Pick<Configuration, 'probeTargets' | 'joinRules' | 'endpoints'>
 

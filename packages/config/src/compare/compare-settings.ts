@@ -1,4 +1,4 @@
-import { ownerOf } from '../revision/owners.ts'
+import { ownerOf } from '../owners.ts'
 import { type DocumentPath, printPath } from '../yaml/document-path.ts'
 import { Inherited, withInheritedValues } from './inherited-values.ts'
 import type { KeptSettings, SettingsTree } from './keep-settings.ts'

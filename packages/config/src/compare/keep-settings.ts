@@ -1,7 +1,7 @@
 import { dirname, relative, resolve } from 'node:path'
 import { shared } from '@windrose/system'
+import { joinSettings, machinePathsIn } from '../owners.ts'
 import type { FileSettings } from '../read-file-settings.ts'
-import { joinSettings, machinePathsIn } from '../revision/owners.ts'
 import { printPath } from '../yaml/document-path.ts'
 import { entriesInOrder, type SourceDocument } from '../yaml/source-document.ts'
 

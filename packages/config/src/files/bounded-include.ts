@@ -1,5 +1,5 @@
+import { relativeFile } from '../values/relative-file.ts'
 import type { FileReader, MasterFile } from './file-reader.ts'
-import { relativeFile } from './relative-file.ts'
 
 /** Gets the text of a file that a master file includes: `path` as written, `from` the file that includes it. */
 export type IncludeReader = (

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { matchGlob } from '@windrose/health'
 import { type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
+import { matchGlob } from '@windrose/text'
 import { digestOf, type FileContent, hashText, masterTextOf, stampOf, textOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */

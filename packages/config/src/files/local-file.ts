@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import { findLocalFileSync } from '@windrose/system'
 import { type Compilation, report, reportUnchecked } from '../compilation.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { relativeFile } from './relative-file.ts'
 
 /** The absolute path of the folder with the files that checks refer to. */
 export function localDirOf({ document, settings }: Compilation): string | undefined {

@@ -1,12 +1,11 @@
 import { resolve } from 'node:path'
-import { findTextProblem } from '@windrose/system'
+import { findExposure, findTextProblem } from '@windrose/system'
 import { type Compilation, report, reportUnchecked } from '../compilation.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
-import { findExposure } from './exposed-secret.ts'
 import { digestOf } from './file-content.ts'
 import { createFileReader } from './file-reader.ts'
-import { relativeFile } from './relative-file.ts'
 
 /** The hint of a problem with a file that only a server needs. */
 export const SERVER_NEEDS_FILE = 'the server needs this file'

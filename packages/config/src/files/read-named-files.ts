@@ -1,12 +1,13 @@
 import { resolve } from 'node:path'
-import { type Problem, readName, scanMasterFile } from '@windrose/dns'
+import { readName, scanMasterFile } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { FileSettings } from '../read-file-settings.ts'
 import { asciiName } from '../values/ascii-host.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt, sourceOf } from '../yaml/source-document.ts'
 import { includeFrom } from './bounded-include.ts'
 import type { FileReader, MasterFile } from './file-reader.ts'
-import { relativeFile } from './relative-file.ts'
 
 /** As many as one zone may generate, so every zone that a server loads can be planned. */
 const GENERATED_MAX = 1 << 20

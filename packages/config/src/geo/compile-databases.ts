@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import type { MapSpec } from '@windrose/geo'
 import {
   asksForPlaces,
   type Database,
@@ -9,9 +10,7 @@ import {
   openDatabase,
 } from '@windrose/geo'
 import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
-import { relativeFile } from '../files/relative-file.ts'
-import { type SitesInUse, warnOfIdleSites } from '../warnings/idle-sites.ts'
-import { warnOfNearSites } from '../warnings/sites.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { listsSites, reportLines } from './read-network-csv.ts'
 
@@ -29,14 +28,11 @@ export function openDatabases(compilation: Compilation, updated: string): Databa
 export function compileDatabases(
   compilation: Compilation,
   databases: readonly Database[] | undefined,
-  inUse: SitesInUse,
+  mapSpecs: readonly MapSpec[],
 ): string[] {
-  const { mapSpecs } = inUse
   // A plan needs some database for its client maps.
   if (databases === undefined) return compilation.isOffServer ? [openIncluded(compilation)?.path ?? []].flat() : []
   if (mapSpecs.some(asksForPlaces)) warnOfMissingFamilies(compilation, databases)
-  if (mapSpecs.some(({ sites: chosen }) => chosen.length > 0))
-    warnOfIdleSites(compilation, inUse, warnOfNearSites(compilation, inUse, databases))
   return databases.map(({ path }) => resolve(path))
 }
 

@@ -4,7 +4,7 @@ import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@wi
 import { findTextProblem } from '@windrose/system'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Learnt, Site } from '../configuration.ts'
-import { relativeFile } from '../files/relative-file.ts'
+import { relativeFile } from '../values/relative-file.ts'
 
 /** A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
 export function compileLearnt(

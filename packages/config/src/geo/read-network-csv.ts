@@ -14,9 +14,9 @@ import { decodeText } from '@windrose/system'
 import { findUnreadable } from '@windrose/text'
 import type { Compilation } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import { issueMessage, textsOf } from '../schema/findings.ts'
 import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
+import { relativeFile } from '../values/relative-file.ts'
 
 /** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
 export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {

@@ -1,5 +1,5 @@
-import type { Problem } from '@windrose/dns'
 import type { AreaMatcher } from '@windrose/geo'
+import type { Problem } from '@windrose/text'
 
 /** An entry of `guarantees`, compiled. Sites and services are indexes. */
 export interface Guarantee {

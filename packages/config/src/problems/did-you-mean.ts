@@ -1,4 +1,4 @@
-import { suggestName } from '@windrose/dns'
+import { suggestName } from '@windrose/text'
 
 /** `did you mean "X"?`, or undefined when no known name is near. For names that a configuration defines, use `suggest`. */
 export function didYouMean(typed: string, known: readonly string[]): string | undefined {

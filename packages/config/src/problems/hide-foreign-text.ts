@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { dirname, resolve, sep } from 'node:path'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 
 /**
  * Removes the text of files outside the configuration's folder from problems: a user who may edit a zone must not be able to read

@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { didYouMean } from './did-you-mean.ts'
 import { isError } from './is-error.ts'
 

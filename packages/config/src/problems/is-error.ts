@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 
 export function isError({ severity }: Pick<Problem, 'severity'>): boolean {
   return severity === 'error'

@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
 /** What the message of a problem states in words, for programs that act on it. */

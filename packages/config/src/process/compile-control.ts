@@ -1,12 +1,21 @@
 import { createSecureContext } from 'node:tls'
-import { containsAddress, isWildcard, type Prefix, printAddress, readAddress } from '@windrose/ip'
+import {
+  containsAddress,
+  isLoopback,
+  isWildcard,
+  type Prefix,
+  printAddress,
+  printSocketAddress,
+  readAddress,
+  readSocketAddress,
+  type SocketAddress,
+} from '@windrose/ip'
+import { modeOf } from '@windrose/system'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { ControlConfiguration } from '../configuration.ts'
-import { modeOf } from '../files/exposed-secret.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import type { Settings } from '../schema/settings.ts'
-import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { valueAt } from '../yaml/source-document.ts'
 import { sameSocket } from './compile-listen.ts'

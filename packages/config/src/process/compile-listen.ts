@@ -1,5 +1,5 @@
+import { printSocketAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { type Compilation, type ConfigurationOptions, reportError } from '../compilation.ts'
-import { printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
 /** The addresses for queries. The command line takes precedence over the environment, and the environment over the file. */

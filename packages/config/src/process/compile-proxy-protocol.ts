@@ -1,8 +1,7 @@
-import { isWildcard } from '@windrose/ip'
+import { isLoopback, isWildcard, printSocketAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { type Compilation, report, reportError, reportMistake } from '../compilation.ts'
 import type { ProxyProtocol } from '../configuration.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
-import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
 
 const PATH = ['server', 'proxy_protocol']
 

@@ -1,20 +1,21 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { buildPrefixList, readPrefix } from '@windrose/ip'
+import {
+  buildPrefixList,
+  isLoopback,
+  printSocketAddress,
+  readPrefix,
+  readServerAddress,
+  SERVER_EXAMPLE,
+  type SocketAddress,
+} from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ServerConfiguration } from '../configuration.ts'
 import { readCompiledSecret } from '../files/own-file.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ServerSettings } from '../schema/server.ts'
-import {
-  isLoopback,
-  printSocketAddress,
-  readServerAddress,
-  SERVER_EXAMPLE,
-  type SocketAddress,
-} from '../values/socket-address.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { Secondaries } from '../zones/compile-secondaries.ts'
 import type { TransferredZone } from '../zones/compile-transfer.ts'
 import type { UpdateRule } from '../zones/compile-updates.ts'

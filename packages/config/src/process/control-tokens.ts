@@ -1,14 +1,12 @@
-import { createHash, timingSafeEqual } from 'node:crypto'
-import { ROLES, type Role } from '@windrose/api'
 import { ROOT } from '@windrose/dns'
 import { readPrefix } from '@windrose/ip'
-import { findTextProblem } from '@windrose/system'
+import { findTextProblem, ROLES, type Role } from '@windrose/system'
 import { parse, Scalar, stringify } from 'yaml'
 import * as z from 'zod'
 import { nameSchema } from '../schema/name.ts'
 import { timeSchema } from '../schema/time.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { readChallengeName } from '../zones/compile-challenges.ts'
+import { readChallengeName } from '../values/challenge-name.ts'
 
 /** What a token may touch. Sites, services and sources may be patterns with `*`. A missing list allows everything. */
 export interface TokenLimits {
@@ -155,15 +153,4 @@ export function printTokens(tokens: readonly KeptToken[]): string {
 
 export function hasExpired({ expires }: KeptToken, nowMs: number): boolean {
   return expires !== undefined && Date.parse(expires) <= nowMs
-}
-
-/** The hash under which a token is stored. */
-export function hashToken(token: string): string {
-  return createHash('sha256').update(token).digest('hex')
-}
-
-/** Takes the same time wherever the hashes differ. */
-export function findToken(tokens: readonly KeptToken[], given: string): KeptToken | undefined {
-  const hash = Buffer.from(hashToken(given), 'hex')
-  return tokens.find(({ sha256 }) => timingSafeEqual(hash, Buffer.from(sha256, 'hex')))
 }

@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import * as z from 'zod'
 import { textsOf } from '../schema/findings.ts'
 import { nameSchema, textSchema } from '../schema/name.ts'

@@ -1,7 +1,7 @@
 import { homedir, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Compilation } from '../compilation.ts'
-import { relativeFile } from '../files/relative-file.ts'
+import { relativeFile } from '../values/relative-file.ts'
 
 /** The absolute path of the state directory. */
 export function stateDirOf({ document, settings }: Pick<Compilation, 'document' | 'settings'>): string {

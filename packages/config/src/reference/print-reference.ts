@@ -1,9 +1,9 @@
 import { PROBED } from '../checks/keys.ts'
-import { ownerOf } from '../revision/owners.ts'
+import { ownerOf } from '../owners.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/allowed-keys.ts'
 import { CHECK_TYPES } from '../schema/check.ts'
 import { configurationSchema } from '../schema/settings.ts'
-import { teamFileSchema } from '../teams/team-settings.ts'
+import { teamFileSchema } from '../schema/team.ts'
 import { type ListedKey, listKeys } from './list-keys.ts'
 import { printType, TYPES } from './print-type.ts'
 

@@ -1,9 +1,9 @@
 import { isCollection, isMap, isNode, isSeq, type Node, type Pair, parseDocument, visit } from 'yaml'
+import { ownerOf } from '../owners.ts'
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { findComments } from '../yaml/find-comments.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
 import { readSettingsText } from '../yaml/read-document.ts'
-import { ownerOf } from './owners.ts'
 
 /**
  * A valid YAML file with only its fleet settings, each on the line where it was. All comments go, because a setting that is

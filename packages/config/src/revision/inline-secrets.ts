@@ -1,5 +1,5 @@
-import type { Problem } from '@windrose/dns'
 import type { Check, HttpCheck, TcpCheck } from '@windrose/health'
+import type { Problem } from '@windrose/text'
 import { isAlias, isCollection, isMap, isPair, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'

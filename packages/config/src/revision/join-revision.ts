@@ -1,10 +1,10 @@
 import { dirname, join, relative, resolve } from 'node:path'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { FileReader, Mounted } from '../files/file-reader.ts'
+import { machinePathsIn } from '../owners.ts'
 import { type FileSettings, joinFiles, readFileSettings } from '../read-file-settings.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import { findLocalThings, type LocalThing, localFileTest } from './local-things.ts'
-import { machinePathsIn } from './owners.ts'
 import { MAIN_FILE, mountFiles, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** A revision's main file lies beside the server's own, so that relative paths mean the same in both. It is never on the disk. */

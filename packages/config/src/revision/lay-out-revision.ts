@@ -1,5 +1,5 @@
 import { basename, dirname, relative, resolve } from 'node:path'
-import { matchGlob } from '@windrose/health'
+import { matchGlob } from '@windrose/text'
 import { createFileReader } from '../files/file-reader.ts'
 import { readFileSettings } from '../read-file-settings.ts'
 import { hasSettingsOf } from './pack-revision.ts'

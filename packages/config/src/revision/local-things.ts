@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
-import { relativeFile } from '../files/relative-file.ts'
 import type { FileSettings } from '../read-file-settings.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 

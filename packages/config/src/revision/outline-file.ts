@@ -1,10 +1,10 @@
 import { dirname, resolve } from 'node:path'
 import { createFileReader } from '../files/file-reader.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
+import { machineDigests, machinePathsIn } from '../owners.ts'
 import { stateDirOf } from '../process/state-dir.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
 import { findLocalThings } from './local-things.ts'
-import { machineDigests, machinePathsIn } from './owners.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** What a command must know of a configuration that it does not compile. Paths are absolute. */

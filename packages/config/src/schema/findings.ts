@@ -1,4 +1,4 @@
-import { suggestName } from '@windrose/dns'
+import { suggestName } from '@windrose/text'
 import type { z } from 'zod'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'

@@ -1,16 +1,16 @@
 import * as z from 'zod'
-import { guaranteesSchema } from '../guarantees/guarantee-settings.ts'
-import { teamsSchema } from '../teams/team-settings.ts'
 import { checksSchema } from './check.ts'
 import { checkDefaultsSchema } from './check-defaults.ts'
 import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
+import { guaranteesSchema } from './guarantees.ts'
 import { healthSchema } from './health.ts'
 import { nameSchema, pathSchema, prefixSchema, socketSchema, switchSchema, textSchema } from './name.ts'
 import { notifySchema } from './notify.ts'
 import { serverSchema } from './server.ts'
 import { servicesSchema } from './service.ts'
 import { siteSchema } from './site.ts'
+import { teamsSchema } from './team.ts'
 import { zonesSchema } from './zone.ts'
 
 const USER_ROLES = ['read', 'operate', 'administer'] as const

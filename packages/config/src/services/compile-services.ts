@@ -8,7 +8,6 @@ import { type CompiledViews, compileViewSpec } from '../geo/compile-views.ts'
 import type { ServiceSettings } from '../schema/service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/source-document.ts'
-import { steeredServices } from '../zones/compile-steer-file.ts'
 import type { NamedArea } from './compile-geo-step.ts'
 import { type CompiledPolicy, compilePolicy, isDraw } from './compile-policy.ts'
 import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
@@ -34,12 +33,14 @@ interface ServiceSources {
   readonly learnt: LearntMap | undefined
   /** Undefined if the databases could not be opened. */
   readonly databases: readonly Database[] | undefined
+  /** What the zones steer their names to: `web`, `web/fra`. */
+  readonly listSteered: () => ReadonlySet<string>
 }
 
 /** The services in file order. Services that locate clients in the same way share one client map. */
 export function compileServices(
   compilation: Compilation,
-  { inventory, rules, views, learnt, databases }: ServiceSources,
+  { inventory, rules, views, learnt, databases, listSteered }: ServiceSources,
 ): CompiledServices {
   const { document, settings } = compilation
   const mapSpecs: MapSpec[] = []
@@ -109,7 +110,7 @@ export function compileServices(
       }
     },
   )
-  for (const part of steeredParts(compilation, drafts)) {
+  for (const part of steeredParts(listSteered(), drafts)) {
     drafts.push(part)
     policies.push({ steps: [], bias: {}, manualFailback: false, areas: [], namedAreas: [] })
   }
@@ -132,9 +133,9 @@ export function compileServices(
 const LINGER_MS = 70_000
 
 /** Services for names that are steered to a single site of a service: `web/fra`. */
-function steeredParts(compilation: Compilation, drafts: readonly DraftService[]): DraftService[] {
+function steeredParts(steered: ReadonlySet<string>, drafts: readonly DraftService[]): DraftService[] {
   const byName = new Map(drafts.map((draft) => [draft.name, draft]))
-  const names = [...steeredServices(compilation)].filter((name) => name.includes('/') && findService(byName, name))
+  const names = [...steered].filter((name) => name.includes('/') && findService(byName, name))
   return names.map((name, i) => {
     const found = findService(byName, name)!
     const [{ site, siteName }] = found.pools as [DraftPool]

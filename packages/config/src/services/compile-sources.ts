@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 import { printName, readName } from '@windrose/dns'
+import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import type { SourceSettings } from '../schema/source.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 

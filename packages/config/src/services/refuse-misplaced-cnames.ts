@@ -1,5 +1,6 @@
-import { equalNames, type Name, type Problem, printName, printRtype, Rtype } from '@windrose/dns'
+import { equalNames, type Name, printName, printRtype, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { Problem } from '@windrose/text'
 import type { BuiltZone } from '@windrose/zone'
 import { problemAt, type SourceDocument } from '../yaml/source-document.ts'
 import type { SteeredKey } from '../zones/compile-steered.ts'

@@ -1,8 +1,8 @@
 import { equalNames, isWithin, printName } from '@windrose/dns'
 import { Found, linkZones } from '@windrose/zone'
 import type { Configuration } from '../configuration.ts'
-import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
-import { templateOf } from '../templates/template.ts'
+import { templateOf } from '../values/template.ts'
+import type { ConfiguredZone } from '../zones/sign-zone.ts'
 import { followName } from './report-circles.ts'
 
 /** Finds how clients come to each service: by a steered name, or through the name of an endpoint. */

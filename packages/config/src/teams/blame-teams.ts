@@ -1,9 +1,10 @@
 import { basename } from 'node:path'
-import { isWildcard, type Position, type Problem, parentName, printName, readName } from '@windrose/dns'
+import { isWildcard, parentName, printName, readName } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 import { asciiName } from '../values/ascii-host.ts'
+import { readChallengeName } from '../values/challenge-name.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
-import { readChallengeName } from '../zones/compile-challenges.ts'
 import { type ReadTeam, readApex } from './read-team.ts'
 import { readTeamFileName } from './team-files.ts'
 

@@ -1,21 +1,13 @@
-import {
-  concatNames,
-  isWithin,
-  type Name,
-  nameKey,
-  type Position,
-  parentName,
-  printName,
-  readName,
-} from '@windrose/dns'
+import { concatNames, isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { findName, linkZones, nodeCount, nodeName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
-import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
-import { readPattern, templateOf } from '../templates/template.ts'
+import { type Team, teamOfName } from '../ownership/team.ts'
+import { readPattern, templateOf } from '../values/template.ts'
 import { positionOf } from '../yaml/source-document.ts'
+import type { ConfiguredZone } from '../zones/sign-zone.ts'
 import { readApex } from './read-team.ts'
-import { type Team, teamOfName } from './team.ts'
 
 /** Reports what a team has beyond its grant, as far as only the compiled configuration shows it. */
 export function checkCompiledTeam(

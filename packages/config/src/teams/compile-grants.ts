@@ -1,10 +1,10 @@
 import { type Name, parentName, printName, readName } from '@windrose/dns'
 import { type Compilation, isKnown, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
+import type { TeamGrant } from '../ownership/team.ts'
 import { suggest } from '../problems/hint.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import type { TeamGrant } from './team.ts'
 
 /** The section `teams`. Refuses a name that two teams would own. */
 export function compileGrants(compilation: Compilation): readonly TeamGrant[] {

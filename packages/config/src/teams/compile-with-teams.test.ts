@@ -1,8 +1,8 @@
 import { printRr } from '@windrose/dns'
 import { BuildCache, zoneRecords } from '@windrose/zone'
+import { teamOfService } from '../ownership/team-of-service.ts'
 import { PLATFORM, PLATFORM_ZONE, readWithTeams, SHOP } from '../testing/teams.ts'
 import { heldGuarantees } from './held-guarantees.ts'
-import { teamOfService } from './team-of-service.ts'
 
 const shop = (text = SHOP, more = {}) => ({ shop: { files: { 'team.yaml': text, ...more } } })
 const withRecords = (records) => shop(`${SHOP}    records: shop.zone\n`, { 'shop.zone': `$TTL 60\n${records}\n` })

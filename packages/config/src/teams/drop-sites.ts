@@ -1,8 +1,8 @@
 import type { GeoAreaSettings } from '../schema/geo-step.ts'
 import type { StepSettings, TierSettings } from '../schema/policy.ts'
 import type { ServiceSettings } from '../schema/service.ts'
+import type { TeamSettings } from '../schema/team.ts'
 import { readTeamFileName } from './team-files.ts'
-import type { TeamSettings } from './team-settings.ts'
 
 /** A team's settings without the sites that the platform has removed. */
 export interface WithoutSites {

@@ -1,6 +1,6 @@
 import type { Configuration } from '../configuration.ts'
 import type { Guarantee } from '../guarantees/guarantee.ts'
-import { teamOfService } from './team-of-service.ts'
+import { teamOfService } from '../ownership/team-of-service.ts'
 
 /** Who makes a change: a team, the platform by `apply`, or somebody who reloads a server or follows a rollout. */
 export type Changer = { readonly team: string; readonly isRollback?: boolean } | 'platform' | 'server'

@@ -1,4 +1,5 @@
-import type { FileRr, Problem } from '@windrose/dns'
+import type { FileRr } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { FileSettings } from '../read-file-settings.ts'
 import type { Settings } from '../schema/settings.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'

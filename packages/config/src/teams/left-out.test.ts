@@ -1,5 +1,5 @@
+import { teamOfService } from '../ownership/team-of-service.ts'
 import { PLATFORM, readWithTeams } from '../testing/teams.ts'
-import { teamOfService } from './team-of-service.ts'
 
 const FILE = `checks:
   own: { type: tcp, port: 1 }

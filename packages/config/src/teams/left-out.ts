@@ -1,4 +1,4 @@
-import type { Position, Problem } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 import { factsOf } from '../problems/problem-facts.ts'
 import { type DocumentPath, printPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'

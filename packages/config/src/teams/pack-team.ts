@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { masterTextOf } from '../files/file-content.ts'
 import { createFileReader } from '../files/file-reader.ts'
 import { blankMachineSettings } from '../revision/blank-machine-settings.ts'

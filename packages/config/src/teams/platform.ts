@@ -1,12 +1,12 @@
 import { type Name, nameKey, readName } from '@windrose/dns'
 import { type Compilation, reportError } from '../compilation.ts'
+import type { TeamGrant } from '../ownership/team.ts'
 import { findLocalThings } from '../revision/local-things.ts'
 import type { Settings } from '../schema/settings.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { listSteerFileEntries } from '../zones/compile-steer-file.ts'
 import { readApex } from './read-team.ts'
 import { listUsedChecks, listUsedServices, type Reference } from './references.ts'
-import type { TeamGrant } from './team.ts'
 
 /** The platform's own settings, as the files of teams are held against them. */
 export class Platform {

@@ -1,13 +1,14 @@
-import { type FileRr, type Name, type Problem, readMasterFile, readName } from '@windrose/dns'
+import { type FileRr, type Name, readMasterFile, readName } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { masterTextOf } from '../files/file-content.ts'
 import { isError } from '../problems/is-error.ts'
 import { readShape } from '../read-settings.ts'
 import { octetsOfText } from '../revision/revision-files.ts'
+import { type TeamSettings, teamFileSchema } from '../schema/team.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { readSettingsText } from '../yaml/read-document.ts'
 import { problemAt, type SourceDocument } from '../yaml/source-document.ts'
 import { nameTeamFile, pathInTeam, TEAM_FILE, type TeamTexts } from './team-files.ts'
-import { type TeamSettings, teamFileSchema } from './team-settings.ts'
 
 /** The files of one team, after their shape was checked. */
 export interface ReadTeam {

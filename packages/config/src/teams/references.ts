@@ -1,7 +1,7 @@
 import { type CheckRuleSettings, checkNamesIn } from '../schema/check-rule.ts'
 import type { EndpointSettings, ServiceSettings } from '../schema/service.ts'
+import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import type { TeamSettings } from './team-settings.ts'
 
 /** A name of a service or a check, and where a file uses it. */
 export interface Reference {

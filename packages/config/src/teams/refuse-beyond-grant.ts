@@ -1,17 +1,17 @@
-import { isMadeBySigner, type Name, type Problem, printName, printRtype, Rtype, readName } from '@windrose/dns'
-import { printPrefix, readAddress } from '@windrose/ip'
+import { isMadeBySigner, type Name, printName, printRtype, Rtype, readName } from '@windrose/dns'
+import { printPrefix, readAddress, readServerAddress } from '@windrose/ip'
+import type { Problem } from '@windrose/text'
 import { printFirst } from '@windrose/text'
+import { isInNetworks, type TeamGrant, teamOfName } from '../ownership/team.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
 import { findLocalThings } from '../revision/local-things.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { readServerAddress } from '../values/socket-address.ts'
+import { readChallengeName } from '../values/challenge-name.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
-import { readChallengeName } from '../zones/compile-challenges.ts'
 import type { Platform } from './platform.ts'
 import { type ReadTeam, readApex } from './read-team.ts'
 import { listEndpoints, listUsedChecks, listUsedServices } from './references.ts'
-import { isInNetworks, type TeamGrant, teamOfName } from './team.ts'
 
 interface Judged {
   readonly read: ReadTeam

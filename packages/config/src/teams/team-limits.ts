@@ -1,11 +1,11 @@
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { printDuration, printNumber } from '@windrose/text'
 import { checkNamesIn } from '../schema/check-rule.ts'
+import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import type { ReadTeam } from './read-team.ts'
 import { listEndpoints, listNested } from './references.ts'
-import type { TeamSettings } from './team-settings.ts'
 
 /** What one team may have, so that it cannot use up what the others need. */
 export const TEAM_LIMITS = {

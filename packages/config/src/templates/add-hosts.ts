@@ -1,10 +1,10 @@
 import { printName } from '@windrose/dns'
 import { type BuildCache, dropHints, linkZones, rebuildZone, type SteeredName, zoneRecords } from '@windrose/zone'
 import type { Configuration, LeftOutHost } from '../configuration.ts'
-import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { buildKey } from '../files/build-key.ts'
+import { findHostClash, nameOfHost, templateOf } from '../values/template.ts'
+import type { ConfiguredZone } from '../zones/sign-zone.ts'
 import { chooseHosts, copyServices } from './copy-services.ts'
-import { findHostClash, nameOfHost, templateOf } from './template.ts'
 
 interface Compiled {
   readonly configuration: Configuration

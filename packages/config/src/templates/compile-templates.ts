@@ -3,7 +3,7 @@ import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { readPattern, type Template } from './template.ts'
+import { readPattern, type Template } from '../values/template.ts'
 
 /** The templates of all zones. */
 export function compileTemplates(compilation: Compilation, services: readonly Service[]): readonly Template[] {

@@ -3,7 +3,7 @@ import type { Endpoint } from '@windrose/steering'
 import { withHost } from '../checks/implied-hosts.ts'
 import type { Configuration, ConfiguredEndpoint } from '../configuration.ts'
 import { withServedBy } from '../services/nest-services.ts'
-import { HOSTS_MAX, templateOf } from './template.ts'
+import { HOSTS_MAX, templateOf } from '../values/template.ts'
 
 /** Those of the names that get a service from a template, in the order in which all servers compile them. */
 export function chooseHosts(

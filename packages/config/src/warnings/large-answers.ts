@@ -1,9 +1,9 @@
 import { signaturesLength } from '@windrose/nameserver'
 import { allSteps, type Family, type Service } from '@windrose/steering'
 import { type Compilation, reportAtKey } from '../compilation.ts'
-import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { servicesWithin } from '../services/nest-services.ts'
 import { possibleTiers } from '../services/possible-tiers.ts'
+import type { ConfiguredZone } from '../zones/sign-zone.ts'
 
 /**
  * Warns of answers that do not fit into a UDP response: resolvers then ask again over TCP each time the TTL ends.

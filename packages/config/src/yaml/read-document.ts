@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { findUnreadable } from '@windrose/text'
 import { type Alias, CST, type Document, Lexer, type Node, type YAMLParseError, type YAMLWarning } from 'yaml'
 import { withFacts } from '../problems/problem-facts.ts'

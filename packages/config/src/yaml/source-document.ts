@@ -1,4 +1,4 @@
-import type { Position, Problem } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml'
 import { type Hint, hintFields } from '../problems/hint.ts'
 import { withFacts } from '../problems/problem-facts.ts'

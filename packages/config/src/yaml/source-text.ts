@@ -1,4 +1,4 @@
-import type { Position } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 
 /** The text of one file, and the offsets of its lines. */
 export interface SourceText {

@@ -1,10 +1,10 @@
-import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
+import { type Name, nameKey, Rtype } from '@windrose/dns'
 import { ACME_SERVICE } from '@windrose/nameserver'
 import type { SteeredName } from '@windrose/zone'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { asciiName } from '../values/ascii-host.ts'
-import { refuseNameSlip } from '../warnings/names.ts'
+import { readChallengeName } from '../values/challenge-name.ts'
+import { refuseNameSlip } from '../values/name-slips.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
 
@@ -31,15 +31,4 @@ export function compileChallenges(
     }
   }
   return { listed: [...names.values()], every }
-}
-
-/**
- * Where a certificate authority looks for the TXT record of a name (RFC 8555 section 8.4): `_acme-challenge.www.example.com.` for
- * `www.example.com`. A wildcard shares it with the name above, and that name itself may be given.
- */
-export function readChallengeName(text: string, origin: Name): Name | { readonly problem: string } {
-  const name = asciiName(text)
-    .replace(/^_acme-challenge(\.|$)/i, '')
-    .replace(/^\*(\.|$)/, '')
-  return readName(name === '' || name === '@' ? '_acme-challenge' : `_acme-challenge.${name}`, origin)
 }

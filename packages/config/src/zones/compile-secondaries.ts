@@ -1,9 +1,9 @@
 import type { PrefixList } from '@windrose/ip'
+import { readServerAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, reportError } from '../compilation.ts'
 import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { readServerAddress, SERVER_EXAMPLE, type SocketAddress } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsig } from './read-tsig.ts'
 

@@ -6,7 +6,7 @@ import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compil
 import type { ZoneSettings } from '../schema/zone.ts'
 import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { refuseNameSlip } from '../warnings/names.ts'
+import { refuseNameSlip } from '../values/name-slips.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder, positionOf } from '../yaml/source-document.ts'
 

@@ -1,25 +1,20 @@
 import { join } from 'node:path'
-import { type Name, nameKey, type Problem, printName, type Rr, Rtype } from '@windrose/dns'
+import { type Name, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
+import type { ServerAddress } from '@windrose/dns-client'
+import { readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
+import type { Problem } from '@windrose/text'
 import { isChallenge, type SteeredName } from '@windrose/zone'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import { stateDirOf } from '../process/state-dir.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsig } from './read-tsig.ts'
-
-/** A server that a zone is transferred from. */
-export interface Primary {
-  /** An IP address. */
-  readonly address: string
-  readonly port: number
-}
 
 /** A zone that is transferred from a primary. */
 export interface TransferredZone {
   readonly apex: Name
-  readonly primaries: readonly Primary[]
+  readonly primaries: readonly ServerAddress[]
   /** Absolute: a file with a TSIG key. */
   readonly keyFile?: string
   /** The key when the configuration was read: answers to NOTIFY are signed with it. */

@@ -2,12 +2,11 @@ import { type Name, nameKey, printName, readName, readSoaTimes } from '@windrose
 import type { Service } from '@windrose/steering'
 import { checkZones, childApexes, dropHints } from '@windrose/zone'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
-import { type ConfiguredZone, signZone } from '../dnssec/sign-zone.ts'
 import type { MasterFile } from '../files/file-reader.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { mayBeCname, refuseMisplacedCnames } from '../services/refuse-misplaced-cnames.ts'
 import { asciiName } from '../values/ascii-host.ts'
+import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder, positionOf, sourceOf } from '../yaml/source-document.ts'
 import { compileChallenges } from './compile-challenges.ts'
@@ -17,6 +16,7 @@ import { compileSteeredNames } from './compile-steered.ts'
 import { compileTransfer, reportMissingCopy, type TransferredZone } from './compile-transfer.ts'
 import { compileUpdates, type UpdateRule } from './compile-updates.ts'
 import { loadZone } from './load-zone.ts'
+import { type ConfiguredZone, signZone } from './sign-zone.ts'
 
 /** The zones in file order, each compiled alone, the zones that are transferred, and who may update them. */
 export function compileZones(

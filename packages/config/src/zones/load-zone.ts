@@ -4,22 +4,21 @@ import {
   isMadeBySigner,
   isWildcard,
   nameKey,
-  type Position,
-  type Problem,
   printName,
   printRr,
   Rtype,
   scanMasterFile,
 } from '@windrose/dns'
+import type { ZoneSigning } from '@windrose/dnssec'
+import type { Position, Problem } from '@windrose/text'
 import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
 import type { Compilation } from '../compilation.ts'
-import { isKeyRecord, signerRecords, withKeyTtl } from '../dnssec/sign-zone.ts'
-import type { ZoneSigning } from '../dnssec/zone-signing.ts'
 import { includeFrom } from '../files/bounded-include.ts'
 import { buildKey } from '../files/build-key.ts'
 import type { MasterFile } from '../files/file-reader.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { replacedBy } from './compile-transfer.ts'
+import { isKeyRecord, signerRecords, withKeyTtl } from './sign-zone.ts'
 
 /** Everything that a zone is made from. */
 export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {

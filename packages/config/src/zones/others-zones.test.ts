@@ -1,7 +1,7 @@
 import { createECDH } from 'node:crypto'
 import { printName, printRr, printRtype } from '@windrose/dns'
+import { readZoneKey } from '@windrose/dnssec/zone-key'
 import { zoneRecords } from '@windrose/zone'
-import { readZoneKey } from '../dnssec/zone-key.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { readWritten } from '../testing/written-configuration.ts'
 

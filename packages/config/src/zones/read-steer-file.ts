@@ -1,5 +1,5 @@
-import type { Problem } from '@windrose/dns'
 import { hasMoreLines } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { findUnreadable, lineComments } from '@windrose/text'
 import { serviceReferenceSchema } from '../schema/name.ts'
 

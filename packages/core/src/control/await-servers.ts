@@ -1,6 +1,6 @@
 import type { EffectBody } from '@windrose/api'
 import type { FleetSet } from '@windrose/fleet'
-import type { GrowingSet, Instruction } from '@windrose/health'
+import type { GrowingSet, Instruction } from '@windrose/store'
 import type { Server } from '../server.ts'
 
 /**

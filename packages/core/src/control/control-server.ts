@@ -1,4 +1,5 @@
-import type { Role, Route } from '@windrose/api'
+import type { Route } from '@windrose/api'
+import type { Role } from '@windrose/system'
 import {
   type FastifyError,
   type FastifyInstance,

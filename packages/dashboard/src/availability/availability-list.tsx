@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { availabilityWords, secondsWords } from '@windrose/api'
+import { availabilityWords, secondsWords } from '@windrose/messages'
 import { printCount, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'

@@ -1,5 +1,5 @@
 import type { AvailabilityDaysBody } from '@windrose/api'
-import { estimateWords, figuresWords } from '@windrose/api'
+import { estimateWords, figuresWords } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { GRADES, gradeDay } from './grade-day.ts'
 

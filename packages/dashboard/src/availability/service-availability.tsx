@@ -1,4 +1,4 @@
-import { availabilityWords, figuresWords } from '@windrose/api'
+import { availabilityWords, figuresWords } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { Chip } from '../now/site-table.tsx'

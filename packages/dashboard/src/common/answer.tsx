@@ -1,4 +1,4 @@
-import type { Headline } from '@windrose/api'
+import type { Headline } from '@windrose/messages'
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 

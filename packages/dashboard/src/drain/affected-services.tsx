@@ -1,5 +1,5 @@
 import type { ClientsBody, PreviewBody } from '@windrose/api'
-import { clock, extentWords, stagesOf } from '@windrose/api'
+import { clock, extentWords, stagesOf } from '@windrose/messages'
 import { printCount, printList, printPercent, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'

@@ -1,5 +1,5 @@
 import type { ClientsBody } from '@windrose/api'
-import { nameCountry, WEIGHT_HEADINGS } from '@windrose/api'
+import { nameCountry, WEIGHT_HEADINGS } from '@windrose/messages'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'

@@ -7,7 +7,7 @@ import {
   isLost,
   ongoingServices,
   titlesOf,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'

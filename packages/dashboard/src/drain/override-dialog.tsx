@@ -1,5 +1,5 @@
 import type { OverrideBody, PreviewBody } from '@windrose/api'
-import { hourMinute } from '@windrose/api'
+import { hourMinute } from '@windrose/messages'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useRef, useState } from 'preact/hooks'

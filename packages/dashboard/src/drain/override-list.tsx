@@ -1,5 +1,5 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, drainedWords, targetName } from '@windrose/api'
+import { clock, drainedWords, targetName } from '@windrose/messages'
 import { printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'

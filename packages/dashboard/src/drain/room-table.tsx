@@ -1,5 +1,5 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
-import { isDown, WEIGHT_HEADINGS } from '@windrose/api'
+import { isDown, WEIGHT_HEADINGS } from '@windrose/messages'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'

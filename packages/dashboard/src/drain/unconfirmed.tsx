@@ -1,4 +1,5 @@
-import { describeUnconfirmed, type StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
+import { describeUnconfirmed } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { Refused } from '../client/api.ts'
 

@@ -9,7 +9,7 @@ import {
   sitesOf,
   titlesOf,
   withCountry,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'

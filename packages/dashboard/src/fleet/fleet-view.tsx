@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, printBuild, rolloutOutcome } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { clock, rolloutOutcome } from '@windrose/messages'
 import { printCount, printNumber, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'

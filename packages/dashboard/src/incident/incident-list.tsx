@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { clock } from '@windrose/api'
+import { clock } from '@windrose/messages'
 import { printList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'

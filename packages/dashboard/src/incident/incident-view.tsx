@@ -1,5 +1,6 @@
-import type { ReportTable, StatusBody } from '@windrose/api'
-import { reportSummary, reportTables } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
+import type { ReportTable } from '@windrose/messages'
+import { reportSummary, reportTables } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'

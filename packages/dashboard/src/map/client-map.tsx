@@ -1,5 +1,6 @@
-import { type ExplainedDecisionBody, type PlaceBody, type SiteBody, sitesOf, stateOf } from '@windrose/api'
+import type { ExplainedDecisionBody, PlaceBody, SiteBody } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
+import { sitesOf, stateOf } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { PlainLand, SiteSpot, spotOf, WIDTH } from './world-map.tsx'
 

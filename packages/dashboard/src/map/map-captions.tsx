@@ -1,5 +1,5 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
-import { splitLinks, WEIGHT_NOTES } from '@windrose/api'
+import { splitLinks, WEIGHT_NOTES } from '@windrose/messages'
 import type { ComponentChildren, JSX } from 'preact'
 
 interface MapNoteProps {

@@ -1,5 +1,5 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
-import { isDown, presentExtent } from '@windrose/api'
+import { isDown, presentExtent } from '@windrose/messages'
 import { printList } from '@windrose/text'
 import { movedCountries } from './countries.ts'
 

@@ -1,5 +1,5 @@
 import type { SiteBody } from '@windrose/api'
-import { shownCounts } from '@windrose/api'
+import { shownCounts } from '@windrose/messages'
 
 /** With more sites than this, each is shown on a single line. */
 export const MANY_SITES = 8

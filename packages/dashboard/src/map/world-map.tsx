@@ -1,6 +1,6 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
-import { isDown, nameCountry } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
+import { isDown, nameCountry } from '@windrose/messages'
 import { printPercent } from '@windrose/text'
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'

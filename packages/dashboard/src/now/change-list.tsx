@@ -1,4 +1,4 @@
-import { clock } from '@windrose/api'
+import { clock } from '@windrose/messages'
 import { printCount, printList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'

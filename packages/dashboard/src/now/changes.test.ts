@@ -1,5 +1,5 @@
 import type { TransitionBody } from '@windrose/api'
-import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { listChanges } from './changes.ts'
 import { foldChanges } from './fold-changes.ts'
 

@@ -9,7 +9,7 @@ import {
   reroutedWords,
   stagesOf,
   targetName,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { printCount, printList } from '@windrose/text'
 import { mergeLoads } from '../timeline/merge-loads.ts'
 

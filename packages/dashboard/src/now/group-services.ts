@@ -1,4 +1,5 @@
-import { countAlive, failingNotes, type ServicesBody, type StatusBody, shownCounts } from '@windrose/api'
+import type { ServicesBody, StatusBody } from '@windrose/api'
+import { countAlive, failingNotes, shownCounts } from '@windrose/messages'
 import { type Harm, listHarms } from './harms.ts'
 
 type Listed = ServicesBody['services'][number]

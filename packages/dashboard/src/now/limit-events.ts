@@ -1,4 +1,5 @@
-import { type ActionBody, type StatusBody, targetName } from '@windrose/api'
+import type { ActionBody, StatusBody } from '@windrose/api'
+import { targetName } from '@windrose/messages'
 import type { Happened } from './changes.ts'
 
 /**

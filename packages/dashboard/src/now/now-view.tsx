@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { connectedClientsIn, stagesOf, statusHeadline } from '@windrose/api'
+import { connectedClientsIn, stagesOf, statusHeadline } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { AvailabilityList } from '../availability/availability-list.tsx'

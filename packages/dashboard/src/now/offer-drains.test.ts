@@ -1,4 +1,4 @@
-import { incidentAt } from '../../../api/src/testing/incident.ts'
+import { incidentAt } from '../../../messages/src/testing/incident.ts'
 import { offerDrains } from './offer-drains.ts'
 
 const services = [

@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { isLost, presentExtent, titlesOf } from '@windrose/api'
+import { isLost, presentExtent, titlesOf } from '@windrose/messages'
 
 /** A button below an incident. */
 interface DrainOffer {

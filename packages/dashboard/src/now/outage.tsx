@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { hourMinute, isLost, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/api'
+import { hourMinute, isLost, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'

@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
-import { remedyOf, shownNotes } from '@windrose/api'
+import { remedyOf } from '@windrose/api'
+import { shownNotes } from '@windrose/messages'
 import { severityOf } from './harms.ts'
 
 /** A cause, a problem or a note. */

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock } from '@windrose/api'
+import { clock } from '@windrose/messages'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'

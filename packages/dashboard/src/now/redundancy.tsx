@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { listLosses, nextLosses } from '@windrose/api'
+import { listLosses, nextLosses } from '@windrose/messages'
 import { printList } from '@windrose/text'
 import type { JSX } from 'preact'
 

@@ -1,4 +1,5 @@
-import { countAlive, passiveWords, type StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
+import { countAlive, passiveWords } from '@windrose/messages'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'

@@ -1,4 +1,4 @@
-import { second } from '../../../api/src/testing/incident.ts'
+import { second } from '../../../messages/src/testing/incident.ts'
 import { siteShares } from './site-shares.ts'
 
 const sharesOf = (fra, iad, before?: number) => {

@@ -1,4 +1,5 @@
-import { isDown, passiveWords, type SiteBody, type StatusBody, shownCounts } from '@windrose/api'
+import type { SiteBody, StatusBody } from '@windrose/api'
+import { isDown, passiveWords, shownCounts } from '@windrose/messages'
 import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'

@@ -1,4 +1,4 @@
-import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { userImpact } from './user-impact.ts'
 
 const rows = (now: number, incident = {}, status = {}): readonly string[] =>

@@ -8,7 +8,7 @@ import {
   strandedBy,
   titlesOf,
   WEIGHT_WORDS,
-} from '@windrose/api'
+} from '@windrose/messages'
 import { printList, printNumber, printPercent, printRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */

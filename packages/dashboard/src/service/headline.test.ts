@@ -1,5 +1,5 @@
 import type { ServiceBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api'
+import { titlesOf } from '@windrose/messages'
 import { describeRest, serviceHeadline } from './headline.ts'
 
 const endpoint = (site: string, verdict: string, disagreeing: object[] = []) =>

@@ -1,4 +1,4 @@
-import { hourMinute } from '@windrose/api'
+import { hourMinute } from '@windrose/messages'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Chip } from '../now/site-table.tsx'

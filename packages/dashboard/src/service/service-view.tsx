@@ -1,4 +1,5 @@
-import { clock, countAlive, type ServiceBody, type StatusBody, shownVerdict, titlesOf } from '@windrose/api'
+import type { ServiceBody, StatusBody } from '@windrose/api'
+import { clock, countAlive, shownVerdict, titlesOf } from '@windrose/messages'
 import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'

@@ -1,5 +1,6 @@
-import type { AuditBody, IncidentBody, SiteFacts, SourceChangeBody } from '@windrose/api'
-import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/api'
+import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
+import type { SiteFacts } from '@windrose/messages'
+import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/messages'
 import { printRoughDuration } from '@windrose/text'
 import { isScheduled, recovery } from '../now/changes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'

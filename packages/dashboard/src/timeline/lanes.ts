@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
-import { outagesOf, stagesOf, targetName } from '@windrose/api'
+import { outagesOf, stagesOf, targetName } from '@windrose/messages'
 import { printList } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 

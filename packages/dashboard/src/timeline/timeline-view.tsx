@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, hourMinute, rangeWords } from '@windrose/api'
+import { clock, hourMinute, rangeWords } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { markOf, progressOf, useResponse } from '../client/use-response.ts'

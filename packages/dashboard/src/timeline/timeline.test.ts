@@ -1,5 +1,5 @@
 import type { AuditBody } from '@windrose/api'
-import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
 import { layLabels, layLanes } from './lanes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'

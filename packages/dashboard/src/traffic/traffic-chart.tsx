@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TrafficBody } from '@windrose/api'
-import { clock, hourMinute, queryRate } from '@windrose/api'
+import { clock, hourMinute, queryRate } from '@windrose/messages'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'

@@ -1,5 +1,5 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
-import { nameCountry, titlesOf, trafficGaps, trafficWords } from '@windrose/api'
+import { nameCountry, titlesOf, trafficGaps, trafficWords } from '@windrose/messages'
 import { printNumber, printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'

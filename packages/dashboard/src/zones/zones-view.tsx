@@ -1,5 +1,6 @@
-import type { Headline, StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
-import { statusHeadline } from '@windrose/api'
+import type { StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
+import type { Headline } from '@windrose/messages'
+import { statusHeadline } from '@windrose/messages'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'

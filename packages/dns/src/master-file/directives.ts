@@ -1,8 +1,8 @@
+import { suggestName } from '@windrose/text'
 import { readFileName } from '../name-text.ts'
 import { readPeriod, TTL_MAX } from '../period.ts'
 import { PERIOD } from '../rdata/number-fields.ts'
 import type { Word } from '../rdata/words.ts'
-import { suggestName } from '../suggest-name.ts'
 import type { Entry } from './entries.ts'
 import { addError, addWarning, type OpenFile, type Reading } from './reading.ts'
 

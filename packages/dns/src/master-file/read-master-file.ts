@@ -1,5 +1,5 @@
+import type { Problem } from '@windrose/text'
 import type { Name } from '../name.ts'
-import type { Problem } from '../problem.ts'
 import { RDATA_OCTETS_MAX } from '../rdata/parse-rdata.ts'
 import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'

@@ -1,5 +1,5 @@
+import type { Problem } from '@windrose/text'
 import type { Name } from '../name.ts'
-import type { Problem } from '../problem.ts'
 import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import type { Writer } from '../writer.ts'

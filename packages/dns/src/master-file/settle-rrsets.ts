@@ -1,6 +1,6 @@
+import type { Problem } from '@windrose/text'
 import { nameKey } from '../name.ts'
 import { printName } from '../name-text.ts'
-import type { Problem } from '../problem.ts'
 import { canonicalRdata } from '../rdata/parse-rdata.ts'
 import type { FileRr } from '../rr.ts'
 import { printRtype, Rtype } from '../rtype.ts'

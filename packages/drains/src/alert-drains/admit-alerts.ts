@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Configuration, Grant } from '@windrose/config'
 import { findExcess, touchedBy } from '@windrose/core'
-import { printOverrideTarget } from '@windrose/health'
+import { printOverrideTarget } from '@windrose/overrides'
 import { indexServices } from '@windrose/snapshot'
 import type { TimeSlice } from '@windrose/system'
 import { printableText } from '@windrose/text'

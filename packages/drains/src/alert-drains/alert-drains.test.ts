@@ -1,7 +1,7 @@
-import { hashToken } from '@windrose/config'
 import { createGrants } from '@windrose/core/control/access/grants'
 import { openApi, type TestApi, TOKEN } from '@windrose/server/testing/control-api'
 import { openFixture, type ServerFixture } from '@windrose/server/testing/server'
+import { hashToken } from '@windrose/system'
 import { until } from '../../../store/src/testing/until.ts'
 
 const TOKENS = { any: {}, other: {}, fra: { sites: ['fra'] }, web: { services: ['web'] }, asg: { role: 'register' } }

@@ -1,6 +1,6 @@
 import { tidyAlertEnds, tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
-import { EMPTY_SET, listInForce, mergeSets } from '@windrose/health'
 import { PART_UPGRADES } from '@windrose/migrations'
+import { EMPTY_SET, listInForce, mergeSets } from '@windrose/store'
 import fc from 'fast-check'
 import { applyNotification, reconcileDrains } from './apply-notification.ts'
 

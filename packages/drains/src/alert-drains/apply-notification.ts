@@ -1,5 +1,6 @@
 import { alertOctets, groupAlertDrains, isProtected } from '@windrose/fleet'
-import { type GrowingSet, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/health'
+import { type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import type { GrowingSet } from '@windrose/store'
 import { Usage } from '@windrose/system'
 import { type Alert, type DrainChange, FIRING_MAX, type KnownEnds, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
 

@@ -1,13 +1,7 @@
 import { createHash } from 'node:crypto'
 import { ALERT_ENDS, alertEndOf } from '@windrose/fleet'
-import {
-  type AlertEnd,
-  type Clearing,
-  type FiringAlert,
-  type GrowingSet,
-  isExpired,
-  type Override,
-} from '@windrose/health'
+import type { AlertEnd, FiringAlert, Override } from '@windrose/overrides'
+import { type Clearing, type GrowingSet, isExpired } from '@windrose/store'
 import { maxOf } from '@windrose/system'
 
 /** One alert of a notification. Times are in epoch milliseconds, by the clock of its sender. */

@@ -1,7 +1,8 @@
 import type { Metric, Server } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
-import { isGlob, type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
+import { isGlob } from '@windrose/text'
 import type { Renewals } from './renewals.ts'
 
 /** Reports the drains that deploys have left in force, as the note and ticket `deploy_abandoned` (T11). */

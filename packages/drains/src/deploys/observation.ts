@@ -1,7 +1,9 @@
 import type { DeployCheckBody } from '@windrose/api'
 import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
-import { BEAT_MS, type Check, evaluateRule, type Override, TargetState, unmarked } from '@windrose/health'
+import { type Check, evaluateRule, TargetState, unmarked } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { cellResult, DRAINED, type Endpoint, FLAPPING, isKeptOutCell, Verdict } from '@windrose/steering'
+import { BEAT_MS } from '@windrose/system'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
 

@@ -1,5 +1,5 @@
 import type { Server } from '@windrose/core'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import type { Cancel } from '@windrose/system'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type Findings, Observation } from './observation.ts'

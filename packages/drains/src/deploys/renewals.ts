@@ -1,7 +1,7 @@
 import type { Server } from '@windrose/core'
 import { openSavedValue, type SavedValue } from '@windrose/core'
 import { goodFields, lacksContact, type SharedPart } from '@windrose/fleet'
-import { type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
 import * as z from 'zod'
 

@@ -1,17 +1,11 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
-import {
-  BEAT_MS,
-  checkTimeMs,
-  compileTarget,
-  isGlob,
-  livedTimeOf,
-  type Override,
-  printOverrideTarget,
-} from '@windrose/health'
+import { checkTimeMs } from '@windrose/health'
+import { compileTarget, type Override, printOverrideTarget } from '@windrose/overrides'
 import { type Endpoint, isAliveCell, isDeadCell, poolFailure, presentState } from '@windrose/steering'
-import { maxOf } from '@windrose/system'
+import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
+import { isGlob } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */

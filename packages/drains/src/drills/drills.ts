@@ -12,8 +12,9 @@ import {
   touchedBy,
 } from '@windrose/core'
 import type { Fleet } from '@windrose/fleet'
-import { isExpired, type Override } from '@windrose/health'
 import type { ClientShares } from '@windrose/history'
+import type { Override } from '@windrose/overrides'
+import { isExpired } from '@windrose/store'
 import { endOverride } from '../overrides/clear-overrides.ts'
 import { findObstacles } from '../overrides/obstacles/find-obstacles.ts'
 import { warnOfDisk } from '../overrides/override-maker.ts'

@@ -1,5 +1,6 @@
 import { teamsIn } from '@windrose/config'
-import { isInForceAt, matchOverrides, type Override, printOverrideTarget } from '@windrose/health'
+import { matchOverrides, type Override, printOverrideTarget } from '@windrose/overrides'
+import { isInForceAt } from '@windrose/store'
 import type { DrainedTarget } from './obstacles/drained-target.ts'
 
 /** An override that is asked for. Its times are in epoch milliseconds. Without them it begins now, and has no end. */

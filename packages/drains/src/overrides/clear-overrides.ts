@@ -13,14 +13,13 @@ import {
   touchedBy,
 } from '@windrose/core'
 import {
-  type GrowingSet,
-  isCleared,
   isDrainAfterFall,
   matchOverrides,
   type Override,
   printHeldPool,
   printOverrideTarget,
-} from '@windrose/health'
+} from '@windrose/overrides'
+import { type GrowingSet, isCleared } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { predictOverride } from './override-effect.ts'

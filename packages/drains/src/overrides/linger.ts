@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { isAliveCell, isDeadCell } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { readTarget } from './obstacles/drained-target.ts'

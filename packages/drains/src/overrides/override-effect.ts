@@ -1,7 +1,7 @@
 import type { PreviewBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
-import { matchesOverride, type Override } from '@windrose/health'
+import { matchesOverride, type Override } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
 import { DrainPrediction, type OtherTime } from './obstacles/drain-prediction.ts'
 import { findObstacles, type Obstacle } from './obstacles/find-obstacles.ts'

@@ -11,15 +11,9 @@ import {
   refuseExcess,
   touchedBy,
 } from '@windrose/core'
-import {
-  differInShare,
-  idOfNumber,
-  isOfPlatform,
-  matchOverrides,
-  type Override,
-  printOverrideTarget,
-} from '@windrose/health'
 import { warnOfGuarantees } from '@windrose/monitoring'
+import { differInShare, isOfPlatform, matchOverrides, type Override, printOverrideTarget } from '@windrose/overrides'
+import { idOfNumber } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { findLinger } from './linger.ts'

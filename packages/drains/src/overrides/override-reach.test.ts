@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { EMPTY_SET } from '@windrose/health'
 import { LostServers } from '@windrose/monitoring/name-servers/lost-servers'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'
+import { EMPTY_SET } from '@windrose/store'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 
 const DRAIN = { target: 'fra', action: 'drain', reason: 'power work', author: 'ann' }

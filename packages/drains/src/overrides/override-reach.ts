@@ -1,7 +1,8 @@
 import type { EffectBody, OverridesBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { awaitServers, listServers } from '@windrose/core'
-import { type GrowingSet, isCleared, isExpired, type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
+import { type GrowingSet, isCleared, isExpired } from '@windrose/store'
 
 type HasIt = (known: GrowingSet<Override>) => boolean
 type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>

@@ -1,6 +1,6 @@
 import { ApiError } from '@windrose/core'
 import { type Fleet, isAlertDrain } from '@windrose/fleet'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { findOveruse, teamOfAuthor, Usage } from '@windrose/system'
 
 type Overrides = Pick<Fleet['overrides'], 'inForce' | 'planned' | 'set'>

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { drainAfterFall } from '@windrose/health'
+import { drainAfterFall } from '@windrose/overrides'
 import { openTeams, SHOP, type TeamsFixture } from '@windrose/server/testing/teams'
 import { Verdict } from '@windrose/steering'
 

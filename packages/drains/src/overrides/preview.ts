@@ -1,7 +1,7 @@
 import type { DetourBody, PreviewBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { ApiError, describeOverride, printTime } from '@windrose/core'
-import { type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import { printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { type Booking, listPeriods, type Period } from './calendar.ts'

@@ -1,4 +1,4 @@
-import { type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 
 /** A later request is meant: it extends the first, or follows an end of it that this server has not heard of. */
 const REPEAT_MS = 120_000

@@ -1,4 +1,4 @@
-import { drainAfterFall } from '@windrose/health'
+import { drainAfterFall } from '@windrose/overrides'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { openTeams, SHOP } from '@windrose/server/testing/teams'

@@ -1,6 +1,7 @@
 import type { Prober } from '@windrose/agent'
-import { AWAITED, AWAITED_MAX, BEAT_MS, COMPARISON, PATTERN, SUSPICION } from '@windrose/health'
+import { AWAITED, AWAITED_MAX, COMPARISON, PATTERN, SUSPICION } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
+import { BEAT_MS } from '@windrose/system'
 import { withTwins } from '../twins/findings.ts'
 import { fieldsOf } from './fields-of.ts'
 

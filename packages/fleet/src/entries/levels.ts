@@ -78,18 +78,3 @@ function put<T>(level: Level<T>, key: string, entry: Sized<T>): void {
 
 /** The last level has no limit of its own: the owner of the map limits its size. */
 const LEVEL_OCTETS = [512, 4096, 32_768, 262_144, 2_097_152, Number.POSITIVE_INFINITY]
-
-const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f'] as const
-
-/** The name of a level's part. Names of parts have only letters. */
-export type LevelName<Map extends string> = `${Map}${(typeof LETTERS)[number]}`
-
-/** The names of a map's parts, the smallest level first. */
-export function levelNames<Map extends string>(map: Map): readonly LevelName<Map>[] {
-  return LETTERS.map((letter) => `${map}${letter}` as const)
-}
-
-/** The rows of a map's levels in the table of parts. */
-export function levelParts<Map extends string, const Row>(map: Map, row: Row): Record<LevelName<Map>, Row> {
-  return Object.fromEntries(levelNames(map).map((name) => [name, row])) as Record<LevelName<Map>, Row>
-}

@@ -1,5 +1,4 @@
-import type { PeerEntry, PeerPart, Replicator } from '@windrose/store'
-import type { PartName } from './parts.ts'
+import type { PartName, PeerEntry, PeerPart, Replicator } from '@windrose/store'
 
 /** How the owner of a part reads what other servers publish under its name. */
 export interface PartOptions<Body> {

@@ -1,6 +1,7 @@
 import { listTargets } from '@windrose/health'
+import { AGENT_PARTS } from '@windrose/store/parts'
 import { TCP } from '../testing/fleet.ts'
-import { AGENT_PARTS, printPublished, readPublished } from './published-checks.ts'
+import { printPublished, readPublished } from './published-checks.ts'
 
 function publish(count, place = {}) {
   const checks = [TCP, { ...TCP, name: 'other', port: 81 }]

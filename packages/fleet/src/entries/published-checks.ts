@@ -1,12 +1,6 @@
 import { asksApplication, type Check, listTargets, type ProbeTarget, type TargetList } from '@windrose/health'
+import { AGENT_PARTS } from '@windrose/store'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
-import { type LevelName, levelParts } from './levels.ts'
-
-/** An agent reads only what to probe. It does so without zod, which it would load for this alone. */
-export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { readonly maxOctets: number }>> = {
-  checks: { maxOctets: 16 * 1024 * 1024 },
-  ...levelParts('wants', { maxOctets: 32 * 1024 * 1024 }),
-}
 
 /** The part `checks` of a server. Each check stands once, and targets have its position. */
 export function printPublished(list: TargetList, targets: readonly ProbeTarget[]): object {

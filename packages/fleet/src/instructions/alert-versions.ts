@@ -1,13 +1,5 @@
-import {
-  type AlertEnd,
-  type Clearing,
-  foldCleared,
-  type GrowingSet,
-  isExpired,
-  type Override,
-  printOverrideTarget,
-  tidySet,
-} from '@windrose/health'
+import { type AlertEnd, type Override, printOverrideTarget } from '@windrose/overrides'
+import { type Clearing, foldCleared, type GrowingSet, isExpired, tidySet } from '@windrose/store'
 import { findOverflow } from '@windrose/system'
 
 /** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */

@@ -1,4 +1,5 @@
-import type { GrowingSet, Instruction, Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
+import type { GrowingSet, Instruction } from '@windrose/store'
 import * as z from 'zod'
 import { goodFields, TIME } from '../entries/foreign-data.ts'
 import { EQUAL_MS, type Lead } from './peer-uptimes.ts'

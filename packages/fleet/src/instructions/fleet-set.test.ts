@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { SharedParts } from '../entries/part-sharing.ts'
 import { tidyOverrides } from './alert-versions.ts'
 import { FleetSet } from './fleet-set.ts'

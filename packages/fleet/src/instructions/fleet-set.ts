@@ -1,3 +1,4 @@
+import type { PartName } from '@windrose/store'
 import {
   type Clearing,
   EMPTY_SET,
@@ -10,12 +11,11 @@ import {
   printRange,
   readRanges,
   tidySet,
-} from '@windrose/health'
+} from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
 import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
-import type { PartName } from '../entries/parts.ts'
 import { Countdowns, PUBLISHED_ENDS, type PublishedEnds } from './countdowns.ts'
 import type { Lead, PeerUptimes } from './peer-uptimes.ts'
 import { isClearing } from './read-instruction.ts'

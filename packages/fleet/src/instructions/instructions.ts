@@ -1,4 +1,4 @@
-import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/health'
+import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
 import type { Log } from '@windrose/system'
 import { FollowedOverrides } from '../renames/followed-overrides.ts'
 import type { LaidOut } from '../renames/layout.ts'

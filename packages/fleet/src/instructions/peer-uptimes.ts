@@ -1,6 +1,6 @@
-import { BEAT_MS } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import type { Clock } from '@windrose/system'
+import { BEAT_MS } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 
 /** How far the monotonic clock of another server's process is ahead of this one. Delays can only make it seem less. */

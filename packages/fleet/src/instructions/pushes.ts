@@ -1,5 +1,4 @@
 import {
-  type Clocks,
   goneFrom,
   type ProbeTarget,
   PUSH_STATUSES,
@@ -8,6 +7,7 @@ import {
   stateOfPush,
   TargetState,
 } from '@windrose/health'
+import type { Clocks } from '@windrose/system'
 import * as z from 'zod'
 import { CATCH_UP_MS, type Contact } from '../contact.ts'
 import { fieldsOf } from '../entries/fields-of.ts'

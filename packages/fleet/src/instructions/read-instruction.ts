@@ -1,12 +1,12 @@
 import {
   type AlertEnd,
   type Challenge,
-  type Clearing,
   type Override,
   type OverrideTarget,
   printOverrideTarget,
   type Revocation,
-} from '@windrose/health'
+} from '@windrose/overrides'
+import type { Clearing } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import * as z from 'zod'
 import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'

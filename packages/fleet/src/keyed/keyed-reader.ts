@@ -1,6 +1,6 @@
 import type { PeerEntry } from '@windrose/store'
+import { levelNames } from '@windrose/store'
 import { minOf } from '@windrose/system'
-import { levelNames } from '../entries/levels.ts'
 
 /** What a reader needs of a writer's entry. */
 export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | 'versions'>

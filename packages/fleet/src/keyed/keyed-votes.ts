@@ -1,14 +1,7 @@
 import type { Prober } from '@windrose/agent'
-import {
-  goneFrom,
-  packDetails,
-  readDetails,
-  SILENCE_MS,
-  type TargetDetail,
-  type TargetIds,
-  TargetState,
-} from '@windrose/health'
+import { goneFrom, packDetails, readDetails, type TargetDetail, type TargetIds, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import { SILENCE_MS } from '@windrose/system'
 import { NO_MARKS } from '../entries/passive-marks.ts'
 import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'

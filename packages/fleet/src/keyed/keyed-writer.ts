@@ -1,5 +1,6 @@
 import type { Replicator } from '@windrose/store'
-import { Levels, levelNames } from '../entries/levels.ts'
+import { levelNames } from '@windrose/store'
+import { Levels } from '../entries/levels.ts'
 
 /** A value with its sequence number. An entry without a value is a tombstone. */
 type KeyedEntry = readonly [sequence: number, key: string, value?: unknown]

@@ -1,5 +1,5 @@
-import { BEAT_MS } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { BEAT_MS } from '@windrose/system'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 

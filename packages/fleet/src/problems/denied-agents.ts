@@ -1,5 +1,4 @@
-import { ownKeysAcl } from '@windrose/store'
-import { WRITTEN_BY_AGENTS } from '../entries/parts.ts'
+import { ownKeysAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
 import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 

@@ -1,4 +1,4 @@
-import { announcedOutages, type Override } from '@windrose/health'
+import { announcedOutages, type Override } from '@windrose/overrides'
 
 /** The services that may fail without a page: somebody has announced their outage, or their owners do not expect them to work. */
 export class ExpectedOutages {

@@ -1,6 +1,7 @@
 import type { ProblemKind } from '@windrose/api'
-import { type Clocks, type DetailLookup, TargetState, type Votes } from '@windrose/health'
+import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import type { Clocks } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'

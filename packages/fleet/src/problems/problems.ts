@@ -1,6 +1,6 @@
 import { type About, KINDS, type Kind, type ProblemKind } from '@windrose/api'
-import { type Clocks, elapsedMs, type LivedTime, type WallTime } from '@windrose/health'
 import type { Log } from '@windrose/system'
+import { type Clocks, elapsedMs, type LivedTime, type WallTime } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
 export interface FleetProblem {

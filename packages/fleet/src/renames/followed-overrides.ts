@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isOfPlatform, movedTo, type Override, type OverrideTarget, ownerOf, splitEndpointId } from '@windrose/health'
+import {
+  isOfPlatform,
+  movedTo,
+  type Override,
+  type OverrideTarget,
+  ownerOf,
+  splitEndpointId,
+} from '@windrose/overrides'
 import { isAlertDrain } from '../instructions/alert-versions.ts'
 import type { SetView } from '../instructions/fleet-set.ts'
 import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'

@@ -1,4 +1,4 @@
-import { type Override, ownerOf, printOverrideTarget, readOverrideTarget } from '@windrose/health'
+import { type Override, ownerOf, printOverrideTarget, readOverrideTarget } from '@windrose/overrides'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
 import type { LaidOut } from './layout.ts'
 

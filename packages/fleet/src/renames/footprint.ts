@@ -1,4 +1,4 @@
-import { type Override, type OverrideTarget, ownerOf, printOverrideTarget, splitEndpointId } from '@windrose/health'
+import { type Override, type OverrideTarget, ownerOf, printOverrideTarget, splitEndpointId } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'

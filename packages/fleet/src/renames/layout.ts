@@ -1,5 +1,6 @@
 import { teamsIn, templateOf } from '@windrose/config'
-import { compileTarget, isGlob, type OverrideTarget, splitEndpointId, type TeamOf } from '@windrose/health'
+import { compileTarget, type OverrideTarget, splitEndpointId, type TeamOf } from '@windrose/overrides'
+import { isGlob } from '@windrose/text'
 import type { IndexedConfiguration } from '../verdicts/endpoint-index.ts'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 

@@ -1,13 +1,6 @@
-import {
-  elapsedMs,
-  type LivedTime,
-  LONG_AGO,
-  laterOf,
-  positionsIn,
-  type SampleCount,
-  TargetState,
-} from '@windrose/health'
+import { positionsIn, type SampleCount, TargetState } from '@windrose/health'
 import { type Endpoint, sumWeights } from '@windrose/steering'
+import { elapsedMs, type LivedTime, LONG_AGO, laterOf } from '@windrose/system'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { listVerdicts, type ScoreReport } from './score-votes.ts'
 

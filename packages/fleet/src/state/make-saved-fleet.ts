@@ -1,5 +1,5 @@
-import type { Clocks } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
+import type { Clocks } from '@windrose/system'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetProber, SavedFleet } from '../fleet-options.ts'
 import type { Instructions } from '../instructions/instructions.ts'

@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'

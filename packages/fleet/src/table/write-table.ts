@@ -1,24 +1,18 @@
 import {
-  addMs,
   type Check,
   type DetailLookup,
-  earlierOf,
   hasRoles,
   isStale,
   isUnready,
   isUpState,
-  type LivedTime,
-  type Moment,
-  NO_END,
-  type Override,
   switchoverMs,
   TargetState,
   unmarked,
   upForMs,
-  type WallTime,
 } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { STABILITY_MAX } from '@windrose/steering'
-import { maxOf, minOf } from '@windrose/system'
+import { addMs, earlierOf, type LivedTime, type Moment, maxOf, minOf, NO_END, type WallTime } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { ScoreReport } from '../samples/score-votes.ts'
 import { endpointCell, rampLengthMs } from '../verdicts/endpoint-cell.ts'

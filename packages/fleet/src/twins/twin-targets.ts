@@ -1,14 +1,6 @@
-import {
-  type Check,
-  definitionText,
-  makeProbeTarget,
-  type ProbeTarget,
-  probeText,
-  SILENCE_MS,
-  timingText,
-} from '@windrose/health'
+import { type Check, definitionText, makeProbeTarget, type ProbeTarget, probeText, timingText } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { LastResult } from '@windrose/system'
+import { LastResult, SILENCE_MS } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { unwrapCheck } from '../entries/published-checks.ts'
 import { WantedChecks } from '../keyed/wanted-targets.ts'

@@ -1,4 +1,5 @@
-import { findFront, listTargets, makeProbeTarget, packDetails, SILENCE_MS, TargetState } from '@windrose/health'
+import { findFront, listTargets, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { packMarks } from '../entries/passive-marks.ts'
 import { printPublished } from '../entries/published-checks.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'

@@ -1,4 +1,5 @@
-import { addMs, elapsedMs, type LivedTime, PASSES_FOR_A_FAILURE } from '@windrose/health'
+import { PASSES_FOR_A_FAILURE } from '@windrose/health'
+import { addMs, elapsedMs, type LivedTime } from '@windrose/system'
 import type { Reading } from '../samples/recent-samples.ts'
 import { type Backoff, backoffAt, type Move, Shed } from '../verdicts/records/move.ts'
 

@@ -1,5 +1,5 @@
-import { addMs, elapsedMs, type LivedTime, NO_END, PROBES_TO_CLEAN, PROCESS_START, SILENCE_MS } from '@windrose/health'
-import { maxOf } from '@windrose/system'
+import { PROBES_TO_CLEAN } from '@windrose/health'
+import { addMs, elapsedMs, type LivedTime, maxOf, NO_END, PROCESS_START, SILENCE_MS } from '@windrose/system'
 import { ProbeTally } from '../samples/probe-tally.ts'
 import type { ScoreVotes } from '../samples/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'

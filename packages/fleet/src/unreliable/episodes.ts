@@ -1,5 +1,6 @@
-import { elapsedMs, isForgotten, remember, TargetState } from '@windrose/health'
+import { isForgotten, remember, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { elapsedMs } from '@windrose/system'
 import { type Grade, meanPercent } from '../samples/score-votes.ts'
 import { Shed } from '../verdicts/records/move.ts'
 import { type Episode, isOpen, STEADY } from '../verdicts/records/pool-record.ts'

@@ -1,5 +1,6 @@
-import { type Check, type LivedTime, leavesOf } from '@windrose/health'
+import { type Check, leavesOf } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import type { LivedTime } from '@windrose/system'
 import type { Reading, RecentSamples } from '../samples/recent-samples.ts'
 import { type Grade, type ScoreReport, ScoreVotes } from '../samples/score-votes.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'

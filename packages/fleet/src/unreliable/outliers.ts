@@ -1,5 +1,5 @@
-import { addMs } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { addMs } from '@windrose/system'
 import { rampLengthMs } from '../verdicts/endpoint-cell.ts'
 import { episodeOf } from '../verdicts/records/endpoint-record.ts'
 import { ejectedUntil, Shed } from '../verdicts/records/move.ts'

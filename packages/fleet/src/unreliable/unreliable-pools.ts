@@ -1,6 +1,6 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/health'
 import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@windrose/steering'
+import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/system'
 import { RecentSamples } from '../samples/recent-samples.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'

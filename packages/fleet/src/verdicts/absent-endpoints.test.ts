@@ -1,5 +1,6 @@
-import { BEAT_MS, detectionMs, markUnready, TargetState } from '@windrose/health'
+import { detectionMs, markUnready, TargetState } from '@windrose/health'
 import { healthCell, Verdict } from '@windrose/steering'
+import { BEAT_MS } from '@windrose/system'
 import { createTable } from '../table/table.ts'
 import { configurationFor, TCP } from '../testing/fleet.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'

@@ -1,20 +1,16 @@
 import { leafPools } from '@windrose/guarantees'
 import {
-  BEAT_MS,
   detectionMs,
-  elapsedMs,
   evaluateRule,
   isAlive,
   isUnready,
   isUpState,
-  type LivedTime,
-  LONG_AGO,
   type TargetDetail,
   TargetState,
   unmarked,
 } from '@windrose/health'
 import { cellResult, type Endpoint, type Family, isCandidate, Verdict } from '@windrose/steering'
-import { maxOf } from '@windrose/system'
+import { BEAT_MS, elapsedMs, type LivedTime, LONG_AGO, maxOf } from '@windrose/system'
 import { lacksContact } from '../contact.ts'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'

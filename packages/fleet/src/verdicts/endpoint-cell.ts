@@ -1,18 +1,5 @@
-import {
-  addMs,
-  type EndpointMemory,
-  earlierOf,
-  elapsedMs,
-  isUpState,
-  type LivedTime,
-  LONG_AGO,
-  laterOf,
-  NO_END,
-  type Override,
-  ownerOf,
-  returnedAt,
-  TargetState,
-} from '@windrose/health'
+import { type EndpointMemory, isUpState, returnedAt, TargetState } from '@windrose/health'
+import { type Override, ownerOf } from '@windrose/overrides'
 import {
   ABSENT,
   BY_TEAM,
@@ -38,6 +25,7 @@ import {
   Verdict,
   WARMING,
 } from '@windrose/steering'
+import { addMs, earlierOf, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
 import type { EndpointRecord } from './records/endpoint-record.ts'
 
 /** Everything that determines the cell of one endpoint in one view. */

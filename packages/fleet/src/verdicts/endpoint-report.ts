@@ -6,13 +6,12 @@ import {
   isUpState,
   leavesOf,
   mayVote,
-  NO_END,
-  type Override,
-  rankOverrides,
   type TargetDetail,
   TargetState,
 } from '@windrose/health'
+import { type Override, rankOverrides } from '@windrose/overrides'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import { NO_END } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import { verdictOfState } from './endpoint-cell.ts'

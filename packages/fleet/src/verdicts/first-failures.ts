@@ -1,13 +1,5 @@
-import {
-  elapsedMs,
-  goneFrom,
-  type LivedTime,
-  LONG_AGO,
-  type Moment,
-  type TargetIds,
-  TargetState,
-  type WallTime,
-} from '@windrose/health'
+import { goneFrom, type TargetIds, TargetState } from '@windrose/health'
+import { elapsedMs, type LivedTime, LONG_AGO, type Moment, type WallTime } from '@windrose/system'
 
 /** Remembers when each target began to fail. Its verdict changes only after several failures. */
 export class FirstFailures {

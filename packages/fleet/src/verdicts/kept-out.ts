@@ -1,13 +1,6 @@
-import {
-  BEAT_MS,
-  isDrainAfterFall,
-  isUpState,
-  type Override,
-  rankOverrides,
-  riseTimeMs,
-  type TeamOf,
-} from '@windrose/health'
-import { maxOf } from '@windrose/system'
+import { isUpState, riseTimeMs } from '@windrose/health'
+import { isDrainAfterFall, type Override, rankOverrides, type TeamOf } from '@windrose/overrides'
+import { BEAT_MS, maxOf } from '@windrose/system'
 import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 

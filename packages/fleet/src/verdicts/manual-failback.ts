@@ -1,18 +1,15 @@
+import { drainAfterFall, isDrainAfterFall, type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Log } from '@windrose/system'
 import {
   BEAT_MS,
-  drainAfterFall,
   elapsedMs,
-  isDrainAfterFall,
   type LivedTime,
   LONG_AGO,
   laterOf,
   livedTimeOf,
   type Moment,
-  type Override,
-  printOverrideTarget,
   SILENCE_MS,
-} from '@windrose/health'
-import type { Log } from '@windrose/system'
+} from '@windrose/system'
 import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../contact.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { EQUAL_MS } from '../instructions/peer-uptimes.ts'

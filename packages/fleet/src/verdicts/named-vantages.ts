@@ -1,5 +1,4 @@
 import {
-  BEAT_MS,
   countVotes,
   type DetailLookup,
   hasFamily,
@@ -11,7 +10,7 @@ import {
   type Vote,
   type Votes,
 } from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { BEAT_MS, LastResult } from '@windrose/system'
 import { stanceOf } from './named-tally.ts'
 
 interface Process extends Vote {

@@ -1,5 +1,6 @@
-import { elapsedMs, type LivedTime, LONG_AGO, returnedAt, TargetState } from '@windrose/health'
+import { returnedAt, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { elapsedMs, type LivedTime, LONG_AGO } from '@windrose/system'
 import { rampLengthMs } from './endpoint-cell.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'

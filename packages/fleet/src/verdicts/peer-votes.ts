@@ -1,13 +1,6 @@
-import {
-  isUpState,
-  positionsIn,
-  SILENCE_MS,
-  StateRow,
-  type TargetIds,
-  type TargetList,
-  TargetState,
-} from '@windrose/health'
+import { isUpState, positionsIn, StateRow, type TargetIds, type TargetList, TargetState } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
+import { SILENCE_MS } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { VotesReader } from '../keyed/keyed-votes.ts'
 import { type TwinsOf, withTwins } from '../twins/findings.ts'

@@ -1,5 +1,6 @@
-import { findFront, listTargets, makeProbeTarget, packDetails, SILENCE_MS, TargetState } from '@windrose/health'
+import { findFront, listTargets, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
+import { SILENCE_MS } from '@windrose/system'
 import { TCP } from '../testing/fleet.ts'
 import { Peers, packedStates } from './peers.ts'
 

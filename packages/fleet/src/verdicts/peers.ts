@@ -7,14 +7,13 @@ import {
   packStates,
   positionsIn,
   readDetails,
-  SILENCE_MS,
   type TargetIds,
   type TargetList,
   TargetState,
   unpackStates,
 } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { LastResult, writerKey } from '@windrose/system'
+import { LastResult, SILENCE_MS, writerKey } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { unpackMarks } from '../entries/passive-marks.ts'
 import { readPublished } from '../entries/published-checks.ts'

@@ -1,10 +1,8 @@
 import { FAMILIES } from '@windrose/guarantees'
 import {
   AWAITED_MAX,
-  addMs,
   awaitedRiseMs,
   type Check,
-  earlierOf,
   hasRoles,
   type ProbeTarget,
   probeRoundMs,
@@ -22,7 +20,7 @@ import {
   mayKeepClients,
   type Service,
 } from '@windrose/steering'
-import { maxOf } from '@windrose/system'
+import { addMs, earlierOf, maxOf } from '@windrose/system'
 import type { Situation } from '../table/write-table.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { answersFor } from './failback-pools.ts'

@@ -1,13 +1,5 @@
-import {
-  BEAT_MS,
-  isUpState,
-  positionsIn,
-  riseAfterCutMs,
-  type TargetIds,
-  TargetState,
-  type Vote,
-} from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { isUpState, positionsIn, riseAfterCutMs, type TargetIds, TargetState, type Vote } from '@windrose/health'
+import { BEAT_MS, LastResult } from '@windrose/system'
 import { type Contact, steadyMs } from '../contact.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer } from './peers.ts'

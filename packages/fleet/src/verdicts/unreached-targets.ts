@@ -1,5 +1,4 @@
 import {
-  BEAT_MS,
   type CheckLeaf,
   type DetailLookup,
   evaluateRule,
@@ -8,6 +7,7 @@ import {
   TargetState,
   unmarked,
 } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 import { type Contact, lacksContact } from '../contact.ts'
 import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
 import type { Evidence } from './named-vantages.ts'

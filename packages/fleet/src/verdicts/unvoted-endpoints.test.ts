@@ -1,4 +1,5 @@
-import { detectionMs, SILENCE_MS, TargetState } from '@windrose/health'
+import { detectionMs, TargetState } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { TCP } from '../testing/fleet.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 

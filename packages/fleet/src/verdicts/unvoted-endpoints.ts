@@ -1,14 +1,5 @@
-import {
-  addMs,
-  detectionMs,
-  isStale,
-  type LivedTime,
-  LONG_AGO,
-  NO_END,
-  SILENCE_MS,
-  TargetState,
-} from '@windrose/health'
-import { maxOf, minOf } from '@windrose/system'
+import { detectionMs, isStale, TargetState } from '@windrose/health'
+import { addMs, type LivedTime, LONG_AGO, maxOf, minOf, NO_END, SILENCE_MS } from '@windrose/system'
 import type { Situation } from '../table/write-table.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'

@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { decide, FORCED, UNPLACED, Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, TCP, TestServer } from '../testing/fleet.ts'

@@ -2,24 +2,18 @@ import { teamsIn } from '@windrose/config'
 import {
   changedPositions,
   type EndpointMemory,
-  earlierOf,
   isAlive,
   isUnready,
   isUpState,
-  type LivedTime,
-  LONG_AGO,
-  matchOverrides,
-  NO_END,
-  type Override,
-  rankOverrides,
   remember,
   type TargetIds,
   TargetState,
-  trueUntil,
   withoutDoubts,
   withoutFall,
 } from '@windrose/health'
+import { matchOverrides, type Override, rankOverrides } from '@windrose/overrides'
 import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering'
+import { earlierOf, type LivedTime, LONG_AGO, NO_END, trueUntil } from '@windrose/system'
 import type { Requests } from '../entries/doubt-exchange.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import type { SavedOverloads } from '../unreliable/overloads.ts'

@@ -1,5 +1,4 @@
 import {
-  BEAT_MS,
   type CountedProbes,
   countVotes,
   type DetailLookup,
@@ -15,7 +14,7 @@ import {
   TargetState,
   vantageView,
 } from '@windrose/health'
-import { minOf } from '@windrose/system'
+import { BEAT_MS, minOf } from '@windrose/system'
 import { type Contact, hearsMost } from '../contact.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'

@@ -1,5 +1,5 @@
-import { suggestName } from '@windrose/dns'
 import { readPrefix } from '@windrose/ip'
+import { suggestName } from '@windrose/text'
 import { CONTINENT_CODES, CONTINENTS } from '../places/continents.ts'
 import { countryCodes } from '../places/country-coordinates.ts'
 import type { AreaMatcher } from './area-table.ts'

@@ -1,5 +1,5 @@
 import type { Guarantee } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 
 /** What was found out about one guarantee. Plain data. */
 export interface GuaranteeProof extends Pick<Guarantee, 'name' | 'text' | 'at'> {

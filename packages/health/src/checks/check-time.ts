@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '../beat.ts'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { type Check, FOLLOW_UP_MS, OVERDUE_MIN_MS, RENEWALS_PER_SECOND } from './check.ts'
 
 /*

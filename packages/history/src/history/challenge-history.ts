@@ -1,5 +1,5 @@
 import type { FleetSet } from '@windrose/fleet'
-import type { Challenge } from '@windrose/health'
+import type { Challenge } from '@windrose/overrides'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 
 /** An ACME challenge that was set, on any server. */

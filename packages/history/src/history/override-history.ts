@@ -1,15 +1,6 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
-import {
-  type Clearing,
-  type GrowingSet,
-  isCleared,
-  isExpired,
-  mergeSets,
-  movedTo,
-  type Override,
-  type OverrideTarget,
-  printOverrideTarget,
-} from '@windrose/health'
+import { movedTo, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets } from '@windrose/store'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 

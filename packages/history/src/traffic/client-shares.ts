@@ -3,8 +3,9 @@ import { teamOfService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
-import { isInForceAt, type Override, printOverrideTarget } from '@windrose/health'
+import { type Override, printOverrideTarget } from '@windrose/overrides'
 import type { Compiled } from '@windrose/snapshot'
+import { isInForceAt } from '@windrose/store'
 import {
   type ClientsTask,
   type CountedClients,

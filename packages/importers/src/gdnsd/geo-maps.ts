@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { isAbsolute, join, resolve } from 'node:path'
-import type { Position } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
+import type { Position } from '@windrose/text'
 import { areaOf, areasAround } from '../areas.ts'
 import type { Draft } from '../draft.ts'
 import { entryName } from '../names.ts'

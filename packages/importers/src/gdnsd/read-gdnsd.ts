@@ -1,7 +1,6 @@
 import { join } from 'node:path'
-import { readSocketAddress } from '@windrose/config'
 import { isWithin, type Name, printName, readName, readPeriod } from '@windrose/dns'
-import { readAddress } from '@windrose/ip'
+import { readAddress, readSocketAddress } from '@windrose/ip'
 import { addService, ttlValue } from '../add-service.ts'
 import { splitString } from '../character-strings.ts'
 import { type Draft, Noted, type Section, section } from '../draft.ts'

@@ -1,6 +1,6 @@
 import { basename, dirname, isAbsolute, join } from 'node:path'
-import type { Position } from '@windrose/dns'
 import { decodeText } from '@windrose/system'
+import type { Position } from '@windrose/text'
 import { findUnreadable, lineComments } from '@windrose/text'
 import type { Draft, Origin } from '../draft.ts'
 import { IncludedFiles, type InputFormat, listFolder } from '../input-files.ts'

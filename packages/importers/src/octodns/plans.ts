@@ -1,5 +1,6 @@
-import { type Name, type Position, printName } from '@windrose/dns'
+import { type Name, printName } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
+import type { Position } from '@windrose/text'
 import { areaOf } from '../areas.ts'
 import { type Draft, type Origin, section, type YamlValue } from '../draft.ts'
 import { freeName, readTarget } from '../names.ts'

@@ -1,12 +1,5 @@
-import {
-  copyRecord,
-  type FileRr,
-  findUnreadableInMaster,
-  type Name,
-  type Problem,
-  readName,
-  scanMasterFile,
-} from '@windrose/dns'
+import { copyRecord, type FileRr, findUnreadableInMaster, type Name, readName, scanMasterFile } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { type Remarks, respellExport } from './respell-export.ts'
 
 /** A record of an export, with the warnings of its lines. */

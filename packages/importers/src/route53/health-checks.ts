@@ -1,5 +1,6 @@
-import { type Position, printName } from '@windrose/dns'
+import { printName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
+import type { Position } from '@windrose/text'
 import { type Draft, section, valueKey, type YamlValue } from '../draft.ts'
 import type { PlannedEndpoint } from '../plan.ts'
 import { addProbe } from '../probe.ts'

@@ -1,4 +1,5 @@
-import { isWithin, type Name, nameKey, type Position, parentName, printName, readName } from '@windrose/dns'
+import { isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import type { Draft } from '../draft.ts'
 import type { SourceValue } from '../source-value.ts'
 

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
-import { matchGlob } from '@windrose/health'
 import { applyUpgrades, type Upgrade } from '@windrose/system'
+import { matchGlob } from '@windrose/text'
 import { findTextFiles, upgradeStoredText } from './earlier-keys.ts'
 import { guessText, readWindows1252, withLineFeeds } from './guessed-text.ts'
 import { escapeOddCharacters } from './odd-characters.ts'

@@ -1,5 +1,5 @@
-import type { Clearing, Override } from '@windrose/health'
-import type { Visit } from '@windrose/store'
+import type { Override } from '@windrose/overrides'
+import type { Clearing, Visit } from '@windrose/store'
 import { earlierKeyBases } from './namespace.ts'
 import { isStoredOverride, readJson, type StoredOverrides, sortOut, withOwnId } from './stored-overrides.ts'
 

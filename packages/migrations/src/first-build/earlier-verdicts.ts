@@ -1,5 +1,6 @@
-import { type CheckRule, evaluateRule, NO_MEMORY, PROCESS_START, saveMemory, TargetState } from '@windrose/health'
+import { type CheckRule, evaluateRule, NO_MEMORY, saveMemory, TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
+import { PROCESS_START } from '@windrose/system'
 import { readEarlierVerdicts } from '../state/earlier-files.ts'
 
 interface Endpoint {

@@ -1,4 +1,4 @@
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { isFields } from '../fields.ts'
 
 /** The overrides of a file or a store, and what is wrong with the rest. */

@@ -1,4 +1,4 @@
-import { statusHeadline } from '@windrose/api'
+import { statusHeadline } from '@windrose/messages'
 import { openApi, type TestApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'

@@ -1,6 +1,6 @@
-import { UNCONFIRMED } from '@windrose/api'
 import type { FoundNote, FoundProblem } from '@windrose/fleet'
-import type { rankOverrides } from '@windrose/health'
+import { UNCONFIRMED } from '@windrose/messages'
+import type { rankOverrides } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import { clientsOf, type FailingGroup } from './failing-clients.ts'

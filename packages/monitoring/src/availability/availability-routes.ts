@@ -1,7 +1,6 @@
 import type { Server } from '@windrose/core'
 import { ApiError, chooseServices, printTime } from '@windrose/core'
-import { matchGlob } from '@windrose/health'
-import { printCount } from '@windrose/text'
+import { matchGlob, printCount } from '@windrose/text'
 import type { AliasLister } from '../incidents/reports/report-routes.ts'
 import { DAYS_KEPT } from './day-files.ts'
 import { DayStrips, USUAL_MS } from './day-strips.ts'

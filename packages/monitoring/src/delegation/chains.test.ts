@@ -1,6 +1,5 @@
 import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/config'
 import { Lifecycle } from '@windrose/core/lifecycle'
 import {
   printName,
@@ -12,6 +11,7 @@ import {
   readName,
   signatureHead,
 } from '@windrose/dns'
+import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { startFeatures } from '@windrose/server/features'
 import { compileFirst, withSavedState } from '@windrose/server/first-load'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'

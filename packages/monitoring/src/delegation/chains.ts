@@ -1,7 +1,7 @@
-import { CHAINS_FILE, type Chain, printChains, readChains } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { openSavedValue, type SavedValue } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
+import { CHAINS_FILE, type Chain, printChains, readChains } from '@windrose/dnssec'
 import { entryKeysOf } from '@windrose/snapshot'
 import { trustedUntil } from './check-ds.ts'
 

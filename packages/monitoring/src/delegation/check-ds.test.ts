@@ -1,9 +1,9 @@
 import { Algorithm, type Name, printRr, readMasterFile, readName } from '@windrose/dns'
 import { buildZone, linkZones } from '@windrose/zone'
-import { dsRdata } from '../../../config/src/dnssec/ds-record.ts'
-import type { KeyTimes } from '../../../config/src/dnssec/key-times.ts'
-import { makeZoneKey, type ZoneKey } from '../../../config/src/dnssec/zone-key.ts'
-import { signingOf } from '../../../config/src/dnssec/zone-signing.ts'
+import { dsRdata } from '../../../dnssec/src/ds-record.ts'
+import type { KeyTimes } from '../../../dnssec/src/key-times.ts'
+import { makeZoneKey, type ZoneKey } from '../../../dnssec/src/zone-key.ts'
+import { signingOf } from '../../../dnssec/src/zone-signing.ts'
 import { breaksChain, checkDs } from './check-ds.ts'
 
 const apex = readName('example.org.') as Name

@@ -1,6 +1,6 @@
-import { hasKnownDigest, isOfKey } from '@windrose/config'
 import { printTime } from '@windrose/core'
 import { type Name, printName, printRdata, Rtype } from '@windrose/dns'
+import { hasKnownDigest, isOfKey } from '@windrose/dnssec'
 import { type EntryKey, entryKeysOf } from '@windrose/snapshot'
 import { maxOf } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'

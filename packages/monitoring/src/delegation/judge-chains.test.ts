@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/config'
 import { printName, printRdata, queryMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { openApi } from '@windrose/server/testing/control-api'
 import { PatientClock } from '@windrose/server/testing/patient-clock'
 import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'

@@ -1,5 +1,5 @@
-import { isOfKey } from '@windrose/config'
 import { equalNames, type Name, Rtype } from '@windrose/dns'
+import { isOfKey } from '@windrose/dnssec'
 import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { addressesOf, askParent, type DelegationOptions, resolversOf } from './check-delegation.ts'

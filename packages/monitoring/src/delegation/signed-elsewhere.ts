@@ -1,5 +1,5 @@
-import { isOfKey } from '@windrose/config'
 import { keyTag, type Message, type Name, Rcode, Rtype } from '@windrose/dns'
+import { isOfKey } from '@windrose/dnssec'
 import { recordsAt } from '@windrose/zone'
 import { addressesOf, type DelegationOptions, resolversOf } from './check-delegation.ts'
 import type { DelegatedZone } from './delegated-zone.ts'

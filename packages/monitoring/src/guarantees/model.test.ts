@@ -26,16 +26,18 @@ function fieldsOf(file, name) {
 }
 
 const OVERRIDE = [
-  ...fieldsOf('health/src/overrides/override.ts', 'Override'),
-  ...fieldsOf('health/src/growing-set.ts', 'Instruction'),
+  ...fieldsOf('overrides/src/override.ts', 'Override'),
+  ...fieldsOf('store/src/sets/growing-set.ts', 'Instruction'),
 ]
 const FLAGS = [
-  ...readFileSync(join(PACKAGES, 'steering/src/health-table.ts'), 'utf8').matchAll(/^(?:export )?const ([A-Z_]+)\b/gm),
+  ...readFileSync(join(PACKAGES, 'steering/src/health/health-table.ts'), 'utf8').matchAll(
+    /^(?:export )?const ([A-Z_]+)\b/gm,
+  ),
 ]
 
 test.each([
   ['snapshot', fieldsOf('nameserver/src/snapshot.ts', 'Snapshot')],
-  ['health', fieldsOf('steering/src/health-table.ts', 'HealthTable')],
+  ['health', fieldsOf('steering/src/health/health-table.ts', 'HealthTable')],
   ['override', OVERRIDE],
   ['cell', FLAGS.map(([, name]) => name)],
 ])('all state in the %s is in exactly one row of the model of proofs', (kind, fields) => {

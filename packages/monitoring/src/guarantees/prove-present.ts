@@ -1,7 +1,7 @@
 import type { Server } from '@windrose/core'
 import { stateBeforeLoss } from '@windrose/fleet'
 import { type GuaranteeProof, underPresentLoad } from '@windrose/guarantees'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { inFull, underOverrides } from '@windrose/what-if'
 
 /** Proves the guarantees for what is served now, in the what-if thread. Returns the reason if that fails. */

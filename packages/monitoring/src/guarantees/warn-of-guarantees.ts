@@ -1,5 +1,5 @@
 import type { Server } from '@windrose/core'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import { within } from '@windrose/system'
 import { provePresent, withPresentLoad } from './prove-present.ts'
 

@@ -1,4 +1,4 @@
-import { connectedClientsIn, statusHeadline } from '@windrose/api'
+import { connectedClientsIn, statusHeadline } from '@windrose/messages'
 import { openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'

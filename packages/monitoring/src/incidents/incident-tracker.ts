@@ -1,6 +1,6 @@
-import { incidentText } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
+import { incidentText } from '@windrose/messages'
 import { TimeShare } from '@windrose/system'
 import type { Logger } from 'pino'
 import { ClientMoves } from './client-moves.ts'

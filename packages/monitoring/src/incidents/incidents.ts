@@ -1,7 +1,6 @@
 import type { Server } from '@windrose/core'
-import { BEAT_MS } from '@windrose/health'
 import type { ClientShares, History } from '@windrose/history'
-import { Value } from '@windrose/system'
+import { BEAT_MS, Value } from '@windrose/system'
 import { IncidentTracker } from './incident-tracker.ts'
 import { Archive } from './records/archive.ts'
 import { IncidentRecorder } from './records/incident-recorder.ts'

@@ -1,5 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { splitEndpointId } from '@windrose/health'
+import { splitEndpointId } from '@windrose/overrides'
 
 export interface EndpointFault {
   /** `web/fra/192.0.2.1`, or `web/fra/192.0.2.1 from sin`. It is the same on all servers. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { shownNotes, statusHeadline } from '@windrose/api'
+import { shownNotes, statusHeadline } from '@windrose/messages'
 import { AUTHORIZED, openApi } from '@windrose/server/testing/control-api'
 import { NO_ANSWER, ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { startAgain } from '@windrose/server/testing/server'

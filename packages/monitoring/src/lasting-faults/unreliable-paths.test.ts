@@ -1,4 +1,4 @@
-import { statusHeadline } from '@windrose/api'
+import { statusHeadline } from '@windrose/messages'
 import { AUTHORIZED } from '@windrose/server/testing/control-api'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 

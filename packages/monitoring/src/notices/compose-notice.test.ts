@@ -1,4 +1,4 @@
-import { movedTo } from '../../../api/src/testing/incident.ts'
+import { movedTo } from '../../../messages/src/testing/incident.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { composeNotice } from './compose-notice.ts'
 import { SLACK, TEAMS } from './formats/chats.ts'

@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { compileTarget, type Override } from '@windrose/health'
+import { compileTarget, type Override } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
 import { seemsStoreOf } from '../status/find-causes.ts'
 

@@ -1,6 +1,6 @@
 import { type Fleet, isInMinority } from '@windrose/fleet'
-import { BEAT_MS, type ProbeTarget, SILENCE_MS, turnMs } from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { type ProbeTarget, turnMs } from '@windrose/health'
+import { BEAT_MS, LastResult, SILENCE_MS } from '@windrose/system'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
 
 /** `server` is the name of this one: `vantage/name`. */

@@ -1,4 +1,4 @@
-import { earlierOf, elapsedMs, type LivedTime, LONG_AGO } from '@windrose/health'
+import { earlierOf, elapsedMs, type LivedTime, LONG_AGO } from '@windrose/system'
 import type { Harm } from './harms.ts'
 
 interface Told {

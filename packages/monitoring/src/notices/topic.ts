@@ -1,5 +1,5 @@
 import { MAIL_MS_MAX } from '@windrose/core'
-import type { LivedTime } from '@windrose/health'
+import type { LivedTime } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { AlertReview } from './alert-review.ts'

@@ -1,6 +1,7 @@
-import { type CauseBody, countAlive, type StatusBody } from '@windrose/api'
+import type { CauseBody, StatusBody } from '@windrose/api'
 import { printTime } from '@windrose/core'
 import type { FleetProblem } from '@windrose/fleet'
+import { countAlive } from '@windrose/messages'
 import { maxOf } from '@windrose/system'
 import { printList } from '@windrose/text'
 

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
-import { statusHeadline } from '@windrose/api'
 import { LossPredictor } from '@windrose/guarantees'
+import { statusHeadline } from '@windrose/messages'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'

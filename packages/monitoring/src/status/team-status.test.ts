@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { statusHeadline } from '@windrose/api'
+import { statusHeadline } from '@windrose/messages'
 import { AUTHORIZED, openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'

@@ -1,4 +1,4 @@
-import { repeatsIncident, statusHeadline } from '@windrose/api'
+import { repeatsIncident, statusHeadline } from '@windrose/messages'
 import { AUTHORIZED, openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'

@@ -13,9 +13,8 @@ import {
   type UnreliablePool,
 } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { BEAT_MS, elapsedMs } from '@windrose/health'
 import type { Service } from '@windrose/steering'
-import { LastResult } from '@windrose/system'
+import { BEAT_MS, elapsedMs, LastResult } from '@windrose/system'
 import { printList } from '@windrose/text'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { readSocketAddress } from '@windrose/config'
+import { readSocketAddress } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
 import { parse } from 'yaml'
 import { list, scalar } from './edits/edit-yaml.ts'

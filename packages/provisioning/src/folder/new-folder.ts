@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
-import { isLoopback, readSocketAddress } from '@windrose/config'
-import { isWildcard } from '@windrose/ip'
+import { isLoopback, isWildcard, readSocketAddress } from '@windrose/ip'
 import { readTextFile } from '@windrose/terminal'
 import { fromInside, storeUrl } from './addresses.ts'
 import {

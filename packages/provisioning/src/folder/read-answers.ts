@@ -1,6 +1,5 @@
 import { domainToASCII } from 'node:url'
-import { isLoopback, readSocketAddress, type SocketAddress } from '@windrose/config'
-import { isWildcard, printAddress, readAddress } from '@windrose/ip'
+import { isLoopback, isWildcard, printAddress, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /*

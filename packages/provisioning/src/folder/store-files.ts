@@ -1,6 +1,5 @@
 import { join } from 'node:path'
-import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
-import { ADMINISTRATOR_ACL, agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
+import { ADMINISTRATOR_ACL, agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
 import { addressOf, fromInside, STORE_PORT } from './addresses.ts'
 import type { DesignedServer } from './member.ts'
 import { hashPassword, type Member, machineOf, randomSecret, userOf } from './member.ts'

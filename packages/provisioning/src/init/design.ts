@@ -1,5 +1,4 @@
-import { isLoopback } from '@windrose/config'
-import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
+import { containsAddress, isLoopback, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type DesignedServer, INIT_LIMITS, refuseReserved } from '../folder/member.ts'
 import { nameServers } from '../folder/parent-records.ts'

@@ -1,4 +1,4 @@
-import { isLoopback } from '@windrose/config'
+import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { agentSteps, installStep, writeDerived } from '../clusters/carry-out.ts'

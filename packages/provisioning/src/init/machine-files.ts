@@ -1,7 +1,6 @@
 import { dirname, join } from 'node:path'
-import { hashToken } from '@windrose/config'
 import { FOLDER_FORMAT } from '@windrose/migrations'
-import { writerKey } from '@windrose/system'
+import { hashToken, writerKey } from '@windrose/system'
 import { storeUrl } from '../folder/addresses.ts'
 import { agentFile, agentOptions, printAgentFile } from '../folder/agent-file.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { isLoopback } from '@windrose/config'
+import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { printList } from '@windrose/text'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isLoopback } from '@windrose/config'
-import { isWildcard, printAddress, readAddress } from '@windrose/ip'
+import { isLoopback, isWildcard, printAddress, readAddress } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
 import { printFirst, printList } from '@windrose/text'
 import {

@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isLoopback, readSocketAddress } from '@windrose/config'
-import { isWildcard } from '@windrose/ip'
+import { isLoopback, isWildcard, readSocketAddress } from '@windrose/ip'
 import { printPublicKey } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'

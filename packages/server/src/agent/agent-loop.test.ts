@@ -1,5 +1,4 @@
 import type { ProberStats } from '@windrose/agent'
-import { PARTS } from '@windrose/fleet'
 import {
   CHECK_DEFAULTS,
   type Check,
@@ -9,7 +8,7 @@ import {
   type TargetList,
   TargetState,
 } from '@windrose/health'
-import { type PeerEntry, Replicator } from '@windrose/store'
+import { PARTS, type PeerEntry, Replicator } from '@windrose/store'
 import { NO_DOUBTS, steppedClock } from '../../../fleet/src/testing/fleet.ts'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from './agent-loop.ts'

@@ -1,7 +1,7 @@
 import type { ProblemKind } from '@windrose/api'
 import { behindProblem, blindProblem, type FoundProblem } from '@windrose/fleet'
-import { SILENCE_MS } from '@windrose/health'
 import type { Store } from '@windrose/store'
+import { SILENCE_MS } from '@windrose/system'
 
 interface AgentSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]

@@ -4,11 +4,11 @@ import { setImmediate } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { composeOpenApi, ROUTES, type Route } from '@windrose/api'
 import { ErrorBody } from '@windrose/api/routes/errors'
-import { hashToken } from '@windrose/config'
 import { createGrants, type Grants } from '@windrose/core/control/access/grants'
 import type { GuardRules } from '@windrose/core/control/access/guard'
 import { createControlServer } from '@windrose/core/control/control-server'
 import type { Server } from '@windrose/core/server'
+import { hashToken } from '@windrose/system'
 
 export const TOKEN = 'a-token-of-sixteen-characters-or-more'
 export const AUTHORIZED: Readonly<Record<string, string>> = {

@@ -1,6 +1,7 @@
 import { type EndpointRecord, type Fleet, isInMaintenance, isKeptOut, type PoolRecord } from '@windrose/fleet'
-import { isAlive, isUpState, type LivedTime, LONG_AGO, NO_END } from '@windrose/health'
+import { isAlive, isUpState } from '@windrose/health'
 import { cellResult, isCandidate, isKeptOutCell, presentState, type Service, Verdict } from '@windrose/steering'
+import { type LivedTime, LONG_AGO, NO_END } from '@windrose/system'
 
 /** What must be true, in words, and whether it is. */
 type Invariants = Readonly<Record<string, boolean>>

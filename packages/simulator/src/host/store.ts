@@ -1,4 +1,3 @@
-import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
 import {
   agentAcl,
   CONNECTING,
@@ -7,6 +6,7 @@ import {
   type StoreEntry,
   type StoreLink,
   serverAcl,
+  WRITTEN_BY_AGENTS,
 } from '@windrose/store'
 import type { Member } from '../world/layout.ts'
 import type { SimulatedProcess } from './process.ts'

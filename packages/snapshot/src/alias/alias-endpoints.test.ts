@@ -1,6 +1,7 @@
 import { nameKey, printName, readName } from '@windrose/dns'
-import { evaluateRule, matchesOverride, TargetState } from '@windrose/health'
+import { evaluateRule, TargetState } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
+import { matchesOverride } from '@windrose/overrides'
 import { DRAINED, decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'

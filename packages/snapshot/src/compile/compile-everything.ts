@@ -3,16 +3,16 @@ import {
   type Changer,
   type ConfiguredZone,
   heldGuarantees,
-  loadChains,
   readConfiguration,
   shownProblems,
 } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
 import { nameKey, printName } from '@windrose/dns'
+import { loadChains } from '@windrose/dnssec'
 import { createTable } from '@windrose/fleet'
 import { problemsOf, proveChange } from '@windrose/guarantees'
 import { composeBodies } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { BuildCache, linkZones } from '@windrose/zone'
 import { aliasNames } from '../alias/alias-names.ts'
 import { buildSnapshot } from '../build-snapshot.ts'

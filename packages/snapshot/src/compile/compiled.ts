@@ -1,7 +1,6 @@
 import type {
   Configuration,
   FileContents,
-  HeldKeys,
   KnownFiles,
   KnownKeys,
   RevisionFiles,
@@ -9,10 +8,11 @@ import type {
   TeamsFiles,
   ZoneSummary,
 } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
+import type { HeldKeys } from '@windrose/dnssec'
 import type { ProvenFiles } from '@windrose/guarantees'
 import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
+import type { Problem } from '@windrose/text'
 import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
 import type { AddedEndpoint } from '../added-endpoint.ts'
 import type { CompiledCopy } from '../copy/copy-zones.ts'

@@ -6,9 +6,10 @@ import {
   type RevisionFiles,
   readConfiguration,
 } from '@windrose/config'
-import { type Name, type Problem, printName, printRr } from '@windrose/dns'
+import { type Name, printName, printRr } from '@windrose/dns'
 import type { Sign } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import type { AddedEndpoint } from '../added-endpoint.ts'
 import { mergeEndpoints } from '../merge-endpoints.ts'
 import { ConfigurationRefused } from '../start-refused.ts'

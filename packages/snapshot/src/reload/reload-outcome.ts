@@ -1,5 +1,5 @@
-import type { Problem } from '@windrose/dns'
 import type { Log } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 
 export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt' | 'apply'
 

@@ -8,7 +8,7 @@ import {
   revisionEntry,
   revisionIn,
 } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { FileSource, Inputs, Prepared } from '../file-source.ts'
 import type { LoadContext } from './compile-queue.ts'

@@ -1,8 +1,8 @@
-import { hashToken } from '@windrose/config'
 import { createGrants } from '@windrose/core/control/access/grants'
 import { printName } from '@windrose/dns'
 import { AUTHORIZED, openApi, type TestApi, TOKEN } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture, startAgain } from '@windrose/server/testing/server'
+import { hashToken } from '@windrose/system'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
 const VALUE = 'LHDhK3oGRvkiefQnx7OOczTY5Tic_xZ6HcMOc_gmtoM'

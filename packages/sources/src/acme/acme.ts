@@ -3,7 +3,7 @@ import { readChallengeName } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { ApiError, authorOf, listServers, printTime, refuseExcess } from '@windrose/core'
 import { foldName, type Name, printName, ROOT } from '@windrose/dns'
-import type { Challenge } from '@windrose/health'
+import type { Challenge } from '@windrose/overrides'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'
 import { findChallengeRefusal } from './refuse-challenge.ts'
 

@@ -2,7 +2,7 @@ import type { EffectBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { awaitServers } from '@windrose/core'
 import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
-import type { Challenge } from '@windrose/health'
+import type { Challenge } from '@windrose/overrides'
 import { challengeKey } from '@windrose/snapshot'
 import { holderOf } from '@windrose/system'
 

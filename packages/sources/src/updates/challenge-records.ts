@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Server } from '@windrose/core'
 import { foldName, type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
-import type { Challenge } from '@windrose/health'
+import type { Challenge } from '@windrose/overrides'
 import { changeChallenges, findChallengeLimit } from '../acme/change-challenges.ts'
 import { findChallengeRefusal } from '../acme/refuse-challenge.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'

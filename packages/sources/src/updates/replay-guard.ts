@@ -1,4 +1,4 @@
-import type { Challenge } from '@windrose/health'
+import type { Challenge } from '@windrose/overrides'
 import { OUTDATED, type UpdateOutcome } from './update-outcome.ts'
 
 /**

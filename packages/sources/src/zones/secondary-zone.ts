@@ -1,16 +1,16 @@
 import type { ReceivedZone } from '@windrose/answering'
-import type { Primary } from '@windrose/config'
 import type { Host } from '@windrose/core'
 import { isNewer, type Name, type SoaTimes } from '@windrose/dns'
+import type { ServerAddress } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Cancel } from '@windrose/system'
 
 interface SecondaryOptions {
   readonly apex: Name
   /** All are asked, in this order: any of them may have the newest copy. */
-  readonly primaries: readonly Primary[]
+  readonly primaries: readonly ServerAddress[]
   /** The listen address from which a primary can be reached, if there is one. */
-  readonly sourceFor?: (primary: Primary) => string | undefined
+  readonly sourceFor?: (primary: ServerAddress) => string | undefined
   /** Called for each request, so that a new key needs no restart. May reject. */
   readonly readKey: () => Promise<TsigKey | undefined>
   /** The SOA numbers of the served copy; undefined if there is none. */
@@ -26,7 +26,7 @@ interface SecondaryOptions {
 
 /** A zone that was transferred. */
 export interface ZoneUpdate {
-  readonly from: Primary
+  readonly from: ServerAddress
   readonly serial: number
   /** A master file. */
   readonly text: string
@@ -43,11 +43,11 @@ export class SecondaryZone {
   #received: number | undefined
   #answeredAt: number | undefined
   /** Why primaries were not usable when they were last asked. */
-  readonly #failures = new Map<Primary, string>()
+  readonly #failures = new Map<ServerAddress, string>()
   /** Failing primaries that are being asked in the background. */
-  readonly #retried = new Set<Primary>()
+  readonly #retried = new Set<ServerAddress>()
   /** Primaries that last accepted the address that the system chose, but not the listen address. */
-  readonly #bySystem = new Set<Primary>()
+  readonly #bySystem = new Set<ServerAddress>()
   #isAsking = false
   #isAskedAgain = false
   #isStopped = false
@@ -81,7 +81,7 @@ export class SecondaryZone {
   }
 
   /** Why a primary was not usable the last time; undefined if it was. */
-  failureOf({ address, port }: Primary): string | undefined {
+  failureOf({ address, port }: ServerAddress): string | undefined {
     return [...this.#failures].find(([one]) => one.address === address && one.port === port)?.[1]
   }
 
@@ -152,7 +152,7 @@ export class SecondaryZone {
   }
 
   /** Asks one primary and hands on its copy. Undefined if it is not usable. */
-  async #take(from: Primary, forced?: Forced): Promise<SoaTimes | undefined> {
+  async #take(from: ServerAddress, forced?: Forced): Promise<SoaTimes | undefined> {
     const isUnwanted = (): boolean => this.#isStopped || forced?.signal.aborted === true
     if (isUnwanted()) return undefined
     const { onZone, onConfirmed } = this.#options
@@ -175,7 +175,7 @@ export class SecondaryZone {
   }
 
   /** A primary mostly allows the address to which it sends NOTIFY. If that fails, the system chooses one. */
-  async #askOne(primary: Primary, forced: Forced | undefined): Promise<ReceivedZone> {
+  async #askOne(primary: ServerAddress, forced: Forced | undefined): Promise<ReceivedZone> {
     const { clock, receiveZone } = this.#host
     const { apex, readKey, isRefused, sourceFor } = this.#options
     // The correction of a refused copy may have a lower serial.

@@ -1,10 +1,10 @@
 import { FEW, type Variant } from '../decision.ts'
+import { mixHash } from '../mix-hash.ts'
 import { tieBreakHash } from '../policies/tie-break.ts'
 import { BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
 import { deal } from './deal.ts'
 import type { Spread } from './fill-buckets.ts'
 import { mergeVariants, numberBuckets } from './mix.ts'
-import { mixHash } from './mix-hash.ts'
 import { rememberedAppendix } from './remembered-spreads.ts'
 import { variantKey } from './variants.ts'
 

@@ -1,7 +1,7 @@
 import { type Basis, type Decision, isAllDown } from '../decision.ts'
+import type { NestedDecision, PoolState } from '../health/pool-state.ts'
+import type { ByHealth } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
-import type { NestedDecision, PoolState } from '../pools/pool-state.ts'
-import type { ByHealth } from '../pools/sort-by-health.ts'
 import type { Endpoint } from '../service.ts'
 
 /** The endpoints that serve, the tier they come from, and why. */

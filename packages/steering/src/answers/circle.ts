@@ -1,6 +1,6 @@
 import { ANSWERS_MAX, type Circle, type Variant } from '../decision.ts'
+import { mixHash } from '../mix-hash.ts'
 import type { Endpoint } from '../service.ts'
-import { mixHash } from './mix-hash.ts'
 
 /** The circle of these endpoints, which are more than ANSWERS_MAX and all of one family. */
 export function closeCircle(endpoints: readonly Endpoint[]): Circle {

@@ -1,5 +1,5 @@
+import { mixHash } from '../mix-hash.ts'
 import { FINE_BUCKETS } from './client-bucket.ts'
-import { mixHash } from './mix-hash.ts'
 import type { Contender } from './rendezvous.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { BucketTable } from '../decision.ts'
+import { mixHash } from '../mix-hash.ts'
 import { tieBreakHash } from '../policies/tie-break.ts'
-import { mixHash } from './mix-hash.ts'
 
 /** Number of buckets that clients are hashed into when answers are picked by client. A power of two. */
 export const BUCKETS = 4096

@@ -1,10 +1,10 @@
 import { ANSWERS_MAX, type BucketTable, FEW, type Variant } from '../decision.ts'
+import { mixHash } from '../mix-hash.ts'
 import type { Endpoint } from '../service.ts'
 import { closeCircle, turnCircle } from './circle.ts'
 import { claimBuckets } from './claim-buckets.ts'
 import { BUCKETS, FINE_BUCKETS, packBuckets } from './client-bucket.ts'
 import { groupPositions } from './group-targets.ts'
-import { mixHash } from './mix-hash.ts'
 import { bestOfRow, type Contender, type Contest, openContest, rankRow } from './rendezvous.ts'
 import { answerSize, targetKey, variantKey } from './variants.ts'
 

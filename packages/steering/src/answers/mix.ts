@@ -1,7 +1,7 @@
 import { type BucketTable, FEW, type Variant } from '../decision.ts'
+import { mixHash } from '../mix-hash.ts'
 import { BUCKETS, FINE_BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
-import { mixHash } from './mix-hash.ts'
 import { variantKey } from './variants.ts'
 
 /** One of several sources of answers. */

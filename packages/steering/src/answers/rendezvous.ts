@@ -1,6 +1,6 @@
+import { mixHash } from '../mix-hash.ts'
 import { tieBreakHash } from '../policies/tie-break.ts'
 import type { Endpoint } from '../service.ts'
-import { mixHash } from './mix-hash.ts'
 import { leastNegativeLog, negativeLog } from './negative-log.ts'
 import { targetKey } from './variants.ts'
 

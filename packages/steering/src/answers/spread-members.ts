@@ -1,7 +1,7 @@
 import { FEW } from '../decision.ts'
+import { sumWeights } from '../health/pool-state.ts'
 import { orderByTieBreak, tieBreakHash } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
-import { sumWeights } from '../pools/pool-state.ts'
 import type { DrawKind, Endpoint, Service } from '../service.ts'
 import type { Members } from './choice.ts'
 import { closeCircle, turnCircle } from './circle.ts'

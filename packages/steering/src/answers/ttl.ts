@@ -1,7 +1,7 @@
-import { cellAt, cellStability, type HealthTable } from '../health-table.ts'
+import { cellAt, cellStability, type HealthTable } from '../health/health-table.ts'
+import type { PoolState } from '../health/pool-state.ts'
+import { allOf } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
-import type { PoolState } from '../pools/pool-state.ts'
-import { allOf } from '../pools/sort-by-health.ts'
 import type { Endpoint, Service } from '../service.ts'
 import type { Choice } from './choice.ts'
 

@@ -1,6 +1,6 @@
+import type { PoolState } from '../health/pool-state.ts'
+import { countNeverUp } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
-import type { PoolState } from '../pools/pool-state.ts'
-import { countNeverUp } from '../pools/sort-by-health.ts'
 import { type Choice, chooseEndpoints, levelOf, serveAlike } from './choice.ts'
 
 /** The choice of a site for both families, as IPv4 sees it. */

@@ -18,9 +18,9 @@ import {
   isUnreachedCell,
   isUnreadyCell,
   Verdict,
-} from '../health-table.ts'
-import { isTooFew, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
-import { allOf, countNeverUp } from '../pools/sort-by-health.ts'
+} from '../health/health-table.ts'
+import { isTooFew, type PoolState, servesFamily, sumWeights } from '../health/pool-state.ts'
+import { allOf, countNeverUp } from '../health/sort-by-health.ts'
 import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'

@@ -1,6 +1,6 @@
 import type { ClientClass } from '../client-map.ts'
-import type { HealthTable } from '../health-table.ts'
-import { emptyState } from '../pools/pool-state.ts'
+import type { HealthTable } from '../health/health-table.ts'
+import { emptyState } from '../health/pool-state.ts'
 import type { Pool, Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
 

@@ -1,5 +1,5 @@
 import { type ClientClass, DEFAULT_AREA } from '../client-map.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { GeoArea, Step } from '../service.ts'
 import { bySites } from './nearest.ts'
 import { byGroups, type StepRule } from './tier.ts'

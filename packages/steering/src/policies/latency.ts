@@ -1,5 +1,5 @@
-import { type HealthTable, roundTripAt } from '../health-table.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import { type HealthTable, roundTripAt } from '../health/health-table.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { LatencyTolerance, Step } from '../service.ts'
 import { bySites } from './nearest.ts'
 import type { StepRule } from './tier.ts'

@@ -1,5 +1,5 @@
 import type { ClientClass } from '../client-map.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { Step } from '../service.ts'
 import type { StepRule, Tier } from './tier.ts'
 

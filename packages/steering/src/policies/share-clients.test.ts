@@ -1,5 +1,5 @@
 import { decide } from '../decide.ts'
-import { SHARING } from '../health-table.ts'
+import { SHARING } from '../health/health-table.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 const NEAREST = { kind: 'nearest' }

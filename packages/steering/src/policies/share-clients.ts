@@ -1,5 +1,5 @@
-import { cellAt, isSharingCell } from '../health-table.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import { cellAt, isSharingCell } from '../health/health-table.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { Step } from '../service.ts'
 import { areaOf } from './geo.ts'
 import type { Circumstances, Tier } from './tier.ts'

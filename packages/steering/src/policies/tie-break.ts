@@ -1,4 +1,4 @@
-import { mixHash } from '../answers/mix-hash.ts'
+import { mixHash } from '../mix-hash.ts'
 import type { Endpoint } from '../service.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { ClientClass } from '../client-map.ts'
-import type { HealthTable } from '../health-table.ts'
-import type { PoolState } from '../pools/pool-state.ts'
+import type { HealthTable } from '../health/health-table.ts'
+import type { PoolState } from '../health/pool-state.ts'
 
 /** Pools that are equally preferred, in the order of the file. A policy makes a list of tiers, most preferred first. */
 export type Tier = readonly PoolState[]

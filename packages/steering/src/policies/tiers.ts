@@ -1,4 +1,4 @@
-import type { PoolState } from '../pools/pool-state.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { DrawKind, GeoArea, Step } from '../service.ts'
 import { failover } from './failover.ts'
 import { areaOf, geo } from './geo.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
-import { RAMP_SHIFT, SHARING } from '../health-table.ts'
+import { RAMP_SHIFT, SHARING } from '../health/health-table.ts'
 import type { Service, Step } from '../service.ts'
 import { anyClient, anyFixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 

@@ -7,12 +7,12 @@ import { type Lifetime, limitLifetime, listConsulted, shorterLifetime } from '..
 import { isAbsent } from '../answers/whole-sites.ts'
 import { isAllDown } from '../decision.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
+import { type PoolState, readPools } from '../health/pool-state.ts'
 import type { Tier } from '../policies/tier.ts'
 import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
 import { type DecideNested, evaluateFamily } from './evaluate-family.ts'
 import { followSites } from './follow-sites.ts'
-import { type PoolState, readPools } from './pool-state.ts'
 
 /**
  * Decides for a service whose clients go to one site for both address families.

@@ -6,8 +6,8 @@ import { NO_ADDRESS, numberBuckets } from '../answers/mix.ts'
 import { type SpreadRule, spreadFollowers, spreadMembers } from '../answers/spread-members.ts'
 import { targetKey } from '../answers/variants.ts'
 import { ANSWERS_MAX, type Circle, FEW, type Variant } from '../decision.ts'
+import type { PoolState } from '../health/pool-state.ts'
 import type { Endpoint } from '../service.ts'
-import type { PoolState } from './pool-state.ts'
 
 /** Where the IPv4 answers lead, and what these sites have of IPv6. */
 export interface Followed {

@@ -1,8 +1,8 @@
 import { type MixPart, mixByClient, mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
-import { mixHash } from '../answers/mix-hash.ts'
 import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { shorterLifetime } from '../answers/ttl.ts'
 import type { Findings, SteeringQuestion } from '../explain/trace.ts'
+import { mixHash } from '../mix-hash.ts'
 import { pickPart } from './spill.ts'
 
 /**

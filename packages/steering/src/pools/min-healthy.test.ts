@@ -1,7 +1,7 @@
 import { decide } from '../decide.ts'
+import { poolHealth } from '../pool-health.ts'
 import type { Pool } from '../service.ts'
 import { fixture, placedAt, served } from '../testing/fixtures.ts'
-import { poolHealth } from './pool-health.ts'
 
 /** The pool `a` needs three endpoints. */
 function needingThree(a: string, b: string, more: Partial<Pool> = {}) {

@@ -2,7 +2,7 @@ import { BUCKETS, bucketSeed } from '../answers/client-bucket.ts'
 import { mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
 import type { Cohort } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellDrainedPercent } from '../health-table.ts'
+import { cellAt, cellDrainedPercent } from '../health/health-table.ts'
 import type { Endpoint } from '../service.ts'
 
 /*

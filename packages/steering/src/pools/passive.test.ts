@@ -1,7 +1,7 @@
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
+import { poolHealth } from '../pool-health.ts'
 import { fixture, served } from '../testing/fixtures.ts'
-import { poolHealth } from './pool-health.ts'
 
 function build(pools, poolKeys = {}, keys = {}) {
   const { service, health } = fixture(pools, keys)

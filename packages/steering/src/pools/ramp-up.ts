@@ -2,9 +2,9 @@ import { mixByClient } from '../answers/mix.ts'
 import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellOpenPercent, isSheddingCell } from '../health-table.ts'
+import { cellAt, cellOpenPercent, isSheddingCell } from '../health/health-table.ts'
+import type { Ramping } from '../health/ramp.ts'
 import type { Endpoint } from '../service.ts'
-import type { Ramping } from './ramp.ts'
 
 /**
  * Sends clients step by step to endpoints that came back or are new, whatever the policy: clients whose bucket is not yet in the

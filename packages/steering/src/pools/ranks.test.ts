@@ -1,6 +1,6 @@
 import { decide } from '../decide.ts'
+import { poolFailure, presentState } from '../pool-health.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
-import { poolFailure, presentState } from './pool-health.ts'
 
 function decided(pools, changes = {}) {
   const { service, health } = fixture(pools, changes)

@@ -1,10 +1,10 @@
 import { type Members, serveUp } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { type MixPart, mixByClient, mixByDraw, numberBuckets } from '../answers/mix.ts'
-import { mixHash } from '../answers/mix-hash.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
+import type { PoolState } from '../health/pool-state.ts'
+import { mixHash } from '../mix-hash.ts'
 import type { Tier } from '../policies/tier.ts'
-import type { PoolState } from './pool-state.ts'
 import { type SiteShares, WHOLE } from './site-shares.ts'
 
 /** Answers, some of which lead to another site than the policy's choice because sites are full. */

@@ -2,7 +2,7 @@ import assert from 'node:assert'
 import fc from 'fast-check'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
-import { BY_TEAM, DRAINED, healthCell, partlyDrained, Verdict } from '../health-table.ts'
+import { BY_TEAM, DRAINED, healthCell, partlyDrained, Verdict } from '../health/health-table.ts'
 import { anyClient, anyFixture, fixture, probabilities, served } from '../testing/fixtures.ts'
 
 const ask = ({ service, health }) => decide(service, 'ipv4', UNPLACED, health)

@@ -1,9 +1,9 @@
 import type { Choice } from '../answers/choice.ts'
+import { isTooFew, type PoolState, weighPool } from '../health/pool-state.ts'
 import { mayServeTogether } from '../policies/share-clients.ts'
 import type { Circumstances, Tier } from '../policies/tier.ts'
 import type { Tiers } from '../policies/tiers.ts'
 import type { Family, Service } from '../service.ts'
-import { isTooFew, type PoolState, weighPool } from './pool-state.ts'
 
 /** The pools of one tier that are below `panic`, and keep some of their clients. */
 export interface ThinPools {

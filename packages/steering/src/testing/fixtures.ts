@@ -23,7 +23,7 @@ import {
   UNREADY,
   Verdict,
   WARMING,
-} from '../health-table.ts'
+} from '../health/health-table.ts'
 import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { healthCell, STABILITY_MAX, Verdict } from '../health-table.ts'
+import { healthCell, STABILITY_MAX, Verdict } from '../health/health-table.ts'
 import type { Step } from '../service.ts'
 import { anyService, type Fixture, makeEndpoint, table } from './fixtures.ts'
 

@@ -19,7 +19,7 @@ import {
   RESULT_MASK,
   STABILITY_MAX,
   Verdict,
-} from '../health-table.ts'
+} from '../health/health-table.ts'
 import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { readWriterKey, realMachine } from '@windrose/system'
+import { BEAT_MS, readWriterKey, realMachine, SILENCE_MS } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { Replicator, type StoreProblem } from '../replicator.ts'
 import type { Store } from '../store.ts'

@@ -1,5 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
-import { readWriterKey } from '@windrose/system'
+import { BEAT_MS, readWriterKey } from '@windrose/system'
 import type { PeerEntry } from '../peer-entry.ts'
 import { Replicator, type ReplicatorOptions, type StoreProblem } from '../replicator.ts'
 import { MemoryStore, SharedMemory } from './memory-store.ts'

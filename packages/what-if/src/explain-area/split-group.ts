@@ -1,5 +1,6 @@
-import { type ExplainedNameBody, type ExplanationBody, sitesOf } from '@windrose/api'
+import type { ExplainedNameBody, ExplanationBody } from '@windrose/api'
 import type { Prefix } from '@windrose/ip'
+import { sitesOf } from '@windrose/messages'
 import { type ClientGroup, listNetworks } from './group-clients.ts'
 
 /** Clients of one class that get the same sites, with the explanation for one of their networks. */

@@ -1,8 +1,7 @@
 import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
 import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
-import type { Problem } from '@windrose/dns'
 import { followOverrides } from '@windrose/fleet'
-import type { Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
 import {
   type AddedEndpoint,
   type ChainRisk,
@@ -12,6 +11,7 @@ import {
   Geographies,
 } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
+import type { Problem } from '@windrose/text'
 import { printPlainCount } from '@windrose/text'
 import type { Clock } from '../clock.ts'
 import {

@@ -1,13 +1,5 @@
-import {
-  type FileRr,
-  isWithin,
-  type Name,
-  type Position,
-  type Problem,
-  printName,
-  Rtype,
-  settleRrsets,
-} from '@windrose/dns'
+import { type FileRr, isWithin, type Name, printName, Rtype, settleRrsets } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 import { checkOccluded } from '../checks/occluded.ts'
 import { type CheckedZone, findOcclusion } from '../checks/occlusion.ts'
 import { checkApex, checkCnames, checkWildcards, findMisfit } from '../checks/placement.ts'

@@ -1,4 +1,5 @@
-import { LOWER_CASE, type Position } from '@windrose/dns'
+import { LOWER_CASE } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import { grown } from './grow.ts'
 
 /** The records of a zone while it is built. Each is a row, numbered in the order of the files; its owner is a node. */

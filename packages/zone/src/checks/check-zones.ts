@@ -1,4 +1,5 @@
-import { isWithin, type Name, nameKey, type Problem, printName } from '@windrose/dns'
+import { isWithin, type Name, nameKey, printName } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { zoneRecords } from '../build/edit-zone.ts'
 import { nodeCut } from '../image/image.ts'
 import { findNode } from '../lookup/find-node.ts'

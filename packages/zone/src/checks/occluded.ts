@@ -1,4 +1,5 @@
-import { isWithin, type Problem, printName, Rtype } from '@windrose/dns'
+import { isWithin, printName, Rtype } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { APEX } from '../build/name-table.ts'
 import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
 import { printPosition, printTypes, warn } from './zone-problem.ts'

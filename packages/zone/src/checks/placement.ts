@@ -1,13 +1,5 @@
-import {
-  equalNames,
-  type FileRr,
-  isWithin,
-  type Name,
-  type Position,
-  type Problem,
-  printName,
-  Rtype,
-} from '@windrose/dns'
+import { equalNames, type FileRr, isWithin, type Name, printName, Rtype } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { standsBesideCname } from '../lookup/lookup.ts'

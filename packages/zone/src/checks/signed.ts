@@ -1,4 +1,5 @@
-import { isMadeBySigner, type Problem, printRtype, Rtype } from '@windrose/dns'
+import { isMadeBySigner, printRtype, Rtype } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { refuse } from './zone-problem.ts'
 

@@ -1,4 +1,5 @@
-import { isWithin, type Name, type Problem, printName, Rtype } from '@windrose/dns'
+import { isWithin, type Name, printName, Rtype } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { isChallenge, type SteeredName } from '../zone.ts'

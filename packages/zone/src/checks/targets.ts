@@ -1,13 +1,5 @@
-import {
-  type FileRr,
-  isWithin,
-  nameInRdata,
-  type Problem,
-  parentName,
-  printName,
-  printRtype,
-  Rtype,
-} from '@windrose/dns'
+import { type FileRr, isWithin, nameInRdata, parentName, printName, printRtype, Rtype } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import type { CheckedZone } from './occlusion.ts'

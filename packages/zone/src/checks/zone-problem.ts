@@ -1,4 +1,5 @@
-import { type FileRr, type Position, type Problem, printRtype } from '@windrose/dns'
+import { type FileRr, printRtype } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/text'
 
 /** A problem and what to do about it, for the people who edit the file. */
 export interface ZoneFinding {

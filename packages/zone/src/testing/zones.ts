@@ -1,6 +1,7 @@
 /** Zones and questions for the tests of this package, in presentation format. */
 
-import { type Name, type Problem, printName, printRtype, readMasterFile, readName, rtypeOf } from '@windrose/dns'
+import { type Name, printName, printRtype, readMasterFile, readName, rtypeOf } from '@windrose/dns'
+import type { Problem } from '@windrose/text'
 import { type BuiltZone, buildZone } from '../build/build-zone.ts'
 import { rebuildZone, zoneRecords } from '../build/edit-zone.ts'
 import { APEX } from '../build/name-table.ts'

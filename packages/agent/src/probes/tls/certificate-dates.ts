@@ -1,4 +1,4 @@
-import { NOT_BEFORE_MS } from '@windrose/health'
+import { NOT_BEFORE_MS } from '@windrose/system'
 import { printDay } from './certificate.ts'
 
 /** The time in which all certificates of a chain are valid, in epoch milliseconds. */

@@ -1,6 +1,7 @@
 import { isIP, type Socket } from 'node:net'
 import { connect, type DetailedPeerCertificate, type PeerCertificate, type TLSSocket } from 'node:tls'
-import { NOT_BEFORE_MS, type TlsOptions } from '@windrose/health'
+import type { TlsOptions } from '@windrose/health'
+import { NOT_BEFORE_MS } from '@windrose/system'
 import type { Attempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
 import type { ProbeSurroundings, Probing } from '../probing.ts'

@@ -1,4 +1,4 @@
-import { FairQueue } from '../../schedule/fair-queue.ts'
+import { FairQueue } from '../../fair-queue.ts'
 import type { Attempt } from '../attempt.ts'
 
 /**

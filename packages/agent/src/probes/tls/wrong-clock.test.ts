@@ -1,5 +1,5 @@
 import { createServer } from 'node:https'
-import { NOT_BEFORE_MS } from '@windrose/health'
+import { NOT_BEFORE_MS } from '@windrose/system'
 import { createAuthority } from '../../testing/certificates.ts'
 import { runProbe, useServers } from '../../testing/served.ts'
 import { checkDates } from './certificate-dates.ts'

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { splitLinks } from '@windrose/api'
+import { splitLinks } from '@windrose/messages'
 
 /** `web A: kill fra`, `web A, every endpoint up`. */
 export function titleOf({ type, changes, before, after }: SimulationBody, { service }: SimulatedServiceBody): string {

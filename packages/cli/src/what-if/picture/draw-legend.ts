@@ -1,5 +1,5 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printSite, shareAt } from '../print-shares.ts'
 import { escapeXml } from './captions.ts'

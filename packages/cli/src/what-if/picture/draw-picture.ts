@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_NOTES } from '@windrose/api'
+import { WEIGHT_NOTES } from '@windrose/messages'
 import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'

@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
-import { WEIGHT_WORDS } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
+import { WEIGHT_WORDS } from '@windrose/messages'
 import { printAlignedPercent } from '@windrose/text'
 import { escapeXml } from './captions.ts'
 import { MAP_WIDTH, type Moment } from './draw-countries.ts'

@@ -1,5 +1,5 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printRate, printSite } from '../print-shares.ts'
 import { escapeXml } from './captions.ts'

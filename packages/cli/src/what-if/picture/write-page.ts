@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/api'
+import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/messages'
 import { printAlignedPercent } from '@windrose/text'
 import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'

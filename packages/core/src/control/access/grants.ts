@@ -1,7 +1,8 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { join } from 'node:path'
 import type { Grant } from '@windrose/config'
-import { findToken, hasExpired, hashToken, type KeptToken } from '@windrose/config'
+import { hasExpired, type KeptToken } from '@windrose/config'
+import { findToken, hashToken } from '@windrose/system'
 import { SignOuts } from './sign-outs.ts'
 
 /** Tokens and sessions that give access to the control API. */

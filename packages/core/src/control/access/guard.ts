@@ -1,6 +1,7 @@
-import type { Role, Route } from '@windrose/api'
+import type { Route } from '@windrose/api'
 import type { ControlConfiguration, Grant } from '@windrose/config'
 import { readAddress } from '@windrose/ip'
+import type { Role } from '@windrose/system'
 import { ApiError } from '../../api-error.ts'
 import type { Caller } from '../../routes.ts'
 import { identify, isAmong, type Shown } from './caller.ts'

@@ -1,4 +1,5 @@
-import { hashToken, printTokens } from '@windrose/config'
+import { printTokens } from '@windrose/config'
+import { hashToken } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { NO_TOKENS, watchTokenFile } from './token-file.ts'
 

@@ -2,7 +2,7 @@ import type { ClientsBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
 import { isHealthy, LossPredictor, type PredictedState, type printOverload, takesLoad } from '@windrose/guarantees'
-import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/health'
+import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/overrides'
 import { DRAINED, type Endpoint, type HealthTable, isSheddingCell } from '@windrose/steering'
 
 export type SiteLoads = ClientsBody['loads']

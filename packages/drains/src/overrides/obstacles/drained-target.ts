@@ -1,6 +1,6 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
-import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/health'
+import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/overrides'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
 import { Reliability } from './reliability.ts'
 

@@ -2,7 +2,7 @@ import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import { poolOf } from '@windrose/fleet'
 import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
-import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/health'
+import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/overrides'
 import {
   cellAt,
   cellResult,

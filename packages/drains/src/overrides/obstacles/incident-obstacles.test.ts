@@ -1,4 +1,4 @@
-import { incidentText, statusHeadline } from '@windrose/api'
+import { incidentText, statusHeadline } from '@windrose/messages'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 import { offerDrains } from '../../../../dashboard/src/now/offer-drains.ts'
 import { markAvoided } from '../../../../dashboard/src/service/avoided-sites.ts'

@@ -1,14 +1,6 @@
-import {
-  addMs,
-  type EndpointMemory,
-  isAlive,
-  type LivedTime,
-  LONG_AGO,
-  laterOf,
-  NO_END,
-  NO_MEMORY,
-} from '@windrose/health'
+import { type EndpointMemory, isAlive, NO_MEMORY } from '@windrose/health'
 import type { Endpoint, Family } from '@windrose/steering'
+import { addMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
 import { ejectedUntil, type Move, NO_MOVE } from './move.ts'
 import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
 

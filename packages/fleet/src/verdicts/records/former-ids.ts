@@ -1,4 +1,4 @@
-import { splitEndpointId } from '@windrose/health'
+import { splitEndpointId } from '@windrose/overrides'
 
 /**
  * Finds the former ids (`SERVICE/SITE/TARGET`) of endpoints whose service or site was renamed: removed ones with the same target.

@@ -1,4 +1,4 @@
-import { addMs, type LivedTime, LONG_AGO, NO_END } from '@windrose/health'
+import { addMs, type LivedTime, LONG_AGO, NO_END } from '@windrose/system'
 import * as z from 'zod'
 
 /** The share of its clients that a pool or a machine gives up. `../../unreliable/comparison.ts` explains these states. */

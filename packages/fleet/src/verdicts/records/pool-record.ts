@@ -1,14 +1,6 @@
-import {
-  type EndpointMemory,
-  type LivedTime,
-  LONG_AGO,
-  NO_END,
-  NO_MEMORY,
-  PROCESS_START,
-  returnedAt,
-  TargetState,
-} from '@windrose/health'
+import { type EndpointMemory, NO_MEMORY, returnedAt, TargetState } from '@windrose/health'
 import type { Family, PoolFailure } from '@windrose/steering'
+import { type LivedTime, LONG_AGO, NO_END, PROCESS_START } from '@windrose/system'
 import { type Move, NO_MOVE } from './move.ts'
 
 /**

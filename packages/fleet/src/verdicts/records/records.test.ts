@@ -1,4 +1,5 @@
-import { NO_END, NO_MEMORY, TargetState } from '@windrose/health'
+import { NO_MEMORY, TargetState } from '@windrose/health'
+import { NO_END } from '@windrose/system'
 import { configurationFor } from '../../testing/fleet.ts'
 import { returnsAt } from './pool-record.ts'
 import { loadRecords, saveRecords } from './saved-records.ts'

@@ -1,6 +1,7 @@
 import { FAMILIES, treeOf } from '@windrose/guarantees'
-import { type EndpointMemory, isForgotten, type LivedTime, NO_MEMORY } from '@windrose/health'
+import { type EndpointMemory, isForgotten, NO_MEMORY } from '@windrose/health'
 import type { Family, Service } from '@windrose/steering'
+import type { LivedTime } from '@windrose/system'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
 import { findFormerIds } from './former-ids.ts'

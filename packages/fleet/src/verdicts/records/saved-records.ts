@@ -1,5 +1,6 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { addMs, elapsedMs, type LivedTime, loadMemory, NO_MEMORY, type SavedMemory, saveMemory } from '@windrose/health'
+import { loadMemory, NO_MEMORY, type SavedMemory, saveMemory } from '@windrose/health'
+import { addMs, elapsedMs, type LivedTime } from '@windrose/system'
 import type { IndexedConfiguration } from '../endpoint-index.ts'
 import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
 import { type Move, onClock, Shed } from './move.ts'

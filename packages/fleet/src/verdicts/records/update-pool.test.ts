@@ -1,5 +1,6 @@
-import { NO_END, TargetState } from '@windrose/health'
+import { TargetState } from '@windrose/health'
 import { FORCED, healthCell, Verdict } from '@windrose/steering'
+import { NO_END } from '@windrose/system'
 import { fixture } from '../../../../steering/src/testing/fixtures.ts'
 import { newEndpoint } from './endpoint-record.ts'
 import { isExcused, newPool } from './pool-record.ts'

@@ -1,5 +1,5 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { isUpState, type LivedTime, NO_END, remember, TargetState, trueUntil } from '@windrose/health'
+import { isUpState, remember, TargetState } from '@windrose/health'
 import {
   allSteps,
   cellResult,
@@ -17,6 +17,7 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
+import { type LivedTime, NO_END, trueUntil } from '@windrose/system'
 import { type EndpointRecord, isInMaintenance } from './endpoint-record.ts'
 import { type FamilyRecord, failureOf, GLOBAL, type PoolRecord, STEADY, UNSEEN_FAMILY } from './pool-record.ts'
 

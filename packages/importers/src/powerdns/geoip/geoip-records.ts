@@ -1,4 +1,5 @@
-import { type Name, nameKey, type Position, parentName, printName, readName, readPeriod } from '@windrose/dns'
+import { type Name, nameKey, parentName, printName, readName, readPeriod } from '@windrose/dns'
+import type { Position } from '@windrose/text'
 import type { Draft, Origin } from '../../draft.ts'
 import type { SourceValue } from '../../source-value.ts'
 import type { CustomMapping } from './placeholders.ts'

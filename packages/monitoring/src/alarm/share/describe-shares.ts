@@ -1,5 +1,5 @@
-import { UNCONFIRMED } from '@windrose/api'
 import { poolOf } from '@windrose/fleet'
+import { UNCONFIRMED } from '@windrose/messages'
 import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
 import { clientsOf } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'

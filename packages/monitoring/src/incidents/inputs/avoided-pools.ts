@@ -9,7 +9,6 @@ import {
   type UnservedSubject,
 } from '@windrose/fleet'
 import { isHealthy, leafPools } from '@windrose/guarantees'
-import { elapsedMs, type WallTime } from '@windrose/health'
 import {
   cellResult,
   cellVerdict,
@@ -24,6 +23,7 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
+import { elapsedMs, type WallTime } from '@windrose/system'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
 import { findLoss, isReplaced } from './last-addresses.ts'

@@ -1,6 +1,6 @@
-import { incidentText } from '@windrose/api'
 import { createTable, indexEndpoints } from '@windrose/fleet'
-import type { Override } from '@windrose/health'
+import { incidentText } from '@windrose/messages'
+import type { Override } from '@windrose/overrides'
 import { configurationFor, EPOCH, passTogether, TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { type Incident, printIncident } from '../incident.ts'

@@ -1,7 +1,7 @@
 import { hasSameSettings } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, isInMaintenance, isKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { elapsedMs, isAlive, laterOf, PROCESS_START } from '@windrose/health'
+import { isAlive } from '@windrose/health'
 import {
   DRAINED,
   type Endpoint,
@@ -15,6 +15,7 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
+import { elapsedMs, laterOf, PROCESS_START } from '@windrose/system'
 import type { ChangedServer } from '../incident.ts'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'

@@ -1,7 +1,7 @@
 import type { FamilyRecord, PoolRecord } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
-import { elapsedMs } from '@windrose/health'
 import type { Family } from '@windrose/steering'
+import { elapsedMs } from '@windrose/system'
 
 /* With nested services, one service can have several pools at a site. These functions read them as one. */
 

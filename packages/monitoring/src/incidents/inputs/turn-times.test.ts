@@ -1,4 +1,5 @@
-import { SILENCE_MS, TargetState } from '@windrose/health'
+import { TargetState } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { TurnTimes } from './turn-times.ts'
 
 const NOW = 1_000_000

@@ -1,7 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
-import { BEAT_MS, type Check, isAlive, SILENCE_MS, TargetState, voteLagMs } from '@windrose/health'
+import { type Check, isAlive, TargetState, voteLagMs } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
-import { maxOf, minOf } from '@windrose/system'
+import { BEAT_MS, maxOf, minOf, SILENCE_MS } from '@windrose/system'
 import type { Bounds } from '../periods.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { EMPTY_SET } from '@windrose/health'
+import { EMPTY_SET } from '@windrose/store'
 import { contactWith } from '../../../../fleet/src/testing/contact.ts'
 import { TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { at, recordAt } from '../../testing/incident-records.ts'

@@ -1,4 +1,4 @@
-import { EMPTY_SET } from '@windrose/health'
+import { EMPTY_SET } from '@windrose/store'
 import { at, recordAt } from '../../testing/incident-records.ts'
 import { joinActions, RecentActions } from './recent-actions.ts'
 import { EVENTS_MAX } from './record.ts'

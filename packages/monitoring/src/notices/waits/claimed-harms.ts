@@ -1,4 +1,5 @@
-import { elapsedMs, type LivedTime, type Override } from '@windrose/health'
+import type { Override } from '@windrose/overrides'
+import { elapsedMs, type LivedTime } from '@windrose/system'
 import { type Alert, harmsIn, readTopic } from '../alert.ts'
 import type { Harm } from '../harms.ts'
 import type { OpenAlert, SharedPage } from '../sent-notices.ts'

@@ -1,4 +1,4 @@
-import { drainAfterFall } from '@windrose/health'
+import { drainAfterFall } from '@windrose/overrides'
 import { ALERTMANAGER, failed, HOOK, SECOND, World } from '../../testing/paging-world.ts'
 import { harmKey } from '../harms.ts'
 

@@ -1,7 +1,7 @@
 import type { Kind } from '@windrose/api'
 import { type NotifyTarget, receivesService } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import type { LivedTime } from '@windrose/health'
+import type { LivedTime } from '@windrose/system'
 import { type Alert, harmsIn } from '../alert.ts'
 import type { AlertWatch } from '../alert-watch.ts'
 import { type Harm, hasNoAddress } from '../harms.ts'

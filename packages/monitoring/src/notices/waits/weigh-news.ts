@@ -1,4 +1,4 @@
-import { isDrainAfterFall, type Override, printOverrideTarget } from '@windrose/health'
+import { isDrainAfterFall, type Override, printOverrideTarget } from '@windrose/overrides'
 import { LastResult } from '@windrose/system'
 import type { Alert } from '../alert.ts'
 import type { Harm } from '../harms.ts'

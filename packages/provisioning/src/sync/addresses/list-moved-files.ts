@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { octetsOfText, readSocketAddress, textOfOctets } from '@windrose/config'
+import { octetsOfText, textOfOctets } from '@windrose/config'
+import { readSocketAddress } from '@windrose/ip'
 import { type AddressChange, addressesFor, WITH_ADDRESSES } from '../../folder/address-change.ts'
 import { readCertificates } from '../../folder/authorities.ts'
 import { list, replaceValue } from '../../folder/edits/edit-yaml.ts'

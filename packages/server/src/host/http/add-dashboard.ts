@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Configuration, SocketAddress } from '@windrose/config'
+import type { Configuration } from '@windrose/config'
 import { isLoopback } from '@windrose/core'
+import type { SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import { reasonOf, replaceFileSync } from '@windrose/system'
 

@@ -1,5 +1,5 @@
 import { connectionShares, descriptorLimit, type HeldSockets, printListenAddress } from '@windrose/answering'
-import type { SocketAddress } from '@windrose/config'
+import type { SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import type { FastifyInstance } from 'fastify'
 import { boundHttpClients, refusePipelining } from './bound-http-clients.ts'

@@ -1,6 +1,6 @@
-import type { SocketAddress } from '@windrose/config'
 import type { Monitored } from '@windrose/core'
 import { collect, createMonitoringServer } from '@windrose/core'
+import type { SocketAddress } from '@windrose/ip'
 import { realClock } from '@windrose/system'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
 import { PROCESS_METRICS } from '../metrics/process-metrics.ts'

@@ -1,14 +1,9 @@
 import { startProber } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
-import {
-  ROOT_SERVERS,
-  readServerAddress,
-  readSocketAddress,
-  SERVER_EXAMPLE,
-  type SocketAddress,
-} from '@windrose/config'
+import { ROOT_SERVERS } from '@windrose/config'
 import { CertificateWatch, filesOfChecks, filesOfStores, followKeys } from '@windrose/core'
+import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import { storeAccessProblem } from '@windrose/store'
 import { guardDisk, isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'

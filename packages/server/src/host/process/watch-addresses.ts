@@ -1,7 +1,7 @@
 import { isMissing } from '@windrose/answering'
-import type { SocketAddress } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { THIS_SERVER } from '@windrose/fleet'
+import type { SocketAddress } from '@windrose/ip'
 
 /**
  * Reports each address of the listeners as a problem while the machine lacks it. Its sockets are bound all the same, so they

@@ -1,15 +1,16 @@
 import { spawn } from 'node:child_process'
 import querystring from 'node:querystring'
+import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
+import { type Mail, NoticeRefused } from '@windrose/core'
 import {
+  type Disk,
+  describeConnectionError,
   type FetchOptions,
   fetchByProxy,
-  type NotifyTarget,
   proxiesOf,
-  type ReceiverUrl,
+  realDisk,
   splitLogin,
-} from '@windrose/config'
-import { type Mail, NoticeRefused } from '@windrose/core'
-import { type Disk, describeConnectionError, realDisk } from '@windrose/system'
+} from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { loadAccess, type ReceiverAccess, Untrusted, withAuthorities } from './receiver-files.ts'
 import { sendMail } from './send-mail.ts'

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { faultStep, type History, observerOf, type Subject, WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'

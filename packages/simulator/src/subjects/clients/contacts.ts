@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { Member } from '../../world/layout.ts'

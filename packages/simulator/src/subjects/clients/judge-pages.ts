@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 import { printTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'

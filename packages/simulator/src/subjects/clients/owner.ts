@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 import type { Draw } from '../../draw.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'

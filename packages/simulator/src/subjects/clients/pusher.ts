@@ -1,4 +1,4 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE, siteOf, somebodyAt } from '../../world/layout.ts'

@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { WARM_MS } from '../../history.ts'
 import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'

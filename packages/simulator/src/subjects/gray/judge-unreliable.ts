@@ -1,4 +1,5 @@
-import { type StatusBody, statusHeadline } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
+import { statusHeadline } from '@windrose/messages'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'

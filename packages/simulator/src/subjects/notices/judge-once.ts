@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import type { Network } from '../../world/network.ts'

@@ -1,4 +1,5 @@
-import { countAlive, type StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
+import { countAlive } from '@windrose/messages'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'

@@ -1,4 +1,4 @@
-import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Exception } from '../../ruling.ts'

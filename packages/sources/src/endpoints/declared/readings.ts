@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { type Fleet, fieldsOf, guardOf, type SharedPart, type TypeGuard } from '@windrose/fleet'
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import * as z from 'zod'
 import { hasCurrentParts, idOf } from '../lists/peer-sync.ts'
 import { LISTED_ENDPOINT, type ListedEndpoint, SOURCE_LIMITS, withoutStandby } from '../lists/source-list.ts'

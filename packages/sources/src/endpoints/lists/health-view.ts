@@ -1,6 +1,6 @@
 import { teamsIn, templateOf } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
-import { rankOverrides } from '@windrose/health'
+import { rankOverrides } from '@windrose/overrides'
 import { indexServices, PoolNeeds } from '@windrose/snapshot'
 import { cellResult, cellVerdict, DRAINED, type Endpoint, isCandidate, Verdict } from '@windrose/steering'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'

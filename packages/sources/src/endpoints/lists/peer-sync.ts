@@ -1,6 +1,7 @@
-import { type Fleet, levelNames, type Peer } from '@windrose/fleet'
-import { BEAT_MS } from '@windrose/health'
+import type { Fleet, Peer } from '@windrose/fleet'
 import type { PeerEntry } from '@windrose/store'
+import { levelNames } from '@windrose/store'
+import { BEAT_MS } from '@windrose/system'
 
 export const LIST_PARTS: ReturnType<typeof levelNames<'lists'>> = levelNames('lists')
 const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']

@@ -1,5 +1,5 @@
 import { type Fleet, Levels } from '@windrose/fleet'
-import { SILENCE_MS } from '@windrose/health'
+import { SILENCE_MS } from '@windrose/system'
 import { leaseOf } from './leases.ts'
 import { hasCurrentParts, idOf, LIST_PARTS } from './peer-sync.ts'
 import { DAY_MS, listKey, type SourceList } from './source-list.ts'

@@ -1,8 +1,8 @@
-import { hashToken } from '@windrose/config'
 import { createGrants } from '@windrose/core/control/access/grants'
 import { openApi, type TestApi, TOKEN } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
+import { hashToken } from '@windrose/system'
 
 const TOKENS = {
   any: {},

@@ -1,0 +1,115 @@
+import type { AreaExplanationBody, DecisionBody, ExplainedDecisionBody, ExplanationBody } from '@windrose/api'
+import { printFraction, printList } from '@windrose/text'
+import { clock } from './clock.ts'
+import { nameCountry } from './countries.ts'
+
+interface ExplainHeadline {
+  readonly heading: string
+  readonly lead: string
+}
+
+type TitleOf = (site: string) => string
+type Decided = Pick<ExplainedDecisionBody, 'decision' | 'picked'>
+
+/** Says where a client, or most clients of an area, go. If all get the same sites, it also says why. */
+export function explainHeadline(
+  body: ExplanationBody | AreaExplanationBody,
+  titleOf: TitleOf = String,
+): ExplainHeadline {
+  if (!('classes' in body))
+    return describeClient(body, titleOf, body.past ? `At ${clock(body.past.at)} this client got` : 'This client gets')
+  const area = (body.question.client ?? '').replace(/^country:(..)$/, (_, code: string) => nameCountry(code))
+  const [[first], [most, ...others]] = [body.classes, body.parts]
+  if (first === undefined)
+    return {
+      heading: `The geo database has no networks in ${area}.`,
+      lead: 'Its clients get the answer for unknown locations.',
+    }
+  const all = describeClient({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)
+  if (most === undefined || others.length === 0) return all
+  const part = printFraction(most.share)
+  return {
+    ...all,
+    heading: `${part[0]!.toUpperCase()}${part.slice(1)} client networks in ${area} get ${nameSites(most.sites, titleOf)}.`,
+  }
+}
+
+function describeClient(
+  { names, response, place }: ExplanationBody,
+  titleOf: TitleOf,
+  whoGets: string,
+): ExplainHeadline {
+  const last = lastDecided({ names })
+  if (last === undefined)
+    return {
+      heading: UNSTEERED[response.rcode] ?? 'This name is not steered.',
+      lead: `All clients get the same response: ${response.rcode}.`,
+    }
+  const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
+  return {
+    heading: `${whoGets} ${nameSites(sitesOf(last), titleOf)}${findReason(last, titleOf)}.`,
+    lead: `Service ${last.service}, TTL ${last.decision.ttl} s.${where}`,
+  }
+}
+
+const UNSTEERED: Readonly<Record<string, string>> = {
+  NXDOMAIN: 'This name does not exist.',
+  REFUSED: "This name is in none of the server's zones.",
+}
+
+function findReason(decided: ExplainedDecisionBody, titleOf: TitleOf): string {
+  const { decision, clientClass, usualSites = [] } = decided
+  const sites = sitesOf(decided)
+  const are = (some: readonly string[]): string => (some.length === 1 ? 'is' : 'are')
+  if (sites.length > 0 && sites.every((site) => isAllDown(decided, site)))
+    return `, which ${are(sites)} down: no site is healthy`
+  if (decision.ground === 'drained') return `, which ${are(sites)} drained: no other site is healthy`
+  const states = Map.groupBy(usualSites, (site) => stateOf(decided, site))
+  const causes = [...states].flatMap(([state, some]) =>
+    state === '' ? [] : `${printList(some.map(titleOf))} ${are(some)} ${state}`,
+  )
+  if (causes.length > 0) return `, because ${causes.join(' and ')}`
+  const [nearest = ''] = clientClass?.sites ?? []
+  const leftOut = sites.includes(nearest)
+    ? undefined
+    : decision.leftOut.find(({ endpoint }) => siteOf(endpoint) === nearest)
+  return leftOut === undefined ? '' : `. Nearest is ${titleOf(nearest)}: ${leftOut.reason}`
+}
+
+function nameSites(sites: readonly string[], titleOf: TitleOf): string {
+  return printList(sites.map(titleOf)) || 'no address'
+}
+
+/** The decision at the end of the chain of CNAME records; undefined if no name in it is steered. */
+export function lastDecided({ names }: Pick<ExplanationBody, 'names'>): ExplainedDecisionBody | undefined {
+  return names.findLast(({ decision }) => decision !== undefined) as ExplainedDecisionBody | undefined
+}
+
+/** The answers that the client can get. If they are picked by client, it always gets the same one. */
+export function answersOf({ decision, picked }: Decided): DecisionBody['variants'] {
+  return picked === undefined ? decision.variants : [{ share: 1, endpoints: picked.endpoints }]
+}
+
+/** The sites that the client gets. */
+export function sitesOf(decided: Decided): readonly string[] {
+  return [...new Set(answersOf(decided).flatMap(({ endpoints }) => endpoints.map(siteOf)))]
+}
+
+/** `down` or `drained` if that is why the client gets no endpoint of a site, otherwise empty. */
+export function stateOf(decided: Decided & Pick<ExplainedDecisionBody, 'down'>, site: string): string {
+  const atSite = decided.decision.leftOut.filter(({ endpoint }) => siteOf(endpoint) === site)
+  // An endpoint that is forced down may work, so its site is not called down.
+  const [state = '', ...others] = new Set(
+    atSite.map(({ endpoint, state }) => (decided.down?.includes(endpoint) ? 'down' : state === 'drained' ? state : '')),
+  )
+  return others.length > 0 || sitesOf(decided).includes(site) ? '' : state
+}
+
+function isAllDown(decided: ExplainedDecisionBody, site: string): boolean {
+  const answered = answersOf(decided).flatMap(({ endpoints }) => endpoints.filter((one) => siteOf(one) === site))
+  return answered.every((endpoint) => decided.down?.includes(endpoint))
+}
+
+function siteOf(endpoint: string): string {
+  return endpoint.split('/')[1] ?? ''
+}

@@ -1,0 +1,33 @@
+import type { DestinationsBody, IncidentBody } from '@windrose/api'
+import { printPercent } from '@windrose/text'
+import { WEIGHT_WORDS } from './traffic-words.ts'
+
+/** A period in epoch milliseconds. Its end is infinite while none is known. */
+export interface Span {
+  readonly from: number
+  readonly to: number
+}
+
+/** When the site of an incident failed its checks, oldest first. A record without periods counts as one failure. */
+export function outagesOf({ outages, downAt, upAt }: IncidentBody): readonly Span[] {
+  return readSpans(outages ?? [{ from: downAt, to: upAt }], upAt)
+}
+
+/** When new connections could fail because of an incident, oldest first. The last period may end in the future. */
+export function errorsOf({ errors, firstFailureAt, cachesExpireAt, upAt }: IncidentBody): readonly Span[] {
+  return readSpans(errors ?? [{ from: firstFailureAt, to: cachesExpireAt }], upAt)
+}
+
+function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | null): readonly Span[] {
+  const read = (time: string | null): number => (time === null ? Infinity : Date.parse(time))
+  return periods.map(({ from, to }) => ({ from: read(from), to: Math.min(read(to), read(upAt)) }))
+}
+
+/** `25 % of recent queries of web rerouted, mostly to iad` */
+export function reroutedWords(service: string, { by, moved }: DestinationsBody): string {
+  const [largest] = moved.toSorted((a, b) => b.share - a.share)
+  if (largest === undefined) return `no ${WEIGHT_WORDS[by]} of ${service} rerouted`
+  const share = printPercent(moved.reduce((sum, one) => sum + one.share, 0))
+  const target = `${largest.to ?? 'nowhere'}${largest.isDown ? ', which is down too' : ''}`
+  return `${share} of ${WEIGHT_WORDS[by]} of ${service} rerouted, mostly to ${target}`
+}

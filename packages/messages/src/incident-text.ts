@@ -1,0 +1,90 @@
+import type { IncidentBody } from '@windrose/api'
+import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
+import { extentWords, presentExtent } from './incident-extent.ts'
+import { WEIGHT_WORDS } from './traffic-words.ts'
+
+/**
+ * `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. Sites have their
+ * names unless `titleOf` gives them others.
+ */
+export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
+  const { reason, firstFailureAt, upAt } = incident
+  const site = `${titleOf(incident.site)}${incident.isContradicted ? ' (contradicted by the majority)' : ''}`
+  if (upAt !== null) {
+    return `site ${site} ${incidentEnd(incident)}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+  }
+  const moves = ongoingServices(incident).flatMap((one) => {
+    const move = moveOf(one)
+    if (move === undefined) return []
+    const answered = move.moved.filter(({ to }) => to !== null)
+    const refused = move.moved.filter(({ to }) => to === null)
+    const part = (some: typeof answered): string =>
+      `${printWholePercent(sumShares(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
+    return [
+      ...(answered.length === 0
+        ? []
+        : [`${part(answered)} go to ${answered.map(({ to }) => titleOf(to!)).join(', ')}`]),
+      ...(refused.length === 0 ? [] : [`${part(refused)} get no answer`]),
+    ]
+  })
+  return `site ${site} ${extentWords(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves.slice(0, MOVES)].join('; ')}`
+}
+
+/** The services of an incident, without those that have recovered before the others. */
+export function ongoingServices({ services }: Pick<IncidentBody, 'services'>): IncidentBody['services'] {
+  return services.filter(({ now }) => now !== 'over')
+}
+
+/** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
+export function incidentEnd({ services, isEndUnknown }: IncidentBody): string {
+  if (isEndUnknown) return 'was still down at the end of the record'
+  const parts = Object.entries(ENDS).flatMap(([end, words]) => {
+    const some = services.filter(({ endedAs = 'up' }) => endedAs === end)
+    return some.length === 0 ? [] : `${words} ${listNames(some.map(({ service }) => service))}`
+  })
+  return parts.join(', and ')
+}
+
+const ENDS = {
+  up: 'is up again for',
+  forced: 'was forced up for',
+  emptied: 'has no endpoints left for',
+  removed: 'was removed from the configuration of',
+} as const
+
+function listNames(services: readonly string[]): string {
+  return printFirst(services, NAMED)
+}
+
+const NAMED = 5
+const MOVES = 3
+
+/** The clients that one service of an incident sends elsewhere. */
+interface IncidentMove extends NonNullable<IncidentBody['services'][number]['weighted']> {
+  readonly service: string
+  readonly share: number
+}
+
+/** Undefined until it is computed. */
+function moveOf({ service, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+  return weighted && { ...weighted, service, share: sumShares(weighted.moved) }
+}
+
+function sumShares(moved: IncidentMove['moved']): number {
+  return moved.reduce((sum, { share }) => sum + share, 0)
+}
+
+/**
+ * The move of the service that loses most queries, so that a small service does not speak for all. Without queries, the largest
+ * share. A service that has lost several sites moves the clients of all. Undefined until one is computed.
+ */
+export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'>[]): IncidentMove | undefined {
+  const moves = new Map<string, IncidentMove>()
+  for (const move of incidents.flatMap(ongoingServices).flatMap((service) => moveOf(service) ?? [])) {
+    const key = `${move.by} ${move.service}`
+    const moved = [...(moves.get(key)?.moved ?? []), ...move.moved]
+    moves.set(key, { ...move, moved, share: Math.min(1, sumShares(moved)) })
+  }
+  const queriesOf = ({ by, units, share }: IncidentMove): number => (by === 'queries' ? units * share : 0)
+  return [...moves.values()].sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]
+}

@@ -1,0 +1,165 @@
+import type { DestinationsBody, IncidentReportBody } from '@windrose/api'
+import { printCount, printFirst, printPercent } from '@windrose/text'
+import { estimateWords, secondsWords } from './availability-words.ts'
+import { boundsWords, failoverTime, lastedWords, timeBetween } from './bounds.ts'
+import { clock } from './clock.ts'
+import { roughCount } from './report-summary.ts'
+
+/** A part of the report of an incident. All its texts are plain, and may come from users. */
+export interface ReportTable {
+  readonly title: string
+  readonly headings: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  /** Sentences on how to read the rows, or that there are none. */
+  readonly notes: readonly string[]
+}
+
+/** The details of an incident, for the terminal, Markdown and the dashboard. Times have a date unless it is that of the start. */
+export function reportTables(report: IncidentReportBody): readonly ReportTable[] {
+  const { services, actions, pages, now } = report
+  const day = Date.parse(report.downAt)
+  const shortened = services.flatMap(({ service, periodsLeftOut }) =>
+    periodsLeftOut === 0 ? [] : `${printCount(periodsLeftOut, 'short period')} of ${service}`,
+  )
+  return [
+    ...unservedTable(report, day),
+    {
+      title: 'Services',
+      headings: SERVICE_HEADINGS,
+      rows: services.flatMap((service) => serviceRows(service, day, now)),
+      notes: [
+        'Left answers: on the first and the last server. Failover: from the failure until caches had expired or the site was up again.',
+        'Estimates (~): the answers that named the failed site, and the shares of the service that moved.',
+        ...(shortened.length === 0 ? [] : [`Not listed: ${printFirst(shortened, 5)}.`]),
+      ],
+    },
+    ...destinationsTable(report, day),
+    ...lostTable(report),
+    {
+      title: 'Actions',
+      headings: ['Time', 'By', 'Action'],
+      rows: actions.map(({ at, by, text }) => [clock(at, day), by, text]),
+      notes: actions.length === 0 ? ['No action is recorded.'] : [],
+    },
+    {
+      title: 'Pages',
+      headings: ['Time', 'Server', 'Receiver', 'Result', 'Message'],
+      rows: pages.map(({ at, server, receiver, error, text }) => {
+        return [clock(at, day), server, receiver, error === null ? 'delivered' : `failed: ${error}`, text]
+      }),
+      notes: pages.some(({ error }) => error === null) ? [] : ['No server has recorded a delivered page.'],
+    },
+  ]
+}
+
+function unservedTable({ services, now }: IncidentReportBody, day: number): readonly ReportTable[] {
+  const periods = services.flatMap(({ unserved }) => unserved)
+  if (periods.length === 0) return []
+  const wereCached = periods.some(({ cachesExpireAt }) => cachesExpireAt !== undefined)
+  const rows = periods.map(({ clients, began, ended, cachesExpireAt = null }) => [
+    clients,
+    lastedWords(timeBetween(began, ended ?? now)),
+    boundsWords(began, day),
+    ended === null ? 'not yet' : boundsWords(ended, day),
+    ...(wereCached ? [expiryWords(cachesExpireAt, day, now)] : []),
+  ])
+  const headings = ['Clients of', 'For', 'Began', 'Ended', ...(wereCached ? ['Caches expired'] : [])]
+  const notes = wereCached
+    ? ['Caches expired: another site recovered first, and clients could have this one until then.']
+    : []
+  return [{ title: 'No healthy address', headings, rows, notes }]
+}
+
+/** The table of services has the destinations that never changed. */
+function destinationsTable({ services }: IncidentReportBody, day: number): readonly ReportTable[] {
+  const rows = services.flatMap(({ service, destinations = [] }) =>
+    destinations.length < 2
+      ? []
+      : destinations.map((one) => [
+          service,
+          clock(one.from, day),
+          one.to === null ? 'now' : clock(one.to, day),
+          movedWords(one),
+        ]),
+  )
+  const hasGap = services.some(({ destinations: all = [] }) =>
+    all.some(({ from }, i) => i > 0 && from !== all[i - 1]!.to),
+  )
+  const notes = hasGap
+    ? ['Between these periods the site was up, no server was watching, or a short period is left out.']
+    : []
+  return rows.length === 0
+    ? []
+    : [{ title: 'Where clients went', headings: ['Service', 'From', 'To', 'Clients went to'], rows, notes }]
+}
+
+function lostTable({ services, estimatedBy }: IncidentReportBody): readonly ReportTable[] {
+  if (estimatedBy === undefined || services.every(({ lostSeconds }) => lostSeconds === null)) return []
+  const hasLastResort = services.some(({ lastResortSeconds }) => lastResortSeconds)
+  const cellOf = (seconds: number | null = null): string => (seconds === null ? 'no data' : secondsWords(seconds))
+  const rows = [...services]
+    .sort((a, b) => (b.lostSeconds ?? -1) - (a.lostSeconds ?? -1))
+    .map((one) => [one.service, cellOf(one.lostSeconds), ...(hasLastResort ? [cellOf(one.lastResortSeconds)] : [])])
+  const notes = [
+    'Time lost: the share of requests that failed, times its duration.',
+    ...(hasLastResort ? ['Last resort: the same for the requests that the service of on_all_down served.'] : []),
+    estimateWords({ estimatedBy }),
+  ]
+  const headings = ['Service', 'Time lost', ...(hasLastResort ? ['Last resort'] : [])]
+  return [{ title: 'Availability', headings, rows, notes }]
+}
+
+const SERVICE_HEADINGS = [
+  'Service',
+  'Last seen up',
+  'Left answers',
+  'Caches expired',
+  'Failover',
+  'Up again',
+  'Answers',
+  'Clients went to',
+]
+
+const ENDS = { removed: 'removed', emptied: 'no endpoints', forced: 'forced up' } as const
+
+type Service = IncidentReportBody['services'][number]
+
+/** A row for each outage. The estimates cover all of them, so only the first row has them. */
+function serviceRows(
+  { service, outages, answers, moved, destinations = [], endedAs }: Service,
+  day: number,
+  now: string,
+): string[][] {
+  const estimates = [
+    answers === null ? 'unknown' : answers === 0 ? '0' : `~${roughCount(answers)}`,
+    destinations.length > 1 ? 'changed: see below' : movedWords(destinations[0] ?? moved),
+  ]
+  if (outages.length === 0) return [[service, ...Array<string>(5).fill('unknown'), ...estimates]]
+  return outages.map(({ began, ended, isPartial, left, cachesExpireAt: expiry }, i) => {
+    const how = endedAs !== undefined && i === outages.length - 1 ? `no: ${ENDS[endedAs]} ` : ''
+    return [
+      isPartial ? `${service} (partly up)` : service,
+      began.earliest === null ? 'unknown' : clock(began.earliest, day),
+      left === null ? 'no better site' : boundsWords(left, day),
+      expiryWords(expiry, day, now),
+      expiry === null ? '-' : lastedWords(failoverTime({ began, ended }, expiry)),
+      ended === null ? 'not yet' : `${how}${boundsWords(ended, day)}`,
+      ...(i === 0 ? estimates : ['', '']),
+    ]
+  })
+}
+
+function expiryWords(expiry: string | null, day: number, now: string): string {
+  return expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${clock(expiry, day)}`
+}
+
+function movedWords(move: Pick<DestinationsBody, 'by' | 'moved'> | null): string {
+  if (move === null) return 'unknown'
+  const shares = move.moved.map(
+    ({ to, share, isDown }) =>
+      `${to ?? 'no address'}${isDown ? ' (down)' : ''} ${printPercent(share).replace(/^\d/, '~$&')}`,
+  )
+  if (shares.length > 0) return `${shares.join(', ')} of ${move.by}`
+  // Clients that have sent no queries lately may have moved.
+  return move.by === 'queries' ? 'no recent queries moved' : 'none moved'
+}

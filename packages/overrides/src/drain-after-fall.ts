@@ -1,0 +1,54 @@
+import { createHash } from 'node:crypto'
+import type { GrowingSet } from '@windrose/store'
+import { type Override, type OverrideTarget, printOverrideTarget } from './override.ts'
+
+/**
+ * The drain for a pool with `failback: manual` that went down. It keeps the pool out of service until an operator clears it.
+ * Every server that notices this makes the same drain: its id depends only on the pool and the number of earlier drains.
+ * `isElsewhere` tells a drain that has followed its addresses to another pool, and so no longer holds this one.
+ */
+export function drainAfterFall(
+  { service, site }: { readonly service: string; readonly site: string },
+  { made, cleared }: GrowingSet<Override>,
+  timeMs: number,
+  isElsewhere: (drain: Override) => boolean = () => false,
+): Override | undefined {
+  const idOf = (count: number): string =>
+    createHash('sha256').update(`failback ${service}/${site} ${count}`).digest('hex').slice(0, 8)
+  let count = 0
+  while (cleared.has(idOf(count)) || (made.has(idOf(count)) && isElsewhere(made.get(idOf(count))!))) count++
+  const id = idOf(count)
+  if (made.has(id)) return undefined
+  const target = { kind: 'pool', service, site } as const
+  return { id, target, action: 'drain', reason: reasonFor(target), author: AUTHOR, createdAt: timeMs }
+}
+
+/** An override as it is shown where its addresses have another target. The reason of a hold has the command for that one. */
+export function movedTo(made: Override, target: OverrideTarget): Override {
+  if (printOverrideTarget(target) === printOverrideTarget(made.target)) return made
+  const renamed = (service: string): string =>
+    'service' in made.target && 'service' in target && service === made.target.service ? target.service : service
+  return {
+    ...made,
+    target,
+    ...(isDrainAfterFall(made) && { reason: reasonFor(target) }),
+    ...(made.outage && { outage: made.outage.map(renamed) }),
+    made,
+  }
+}
+
+function reasonFor(target: OverrideTarget): string {
+  return `the pool failed and has "failback: manual"; to use it again: windrose failback ${printHeldPool(target)}`
+}
+
+/** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
+export function printHeldPool(target: OverrideTarget): string {
+  return target.kind === 'endpoint' ? `${target.service}/${target.site}` : printOverrideTarget(target)
+}
+
+export function isDrainAfterFall(override: Override): boolean {
+  const { action, author, target, percent } = override.made ?? override
+  return action === 'drain' && author === AUTHOR && target.kind === 'pool' && percent === undefined
+}
+
+const AUTHOR = 'windrose'

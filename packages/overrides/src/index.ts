@@ -1,0 +1,22 @@
+/**
+ * What operators force on endpoints: drains, and up or down. Plain functions and values, without I/O.
+ *
+ * Read `override.ts` first. `match.ts` finds the override that applies to an endpoint, and `target.ts` reads a target as it is typed.
+ */
+
+export { drainAfterFall, isDrainAfterFall, movedTo, printHeldPool } from './drain-after-fall.ts'
+export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
+export {
+  compileTarget,
+  differInShare,
+  findUnmatched,
+  matchesOverride,
+  matchOverrides,
+  rankOverrides,
+  splitEndpointId,
+} from './match.ts'
+export type { FiringAlert, Override, OverrideTarget, TeamOf } from './override.ts'
+export { announcedOutages, printOverrideTarget } from './override.ts'
+export { isOfPlatform, ownerOf } from './owner.ts'
+export type { OverridableNames } from './target.ts'
+export { readOverrideTarget } from './target.ts'

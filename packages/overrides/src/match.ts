@@ -1,0 +1,138 @@
+import { isExpired } from '@windrose/store'
+import { compileGlob, isGlob } from '@windrose/text'
+import { isDrainAfterFall } from './drain-after-fall.ts'
+import { type Override, type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
+import { isOfPlatform } from './owner.ts'
+
+/**
+ * Finds the override that applies to an endpoint (`service/site/target`) at this time. The narrowest one wins: endpoint before
+ * pool, service and site. Among equally narrow ones the strongest wins: down before drain before up. A drain does not hide a
+ * wider down or the hold of manual failback, nor a partial drain a larger one. A team cannot force up what the platform keeps
+ * out, and its drain does not hide an equally large one of the platform (T6). Creation times do not matter.
+ */
+export function rankOverrides(
+  overrides: readonly Override[],
+  timeMs: number,
+  teamOf: TeamOf,
+): (endpointId: string) => Override | undefined {
+  const matching = matchOverrides(overrides.filter((one) => !isExpired(one, timeMs)).sort(strongestFirst), teamOf)
+  return (endpointId) => {
+    const ranked = matching(endpointId)
+    if (ranked.length < 2) return ranked[0]
+    const { action = 'up' } = ranked.find(isOfPlatform) ?? {}
+    return choose(action === 'up' ? ranked : ranked.filter((one) => one.action !== 'up' || isOfPlatform(one)))
+  }
+}
+
+function choose(ranked: readonly Override[]): Override | undefined {
+  const narrowest = ranked[0]
+  if (narrowest?.action !== 'drain') return narrowest
+  const forced = ranked.find(({ action }) => action !== 'drain')
+  if (forced?.action === 'down') return forced
+  let largest = narrowest
+  for (const override of ranked) {
+    if (override === forced) break
+    if (isDrainAfterFall(override)) return override
+    const excess = percentOf(override) - percentOf(largest)
+    if (excess > 0 || (excess === 0 && isOfPlatform(override) && !isOfPlatform(largest))) largest = override
+  }
+  return largest
+}
+
+/** Whether both are drains of one target, with different shares of the clients. */
+export function differInShare(one: Override, other: Override): boolean {
+  const areDrains = one.action === 'drain' && other.action === 'drain'
+  return (
+    areDrains && one.percent !== other.percent && printOverrideTarget(one.target) === printOverrideTarget(other.target)
+  )
+}
+
+function percentOf({ percent = 100 }: Override): number {
+  return percent
+}
+
+/**
+ * Finds all overrides that apply to an endpoint (`service/site/target`), in their order. Alerts may drain thousands of endpoints,
+ * so only patterns and teams are tried one by one.
+ */
+export function matchOverrides(
+  overrides: readonly Override[],
+  teamOf: TeamOf,
+): (endpointId: string) => readonly Override[] {
+  if (overrides.length === 0) return () => NONE
+  const byTarget = new Map<string, number[]>()
+  const patterns: { readonly position: number; readonly matches: (endpoint: EndpointParts) => boolean }[] = []
+  for (const [position, { target }] of overrides.entries()) {
+    const text = printOverrideTarget(target)
+    if (isGlob(text) || target.kind === 'team') patterns.push({ position, matches: compileTarget(target, teamOf) })
+    else byTarget.set(text, [...(byTarget.get(text) ?? []), position])
+  }
+  return (endpointId) => {
+    const parts = splitEndpointId(endpointId)
+    const { service, site, endpoint } = parts
+    const targets = [`site:${site}`, `service:${service}`, `${service}/${site}`, endpointId]
+    if (endpoint.includes('/')) targets.push(aliasOf(endpointId))
+    const positions: number[] = []
+    for (const text of targets) for (const position of byTarget.get(text) ?? []) positions.push(position)
+    for (const { position, matches } of patterns) if (matches(parts)) positions.push(position)
+    return positions.length === 0 ? NONE : positions.sort((a, b) => a - b).map((position) => overrides[position]!)
+  }
+}
+
+const NONE: readonly Override[] = []
+
+/** Whether an override applies to an endpoint, given as `service/site/target`. */
+export function matchesOverride(target: OverrideTarget, endpointId: string, teamOf: TeamOf): boolean {
+  return compileTarget(target, teamOf)(splitEndpointId(endpointId))
+}
+
+export function compileTarget(target: OverrideTarget, teamOf: TeamOf): (endpoint: EndpointParts) => boolean {
+  const service = 'service' in target ? compileGlob(target.service) : isAny
+  const site = 'site' in target ? compileGlob(target.site) : isAny
+  if (target.kind === 'team') return (endpoint) => site(endpoint.site) && teamOf(endpoint.service) === target.team
+  const address = 'endpoint' in target ? compileGlob(target.endpoint) : isAny
+  const isNamed = (text: string): boolean => address(text) || (text.includes('/') && address(aliasOf(text)))
+  return (endpoint) => service(endpoint.service) && site(endpoint.site) && isNamed(endpoint.endpoint)
+}
+
+/** The addresses of an alias are `NAME/ADDRESS`, and what applies to the alias applies to them. */
+function aliasOf(address: string): string {
+  return address.slice(0, address.lastIndexOf('/'))
+}
+
+function isAny(): boolean {
+  return true
+}
+
+/** The overrides that apply to none of these endpoints. */
+export function findUnmatched(
+  overrides: readonly Override[],
+  endpointIds: readonly string[],
+  teamOf: TeamOf,
+): readonly Override[] {
+  // A day of deploys leaves a thousand overrides of a few targets.
+  const byTarget = new Map(overrides.map((one) => [printOverrideTarget(one.target), one]))
+  const matched = new Set(endpointIds.flatMap(matchOverrides([...byTarget.values()], teamOf)))
+  return overrides.filter(({ target }) => !matched.has(byTarget.get(printOverrideTarget(target))!))
+}
+
+export interface EndpointParts {
+  readonly service: string
+  readonly site: string
+  readonly endpoint: string
+}
+
+/** The parts of `service/site/target`; missing parts are empty. */
+export function splitEndpointId(id: string): EndpointParts {
+  const [service = '', site = '', ...endpoint] = id.split('/')
+  return { service, site, endpoint: endpoint.join('/') }
+}
+
+function strongestFirst(a: Override, b: Override): number {
+  const rank = WIDTH[a.target.kind] - WIDTH[b.target.kind] || WEAKNESS[a.action] - WEAKNESS[b.action]
+  if (rank !== 0) return rank
+  return a.id < b.id ? -1 : 1
+}
+
+const WIDTH: Readonly<Record<OverrideTarget['kind'], number>> = { endpoint: 0, pool: 1, service: 2, team: 3, site: 4 }
+const WEAKNESS: Readonly<Record<Override['action'], number>> = { down: 0, drain: 1, up: 2 }

@@ -1,0 +1,89 @@
+import type { Instruction } from '@windrose/store'
+
+/** A state that an operator forces, with author, reason and expiry. */
+export interface Override extends Instruction {
+  readonly target: OverrideTarget
+  /** `drain`: answered only if nothing else is up. `down`: never answered. `up`: answered whatever the checks report. */
+  readonly action: 'drain' | 'down' | 'up'
+  /** Only of a partial drain: the clients that it moves, a whole percentage from 1 to 99. */
+  readonly percent?: number
+  /** The drain of a site is a drill: any server clears it when another site is in trouble. */
+  readonly drill?: boolean
+  /** Only of the drain of a deploy. */
+  readonly deploy?: BeforeDeploy
+  /** The services whose outage is announced: while the override is in force, their failing answers page nobody. */
+  readonly outage?: readonly string[]
+  /** Only of a drain that alerts hold. */
+  readonly alerts?: DrainAlerts
+  readonly reason: string
+  /** The override belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
+  readonly author: string
+  /** Only where a server shows it under the new names of its addresses: the entry that servers exchange and store. */
+  readonly made?: Override
+}
+
+/** What was wrong in the target of a deploy before it began. */
+interface BeforeDeploy {
+  /** The pools and the endpoints of sources that did not work, and the machines that their pools left out. */
+  readonly sick: readonly string[]
+  /** By pool: the percentage of its probes that failed. */
+  readonly failing?: Readonly<Record<string, number>>
+}
+
+/** An override never changes, so the drain of a target is replaced by its next version whenever its alerts change. */
+export interface DrainAlerts {
+  readonly version: number
+  /** The ids of the versions that were in force before. */
+  readonly replaces: readonly string[]
+  readonly firing: readonly FiringAlert[]
+  /** Those that the version before had, and that have been resolved. */
+  readonly resolved: readonly FiringAlert[]
+}
+
+/** An alert that holds a drain. Times are in epoch milliseconds. */
+export interface FiringAlert {
+  /** A hash of the caller, the target and the labels. */
+  readonly key: string
+  /** When it began to fire, by the clock of its sender. */
+  readonly start: number
+  /** The version that it joined. An alert that fires again after its end may have the same start. */
+  readonly joined: number
+  /** The last end of this alert that was known when it joined, if that was not before its start. */
+  readonly after?: number | undefined
+  /** It holds the drain until then, unless it is repeated. */
+  readonly until: number
+  readonly name: string
+}
+
+/** What an override applies to. Every name but that of a team may be a pattern in which `*` stands for any characters. */
+export type OverrideTarget =
+  | { readonly kind: 'site'; readonly site: string }
+  /** The pools of a team at a site. */
+  | { readonly kind: 'team'; readonly team: string; readonly site: string }
+  | { readonly kind: 'service'; readonly service: string }
+  | { readonly kind: 'pool'; readonly service: string; readonly site: string }
+  | { readonly kind: 'endpoint'; readonly service: string; readonly site: string; readonly endpoint: string }
+
+/** Prints a target in the form that readOverrideTarget reads: `site:fra`, `service:web`, `web/fra`, `web/fra/192.0.2.10`. */
+export function printOverrideTarget(target: OverrideTarget): string {
+  switch (target.kind) {
+    case 'site':
+      return `site:${target.site}`
+    case 'team':
+      return `team:${target.team}/${target.site}`
+    case 'service':
+      return `service:${target.service}`
+    case 'pool':
+      return `${target.service}/${target.site}`
+    case 'endpoint':
+      return `${target.service}/${target.site}/${target.endpoint}`
+  }
+}
+
+/** The team that owns a service; undefined for the platform. */
+export type TeamOf = (service: string) => string | undefined
+
+/** The services whose outage one of these overrides announces. */
+export function announcedOutages(overrides: readonly Override[]): ReadonlySet<string> {
+  return new Set(overrides.flatMap(({ outage = [] }) => outage))
+}
