@@ -1,5 +1,5 @@
 import { markUnready, TargetState } from '@windrose/health'
-import { indexEndpoints } from '../../../fleet/src/verdicts/endpoint-index.ts'
+import { indexEndpoints } from '../../../fleet/src/table/endpoint-index.ts'
 import { fixture } from '../../../steering/src/testing/fixtures.ts'
 import { RevisionTrial } from './revision-trial.ts'
 

@@ -1,4 +1,4 @@
-import { tidyAlertEnds, tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
+import { tidyAlertEnds, tidyOverrides } from '@windrose/fleet/replication/instructions/alert-versions'
 import { PART_UPGRADES } from '@windrose/migrations'
 import { EMPTY_SET, listInForce, mergeSets } from '@windrose/store'
 import fc from 'fast-check'

@@ -1,8 +1,8 @@
 import { type DetailLookup, type ProbeTarget, type TargetDetail, TargetState } from '@windrose/health'
 import { printFirst, printPlainCount } from '@windrose/text'
-import type { BlindChecks } from '../entries/server-body.ts'
-import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
-import { isVoting, type Peer } from '../verdicts/peers.ts'
+import type { BlindChecks } from '../replication/entries/server-body.ts'
+import { isVoting, type Peer } from '../replication/peers.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */

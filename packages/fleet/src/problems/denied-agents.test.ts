@@ -1,4 +1,4 @@
-import { readServerBody } from '../entries/server-body.ts'
+import { readServerBody } from '../replication/entries/server-body.ts'
 import { findDeniedAgents } from './denied-agents.ts'
 
 const problemsOf = (denied, change = {}) => {

@@ -1,5 +1,5 @@
 import { ownKeysAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
-import type { Peer } from '../verdicts/peers.ts'
+import type { Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /**

@@ -1,7 +1,7 @@
-import type { SiteUse } from '../capacity/load-sharing.ts'
-import { readServerBody } from '../entries/server-body.ts'
+import { readServerBody } from '../replication/entries/server-body.ts'
+import type { Peer } from '../replication/peers.ts'
 import { EPOCH } from '../testing/fleet.ts'
-import type { Peer } from '../verdicts/peers.ts'
+import type { SiteUse } from '../verdicts/capacity/load-sharing.ts'
 import { findDifferences, findFullSites } from './fleet-problems.ts'
 import { type FoundProblem, Problems } from './problems.ts'
 

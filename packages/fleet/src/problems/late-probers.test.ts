@@ -1,4 +1,4 @@
-import { readServerBody } from '../entries/server-body.ts'
+import { readServerBody } from '../replication/entries/server-body.ts'
 import { findLateProbers } from './late-probers.ts'
 
 const BEHIND = { check: 'web', intervalMs: 5000, realIntervalMs: 18_000, lacks: 'cpu' }

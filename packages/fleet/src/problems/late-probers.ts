@@ -1,7 +1,7 @@
 import type { Behind } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
 import { printSpan } from '@windrose/text'
-import { isVoting, type Peer } from '../verdicts/peers.ts'
+import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** The problem of a server or agent that probes less often than it should. `who` names it. */

@@ -1,4 +1,4 @@
-import { readServerBody } from '../entries/server-body.ts'
+import { readServerBody } from '../replication/entries/server-body.ts'
 import { findLimitedChecks } from './limited-checks.ts'
 
 const QUOTA = { check: 'web', address: '192.0.2.1', sign: 'requests', intervalMs: 5000, usualIntervalMs: 5000 }

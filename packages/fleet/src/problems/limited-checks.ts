@@ -1,7 +1,7 @@
 import type { LimitedCheck } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
 import { printSpan } from '@windrose/text'
-import { isVoting, type Peer } from '../verdicts/peers.ts'
+import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** One problem for each check whose origins limit the probes of any server or agent. It names the slowest address. */

@@ -18,7 +18,7 @@ import {
   Verdict,
 } from '@windrose/steering'
 import { printFirst, printPlainCount } from '@windrose/text'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
 const KINDS = ['service_unhealthy', 'service_drained', 'pool_too_small'] as const

@@ -9,8 +9,8 @@ import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
 import { type ClientMap, cellResult, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
-import { stateOn } from '../verdicts/endpoint-index.ts'
-import type { Peer } from '../verdicts/peers.ts'
+import type { Peer } from '../replication/peers.ts'
+import { stateOn } from '../table/endpoint-index.ts'
 
 /** What users would miss if a site were lost with everything in it. */
 export interface SiteLoss {

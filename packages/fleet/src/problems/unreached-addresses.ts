@@ -3,8 +3,8 @@ import { isUpState, positionsIn } from '@windrose/health'
 import { LastResult } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
-import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
-import { isUnreached } from '../verdicts/unreached-targets.ts'
+import type { IndexedEndpoint } from '../table/endpoint-index.ts'
+import { isUnreached } from '../votes/unreached-targets.ts'
 import type { FoundNote } from './problems.ts'
 
 export interface UnreachedAddresses {

@@ -1,14 +1,14 @@
 import type { Replicator } from '@windrose/store'
 import type { Clocks } from '@windrose/system'
-import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetProber, SavedFleet } from '../fleet-options.ts'
-import type { Instructions } from '../instructions/instructions.ts'
-import type { Pushes } from '../instructions/pushes.ts'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { FleetZones } from '../replication/fleet-zones.ts'
+import type { Instructions } from '../replication/instructions/instructions.ts'
+import type { Roster } from '../replication/roster.ts'
+import type { EndpointIndex } from '../table/endpoint-index.ts'
+import type { LoadSharing } from '../verdicts/capacity/load-sharing.ts'
 import { saveRecords } from '../verdicts/records/saved-records.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
-import type { FleetZones } from './fleet-zones.ts'
-import type { Roster } from './roster.ts'
+import type { Pushes } from '../votes/pushes.ts'
 
 interface FleetView {
   readonly clock: Clocks

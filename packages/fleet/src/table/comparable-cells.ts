@@ -1,5 +1,5 @@
 import { cellResult, cellVerdict, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from './endpoint-index.ts'
 
 type Endpoints = EndpointIndex['configuration']['endpoints']
 

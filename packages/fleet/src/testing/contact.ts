@@ -1,4 +1,4 @@
-import { type Contact, firstContact, nextContact } from '../contact.ts'
+import { type Contact, firstContact, nextContact } from '../votes/contact.ts'
 
 /** The contact of a server at `vantage` that knows these peers. A peer needs only the fields that the test is about. */
 export function contactWith(vantage: string, known: readonly object[]): Contact {

@@ -10,11 +10,11 @@ import {
 import { cellVerdict, decide, type Endpoint, type Service, UNPLACED, WHOLE } from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import type { CountedAnswers } from '../capacity/counted-answers.ts'
 import { Fleet } from '../fleet.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
+import { type IndexedConfiguration, indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
-import { type IndexedConfiguration, indexEndpoints } from '../verdicts/endpoint-index.ts'
+import type { CountedAnswers } from '../verdicts/capacity/counted-answers.ts'
 import type { VerdictChange } from '../verdicts/verdict-change.ts'
 
 export const TCP: Check = {

@@ -1,10 +1,10 @@
 import { detectionMs, markUnready, TargetState } from '@windrose/health'
 import { healthCell, Verdict } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
+import { indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, TCP } from '../testing/fleet.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
-import { indexEndpoints } from './endpoint-index.ts'
 import { Records } from './records/records.ts'
 
 const SILENT = { isUp: false, reason: 'no connection within 500 ms', isSilent: true }

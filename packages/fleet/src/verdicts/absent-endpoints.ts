@@ -11,10 +11,10 @@ import {
 } from '@windrose/health'
 import { cellResult, type Endpoint, type Family, isCandidate, Verdict } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, type LivedTime, LONG_AGO, maxOf } from '@windrose/system'
-import { lacksContact } from '../contact.ts'
-import type { Situation } from '../table/write-table.ts'
-import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
+import { lacksContact } from '../votes/contact.ts'
 import { type EndpointRecord, familyOf } from './records/endpoint-record.ts'
+import type { Situation } from './write-table.ts'
 
 interface Watched {
   row: number

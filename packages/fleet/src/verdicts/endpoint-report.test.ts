@@ -1,9 +1,9 @@
 import { allOf } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
-import { indexEndpoints } from './endpoint-index.ts'
 import { createReporter } from './endpoint-report.ts'
 
 const reportOf = ({ fleet }: TestServer) => createReporter(fleet)(fleet.endpointIndex.endpoints[0]!)

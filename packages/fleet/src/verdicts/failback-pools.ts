@@ -12,7 +12,7 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
-import type { EndpointIndex } from './endpoint-index.ts'
+import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
 

@@ -1,5 +1,5 @@
 import { type CheckRule, isUnready, TargetState, unmarked } from '@windrose/health'
-import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
 
 /**

@@ -1,8 +1,8 @@
 import { isUpState, riseTimeMs } from '@windrose/health'
 import { isDrainAfterFall, type Override, rankOverrides, type TeamOf } from '@windrose/overrides'
 import { BEAT_MS, maxOf } from '@windrose/system'
-import type { Situation } from '../table/write-table.ts'
-import type { EndpointIndex, IndexedEndpoint } from './endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
+import type { Situation } from './write-table.ts'
 
 /** Tells whether an operator keeps all clients off an endpoint. Its cell does not show a drain beside a hold of manual failback. */
 export function findKeptOut(overrides: readonly Override[], timeMs: number, teamOf: TeamOf): (id: string) => boolean {

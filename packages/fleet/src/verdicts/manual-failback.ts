@@ -10,12 +10,12 @@ import {
   type Moment,
   SILENCE_MS,
 } from '@windrose/system'
-import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../contact.ts'
-import type { FleetSet } from '../instructions/fleet-set.ts'
-import { EQUAL_MS } from '../instructions/peer-uptimes.ts'
-import type { EndpointIndex } from './endpoint-index.ts'
+import type { FleetSet } from '../replication/instructions/fleet-set.ts'
+import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
+import type { Peer } from '../replication/peers.ts'
+import type { EndpointIndex } from '../table/endpoint-index.ts'
+import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../votes/contact.ts'
 import { type FailedPool, findFailedPools } from './failback-pools.ts'
-import type { Peer } from './peers.ts'
 import type { Records } from './records/records.ts'
 
 /** What this server knows of the others at one step. */

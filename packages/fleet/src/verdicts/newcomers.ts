@@ -1,8 +1,8 @@
 import { returnedAt, TargetState } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import { elapsedMs, type LivedTime, LONG_AGO } from '@windrose/system'
+import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { rampLengthMs } from './endpoint-cell.ts'
-import type { EndpointIndex } from './endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
 
 /*

@@ -21,12 +21,12 @@ import {
   type Service,
 } from '@windrose/steering'
 import { addMs, earlierOf, maxOf } from '@windrose/system'
-import type { Situation } from '../table/write-table.ts'
-import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { answersFor } from './failback-pools.ts'
 import { ejectedUntil } from './records/move.ts'
 import { type FamilyRecord, failureOf, type PendingFailover, UNSCHEDULED } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
+import type { Situation } from './write-table.ts'
 
 /**
  * With `failback: manual`, a failed pool keeps its clients until it is clear that it fails alone (H14).

@@ -1,8 +1,8 @@
 import { detectionMs, isStale, TargetState } from '@windrose/health'
 import { addMs, type LivedTime, LONG_AGO, maxOf, minOf, NO_END, SILENCE_MS } from '@windrose/system'
-import type { Situation } from '../table/write-table.ts'
-import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
+import type { Situation } from './write-table.ts'
 
 /** The endpoints on which nobody votes, and when their verdicts become stale. */
 export class UnvotedEndpoints {

@@ -1,5 +1,5 @@
 import { cellResult, cellVerdict, isPassiveCell, type Verdict } from '@windrose/steering'
-import type { IndexedEndpoint } from './endpoint-index.ts'
+import type { IndexedEndpoint } from '../table/endpoint-index.ts'
 
 /**
  * A change of an endpoint's global verdict. Both are `flapping` if only its present result has turned, and `down` if it has turned

@@ -14,17 +14,14 @@ import {
 import { matchOverrides, type Override, rankOverrides } from '@windrose/overrides'
 import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering'
 import { earlierOf, type LivedTime, LONG_AGO, NO_END, trueUntil } from '@windrose/system'
-import type { Requests } from '../entries/doubt-exchange.ts'
-import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
-import type { SavedOverloads } from '../unreliable/overloads.ts'
-import { UnreliablePools } from '../unreliable/unreliable-pools.ts'
+import type { Requests } from '../replication/doubt-exchange.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
+import { findRemarked, isPassiveOn, settledStateOn } from '../votes/passive-votes.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
-import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
 import { findHeld, putOnTrial } from './held-verdicts.ts'
 import { findKeptOut, repairMs } from './kept-out.ts'
 import { endWarmUp, followNewcomers, type Placed } from './newcomers.ts'
-import { findRemarked, isPassiveOn, settledStateOn } from './passive-votes.ts'
 import { PendingFailovers } from './pending-failovers.ts'
 import { ChangedPools } from './records/changed-pools.ts'
 import {
@@ -38,8 +35,11 @@ import {
 import { GLOBAL } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
 import { loadRecords, type RestoredRecords } from './records/saved-records.ts'
+import type { SavedOverloads } from './unreliable/overloads.ts'
+import { UnreliablePools } from './unreliable/unreliable-pools.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 import { findChange, type VerdictChange } from './verdict-change.ts'
+import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from './write-table.ts'
 
 /** Overloads are about several pools, so no record has them. */
 export type RestoredVerdicts = RestoredRecords & {

@@ -1,5 +1,5 @@
 import { listTargets, TargetState } from '@windrose/health'
-import type { IndexedEndpoint } from '../../../fleet/src/verdicts/endpoint-index.ts'
+import type { IndexedEndpoint } from '../../../fleet/src/table/endpoint-index.ts'
 import { BeatLog } from './beat-log.ts'
 
 const rule = { kind: 'check', check: 'tcp', target: 'a', critical: false, observe: false } as const

@@ -1,5 +1,5 @@
 import { CHECK_DEFAULTS, makeProbeTarget } from '@windrose/health'
-import { TargetPublisher } from '../../../fleet/src/keyed/wanted-targets.ts'
+import { TargetPublisher } from '../../../fleet/src/replication/keyed/wanted-targets.ts'
 import { SourceTargets } from './source-targets.ts'
 
 test('an agent learns the owner of a target, and each change of it', () => {

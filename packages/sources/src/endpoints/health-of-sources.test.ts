@@ -7,8 +7,8 @@ import { cellVerdict, DISPUTED, decide, UNPLACED, Verdict } from '@windrose/stee
 import { PARTS, Replicator } from '@windrose/store'
 import { BEAT_MS } from '@windrose/system'
 import fc from 'fast-check'
-import { loadTargetsOf } from '../../../fleet/src/capacity/load-sharing.ts'
 import { steppedClock } from '../../../fleet/src/testing/fleet.ts'
+import { loadTargetsOf } from '../../../fleet/src/verdicts/capacity/load-sharing.ts'
 import { mergeEndpoints } from '../../../snapshot/src/merge-endpoints.ts'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 

@@ -1,7 +1,7 @@
 import { cellRamp } from '@windrose/steering'
+import { indexEndpoints, reindexChanged } from '../../table/endpoint-index.ts'
 import { createTable } from '../../table/table.ts'
 import { configurationFor, EPOCH, TCP, TestServer } from '../../testing/fleet.ts'
-import { indexEndpoints, reindexChanged } from '../endpoint-index.ts'
 
 const AVOIDING = { check: { ...TCP, whenUnreliable: 'avoid' } }
 

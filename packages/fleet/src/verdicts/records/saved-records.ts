@@ -1,7 +1,7 @@
 import { FAMILIES } from '@windrose/guarantees'
 import { loadMemory, NO_MEMORY, type SavedMemory, saveMemory } from '@windrose/health'
 import { addMs, elapsedMs, type LivedTime } from '@windrose/system'
-import type { IndexedConfiguration } from '../endpoint-index.ts'
+import type { IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
 import { type Move, onClock, Shed } from './move.ts'
 import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, UNSCHEDULED } from './pool-record.ts'

@@ -1,0 +1,183 @@
+import { type Behind, LIMITED_CHECKS_MAX, type LimitedCheck } from '@windrose/agent'
+import {
+  COUNTED_MAX,
+  type CountedProbes,
+  EARLY_MAX,
+  type EarlyScores,
+  SAMPLED_MAX,
+  type SampleCounts,
+} from '@windrose/health'
+import { printableText } from '@windrose/text'
+import * as z from 'zod'
+import type { SiteFlow } from '../../verdicts/capacity/step-capacity.ts'
+import { fieldsOf } from './fields-of.ts'
+import { AMOUNT, goodFields, TIME } from './foreign-data.ts'
+import type { PackedMarks } from './passive-marks.ts'
+
+/** Queries a second of one server, as the mean of the last minute. */
+export interface QueryRates {
+  readonly answered: number
+  /** Queries that the kernel dropped because a receive buffer was full, and responses that could not be sent; null if not known. */
+  readonly lost: number | null
+}
+
+/** The checks that a process cannot run, and the reason for the first of them. */
+export interface BlindChecks {
+  readonly count: number
+  readonly reason: string
+}
+
+/** A store whose ACL denies an agent a part that it writes. */
+export interface Denial {
+  /** The URL without its password. */
+  readonly store: string
+  /** The agent's user there. */
+  readonly user: string
+}
+
+/** The body of a beat of a server. An agent sends only the first fields, up to `behind`. */
+export interface ServerBody {
+  /** The process was stopped on purpose, so it is not reported as lost. */
+  readonly left?: boolean
+  /** The process is cut off: no control server answers, and it does not vote. */
+  readonly cut: boolean
+  /** Its check results, packed, by the hash of the target list. */
+  readonly words: Readonly<Record<string, string>>
+  /** The passive targets among its "down". Absent if there are none. */
+  readonly passive?: PackedMarks | undefined
+  /** Only of servers: some "down" is from a timing on trial, so it says nothing about twins. */
+  readonly onTrial?: boolean | undefined
+  /** Absent while all its targets pass. */
+  readonly counted?: CountedProbes | undefined
+  /** Absent unless quick samples have found something. */
+  readonly early?: EarlyScores | undefined
+  /** Absent unless some target is in doubt. */
+  readonly sampled?: SampleCounts | undefined
+  /** The version of windrose. */
+  readonly version: string
+  readonly commit?: string | undefined
+  /** Only of agents: due probes that were skipped in the last hour. */
+  readonly skipped?: number | undefined
+  /** Only of agents, and absent if no store denies it anything. */
+  readonly denied?: readonly Denial[] | undefined
+  /** Only of agents: certificates whose renewal is overdue, with the end that each states. */
+  readonly expiring?:
+    | readonly { readonly subject: string; readonly title: string; readonly endsAt: number }[]
+    | undefined
+  /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. */
+  readonly time?: number | undefined
+  /** Absent if it can run all its checks. */
+  readonly blind?: BlindChecks | undefined
+  readonly limited?: readonly LimitedCheck[] | undefined
+  /** Absent if its probes are on time. */
+  readonly behind?: Behind | undefined
+  /** For how many milliseconds it has run without a pause or a cut. */
+  readonly steady?: number
+  readonly revision: string
+  /** Equal where only comments differ. */
+  readonly bareRevision?: string | undefined
+  /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
+  readonly digest: string
+  /** When the digest last changed, in epoch milliseconds. */
+  readonly digestAt?: number | undefined
+  /** The `SourceDigest`. */
+  readonly sources?: string | undefined
+  /** The time of its LivedClock, from which others compute the age of its pushes. */
+  readonly lived: number
+  /** The time of its monotonic clock: see `PeerUptimes`. */
+  readonly uptime?: number | undefined
+  readonly queries?: QueryRates | undefined
+  /** The servers whose entries it reads: see `ServerTrust`. Absent without `health.keys`. */
+  readonly trusts?: string | undefined
+  /** The marks of `FleetZones`, which reads them before the entry is accepted. */
+  readonly zones?: readonly string[]
+  /** Its answer rates by site. */
+  readonly load: Readonly<Record<string, SiteFlow>>
+  /** The shares of clients that full sites keep and take, if this server decides on them. */
+  readonly shares?: unknown
+}
+
+const PRINTABLE = z.string().transform((text) => printableText(text))
+const TEXT = PRINTABLE.catch('')
+const FLAG = z.boolean().catch(false)
+/** Operators paste the name of an agent's user into a shell, and into redis-cli. */
+const PLAIN_USER = /^\w[\w.@-]{0,199}$/
+const STORES_MAX = 100
+/** The most certificates that an agent reports at a time. */
+export const EXPIRING_MAX = 20
+const FIGURE = AMOUNT.catch(0)
+const OWNER = ifValid(z.string().regex(/^[\w.*-]{1,63}$/))
+
+function ifValid<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
+  return schema.optional().catch(undefined)
+}
+
+const SERVER_BODY = z.object({
+  left: FLAG,
+  cut: FLAG,
+  words: goodFields(z.string()),
+  passive: ifValid(z.record(z.string(), z.string())),
+  onTrial: ifValid(z.boolean()),
+  counted: ifValid(
+    z.object({
+      failed: z.array(z.string()).max(COUNTED_MAX.failed),
+      passed: z.array(z.string()).max(COUNTED_MAX.passed),
+    }),
+  ),
+  early: ifValid(
+    z.record(z.string(), z.number().min(0).max(100)).refine((all) => Object.keys(all).length <= EARLY_MAX),
+  ),
+  sampled: ifValid(
+    z.record(z.string(), z.tuple([z.int().min(0), AMOUNT])).refine((all) => Object.keys(all).length <= SAMPLED_MAX),
+  ),
+  version: TEXT,
+  commit: PRINTABLE.optional().catch(''),
+  skipped: ifValid(AMOUNT),
+  denied: ifValid(z.array(z.object({ store: TEXT, user: z.string().regex(PLAIN_USER).catch('USER') })).max(STORES_MAX)),
+  expiring: ifValid(z.array(z.object({ subject: TEXT, title: TEXT, endsAt: TIME })).max(EXPIRING_MAX)),
+  time: ifValid(TIME),
+  blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
+  limited: ifValid(
+    z
+      .array(
+        z.object({
+          check: TEXT,
+          owner: OWNER,
+          address: TEXT,
+          sign: z.enum(['requests', 'connections']),
+          intervalMs: AMOUNT,
+          usualIntervalMs: AMOUNT,
+        }),
+      )
+      .max(LIMITED_CHECKS_MAX),
+  ),
+  behind: ifValid(
+    z.object({
+      check: TEXT,
+      owner: OWNER,
+      intervalMs: AMOUNT,
+      realIntervalMs: AMOUNT,
+      lacks: z.enum(['cpu', 'descriptors']).catch('cpu'),
+    }),
+  ),
+  steady: FIGURE,
+  revision: TEXT,
+  bareRevision: ifValid(z.string().min(1)),
+  digest: TEXT,
+  digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
+  sources: ifValid(z.string()),
+  lived: FIGURE,
+  trusts: ifValid(z.string()),
+  queries: ifValid(z.object({ answered: AMOUNT, lost: AMOUNT.nullable().catch(null) })),
+  load: goodFields(
+    z
+      .object({ fixed: FIGURE, own: FIGURE, taken: FIGURE, gone: FIGURE })
+      .catch({ fixed: 0, own: 0, taken: 0, gone: 0 }),
+  ),
+  shares: z.unknown().optional(),
+})
+
+/** Reads the body of another process. Missing fields and those of a wrong type become empty; unknown fields are dropped. */
+export function readServerBody(body: unknown): ServerBody {
+  return SERVER_BODY.parse(fieldsOf(body))
+}

@@ -1,0 +1,97 @@
+import { classesOf, kindsAt, leafPools } from '@windrose/guarantees'
+import {
+  type ClientClass,
+  decide,
+  type Endpoint,
+  type HealthTable,
+  healthCell,
+  isKeptOutCell,
+  type Service,
+  SHARING,
+  Verdict,
+} from '@windrose/steering'
+import { LastResult } from '@windrose/system'
+import type { EndpointIndex } from '../../table/endpoint-index.ts'
+import { familyOf } from '../records/endpoint-record.ts'
+import { keyOf, type Members, servicesOf } from './pool-grades.ts'
+
+/** Asks steering where the clients of a pool go if some pools are in another state. */
+export class ClientMoves {
+  readonly #index: EndpointIndex
+  /** One copy of the table serves all questions of a look. */
+  #health: HealthTable | undefined
+
+  constructor(index: EndpointIndex) {
+    this.#index = index
+  }
+
+  /** Whether no client would get a pool even if it worked, as with a standby. A full site may spill to any pool. */
+  isIdle(pool: Members): boolean {
+    if (servicesOf(this.#index, pool).some(({ capacity }) => capacity)) return false
+    return !this.#ask(pool, [pool], WELL).some((keys) => gets(keys, pool))
+  }
+
+  /** Whether some clients get the pool `taker`, while it works, only because the pool `left` is out. An idle pool gives and takes none. */
+  hasTakenClients(taker: Members, left: Members): boolean {
+    const isDrained = taker.every(({ index }) => isKeptOutCell(this.#index.table.health.cells[index]!))
+    const [present, repaired] = [this.#ask(left, [taker], WELL), this.#ask(left, [taker, left], WELL)]
+    return !isDrained && repaired.some((keys, i) => gets(keys, left) && gets(present[i]!, taker))
+  }
+
+  /** Whether the policy lets the clients of one pool be shared with another. */
+  canShare(pool: Members, other: Members): boolean {
+    return this.#ask(pool, [pool, other], WELL | SHARING).some((keys) => gets(keys, pool) && gets(keys, other))
+  }
+
+  /** Those of the `others` that the clients of the first pool would get if all the `pools` were down. */
+  findRefuges(pools: readonly Members[], others: readonly Members[]): readonly Members[] {
+    const keys = new Set(this.#ask(pools[0]!, pools, healthCell(Verdict.down, 0, 0)).flatMap((some) => [...some]))
+    return others.filter((one) => !pools.includes(one) && keys.delete(keyOf(one[0]!)))
+  }
+
+  /** For some clients that are nearest to `home`: the keys of the pools that they get if the `changed` ones have this cell. */
+  #ask(home: Members, changed: readonly Members[], cell: number): Answers {
+    const { table, maps } = this.#index
+    const question = `${cell} ${[home, ...changed].map(([first]) => keyOf(first!))}`
+    return servicesOf(this.#index, home).flatMap((service) => {
+      const cells = leafPools(service).map(({ endpoints }) => endpoints.map(({ index }) => table.health.cells[index]))
+      const known = ANSWERS.of(service, [maps, cells.join()], () => new Map())
+      if (!known.has(question)) known.set(question, this.#decide(service, home[0]!, changed.flat(), cell))
+      return known.get(question)!
+    })
+  }
+
+  #decide(service: Service, home: Endpoint, changed: Members, cell: number): Answers {
+    const { table, configuration } = this.#index
+    this.#health ??= { ...table.health, cells: table.health.cells.slice(0, table.health.endpoints) }
+    const health = this.#health
+    for (const { index } of changed) health.cells[index] = cell
+    const answers = this.#classesAt(service, configuration.endpoints[home.index]!.site)
+      .map((client) => decide(service, familyOf(home), client, health).variants)
+      .map((variants) => new Set(variants.flatMap(({ endpoints }) => endpoints.map(keyOf))))
+    for (const { index } of changed) health.cells[index] = table.health.cells[index]!
+    return answers
+  }
+
+  /** Each kind of client counts, with the orders of sites that real ones near the site have. */
+  #classesAt(service: Service, site: number): readonly ClientClass[] {
+    const { maps } = this.#index
+    const near = classesOf(service, maps).filter(({ sites }) => sites[0] === site)
+    const orders = [...new Map(near.map(({ sites }) => [sites[1], sites])).values()].slice(0, ORDERS_MAX)
+    return kindsAt(service, maps, site).flatMap((kind) =>
+      (orders.length === 0 ? [[site]] : orders).map((sites) => ({ ...kind, view: 0, sites })),
+    )
+  }
+}
+
+function gets(keys: ReadonlySet<string>, [first]: Members): boolean {
+  return keys.has(keyOf(first!))
+}
+
+type Answers = readonly ReadonlySet<string>[]
+
+/** Each look asks the same questions, and the cells of a service seldom change. */
+const ANSWERS = new LastResult<Map<string, Answers>>()
+const WELL = healthCell(Verdict.up, 0, 0)
+/** A site seldom has more neighbours. */
+const ORDERS_MAX = 6

@@ -1,0 +1,129 @@
+import { FAMILIES } from '@windrose/guarantees'
+import type { Endpoint, Family } from '@windrose/steering'
+import { episodeOf, familyOf } from '../records/endpoint-record.ts'
+import { backoffAt, isShedding, Shed } from '../records/move.ts'
+import { isOpen } from '../records/pool-record.ts'
+import { poolOf } from '../records/records.ts'
+import { MARGIN, recall } from './comparison.ts'
+import type { Look } from './look.ts'
+import { keyOf, type Members } from './pool-grades.ts'
+
+/** Pools of one service that share their clients. Pools are named `service/site`. */
+export interface Overload {
+  /** The pool that failed under the clients of another, that other one, and the family of these clients. A pool that sheds is both. */
+  readonly taker: string
+  readonly left: string
+  readonly family: Family
+  /** Two bursts in a row look like overload. So pools first share for some minutes, and longer only if the failures then return. */
+  readonly isLasting: boolean
+  /** Empty if they have shared until `since`. */
+  readonly pools: readonly string[]
+  /** When the pools last changed, in milliseconds of LivedClock. In the state file, its age. */
+  readonly since: number
+}
+
+export function describeOverload({ taker, left }: Overload): string {
+  return `${taker} ${taker === left ? 'had errors under its full load' : `failed when it got the clients of ${left}`}`
+}
+
+/** By the name of the service. */
+export type SavedOverloads = Readonly<Record<string, Overload>>
+
+/**
+ * Overload that takes pools down in turn leaves no time for a comparison. So a pool that falls under the clients of another shares them
+ * with it (C11). See docs/decisions/overload-is-shared.md.
+ */
+export class Overloads {
+  readonly #overloads = new Map<string, Overload>()
+
+  constructor(saved: SavedOverloads, now: number) {
+    for (const [service, one] of Object.entries(saved)) this.#overloads.set(service, { ...one, since: now - one.since })
+  }
+
+  get size(): number {
+    return this.#overloads.size
+  }
+
+  /** Those in which pools share now. */
+  get all(): readonly Overload[] {
+    return [...this.#overloads.values()].filter(({ pools }) => pools.length > 0)
+  }
+
+  /** The keys of the pools that share. */
+  get keys(): readonly string[] {
+    return this.all.flatMap(({ pools }) => pools).flatMap((pool) => [`${pool} ipv4`, `${pool} ipv6`])
+  }
+
+  isSharing({ id }: Endpoint): boolean {
+    return this.#overloads.size > 0 && this.#overloads.get(serviceOf(id))?.pools.includes(poolOf(id)) === true
+  }
+
+  /** Call it when a pool has just fallen. It is out anyway, so only a pool that steering keeps away can relieve it. */
+  seeFall(taker: Members, look: Look): void {
+    const { records, grades, moves, read, now } = look
+    if (!mayShare(taker, look) || this.isSharing(taker[0]!)) return
+    const relieved = grades
+      .siblings(taker)
+      .filter((one) => mayShare(one, look) && grades.isUp(one) && !grades.takesClients(one))
+      .filter((one) => !isOpen(episodeOf(records.of(one[0]!))) || read(grades.serving(one)).share < MARGIN)
+      .filter((one) => moves.hasTakenClients(taker, one) && moves.canShare(one, taker))
+    if (relieved.length === 0) return
+    const { pools = [], isLasting = false } = this.#overloads.get(serviceOf(nameOf(taker))) ?? {}
+    const cause = { taker: nameOf(taker), left: nameOf(relieved[0]!), family: familyOf(taker[0]!) }
+    const joined = [...new Set([...pools, ...[taker, ...relieved].map(nameOf)])].sort()
+    this.#overloads.set(serviceOf(cause.taker), { ...cause, isLasting, pools: joined, since: now })
+    for (const key of [taker, ...relieved].map(([first]) => keyOf(first!)))
+      if (records.moveOf(key)!.to !== Shed.none) records.setMove(key, recall(records.moveOf(key)!, now))
+  }
+
+  /** `pools` has those of `keys` that exist. */
+  step(pools: ReadonlyMap<string, Members>, look: Look): void {
+    const find = (name: string): readonly Members[] =>
+      FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((one) => one !== undefined)
+    for (const [service, overload] of this.#overloads) {
+      const [sharing, ageMs] = [overload.pools.flatMap(find), look.now - overload.since]
+      const isAllowed =
+        sharing.every((one) => mayShare(one, look)) && overload.pools.every((one) => find(one).length > 0)
+      if (!isAllowed || (sharing.length === 0 && ageMs >= RETURN_MS)) this.#overloads.delete(service)
+      else if (sharing[0] && ageMs >= (overload.isLasting ? LASTING_MS : TRIAL_MS + look.grades.ttlMs(sharing[0])))
+        this.#overloads.set(service, { ...overload, isLasting: true, pools: [], since: look.now })
+    }
+  }
+
+  save(now: number): SavedOverloads {
+    const saved = [...this.#overloads].map(([service, one]) => [
+      service,
+      { ...one, since: Math.round(now - one.since) },
+    ])
+    return Object.fromEntries(saved)
+  }
+}
+
+/** A pool that sheds clients shares them too. That lasts once it has failed twice more with all of them. */
+export function sheddingOf(members: Members, takers: readonly Members[], { records, now }: Look): Overload | undefined {
+  const [move, name] = [records.moveOf(keyOf(members[0]!))!, nameOf(members)]
+  if (!isShedding(move) || takers.length === 0) return undefined
+  const isLasting = (backoffAt(move, Shed.none, now)?.strikes ?? 0) >= 2
+  const pools = [name, ...takers.map(nameOf)].sort()
+  return { taker: name, left: name, family: familyOf(members[0]!), isLasting, pools, since: move.at }
+}
+
+/** A capacity knows the load, so it wins. Manual failback holds a pool that has failed, so it cannot share. */
+export function mayShare(pool: Members, { index, avoids }: Look): boolean {
+  const { service, manualFailback } = index.configuration.endpoints[pool[0]!.index]!
+  return pool.some(avoids) && !manualFailback && index.configuration.services[service]!.capacity !== true
+}
+
+function nameOf([first]: Members): string {
+  return poolOf(first!.id)
+}
+
+function serviceOf(name: string): string {
+  return name.slice(0, name.indexOf('/'))
+}
+
+/** Then each pool gets its own clients again. If they are still too many, requests fail for some minutes. */
+const LASTING_MS = 30 * 60_000
+const TRIAL_MS = 5 * 60_000
+/** Overload that lasts returns within this time after the sharing has ended. */
+const RETURN_MS = 10 * 60_000

@@ -1,0 +1,229 @@
+import { FAMILIES } from '@windrose/guarantees'
+import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@windrose/steering'
+import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/system'
+import type { EndpointIndex } from '../../table/endpoint-index.ts'
+import { RecentSamples } from '../../votes/samples/recent-samples.ts'
+import { avoidedUntil, type EndpointRecord, episodeOf } from '../records/endpoint-record.ts'
+import { isLater, type Move, Shed } from '../records/move.ts'
+import { avoidedFor, familyKey, isEarly, isOpen } from '../records/pool-record.ts'
+import type { Records } from '../records/records.ts'
+import type { Situation } from '../write-table.ts'
+import { isRecent } from './comparison.ts'
+import { DrainExcuses } from './drain-excuses.ts'
+import { followEpisode, reportEpisode, type UnreliablePool } from './episodes.ts'
+import { type Look, openLook } from './look.ts'
+import { Outliers } from './outliers.ts'
+import { type Overload, Overloads, type SavedOverloads, sheddingOf } from './overloads.ts'
+import type { Members } from './pool-grades.ts'
+
+/**
+ * Finds what is up, but fails a steady share of its probes (C8, C11, C13). Read `comparison.ts` first. Each look decides
+ * three things, in this order.
+ *
+ *   machines   which endpoints a pool leaves out, by a `Comparison` with their neighbours
+ *   episodes   whether a pool is unreliable by the scores of what it still hands out
+ *   pools      whether its clients move, by the same `Comparison` with other pools
+ */
+export class UnreliablePools {
+  readonly #samples = new RecentSamples()
+  readonly #records: Records
+  readonly #excuses = new DrainExcuses()
+  readonly #overloads: Overloads
+  /** The keys of the pools in which an endpoint has gone down since the last look. */
+  readonly #fallen = new Set<string>()
+  /** The moves of other servers since the last look. */
+  #heard: (readonly [string, Move])[] = []
+  #outliers: Outliers | undefined
+  #compared: readonly string[] = []
+  #shedding: readonly Overload[] = []
+  #pools: readonly UnreliablePool[] = []
+  #endpoints: ReadonlyMap<string, number> = new Map()
+  #confirmed: ReadonlySet<string> = new Set()
+  /** The names of the pools with an ejected machine, and of those that take shed clients. */
+  #neighbours: ReadonlySet<string> = new Set()
+  /** No record has an episode or a bad machine, so a look need not read them. */
+  #isQuiet = false
+  #restsUntil = LONG_AGO
+  #dueAt = LONG_AGO
+
+  constructor(records: Records, saved: SavedOverloads, now: LivedTime) {
+    this.#records = records
+    this.#overloads = new Overloads(saved, now)
+  }
+
+  /** The unreliable pools that are neither down nor drained. */
+  get pools(): readonly UnreliablePool[] {
+    return this.#pools
+  }
+
+  /** The unreliable endpoints that are up and not drained, by id: the percentage of their probes that fail. */
+  get endpoints(): ReadonlyMap<string, number> {
+    return this.#endpoints
+  }
+
+  /** The ids of the `endpoints` that regular probes of a check with `when_unreliable: avoid` find unreliable. */
+  get confirmed(): ReadonlySet<string> {
+    return this.#confirmed
+  }
+
+  /** Whether an endpoint has left the answers, while the rest of its pool serves. The endpoint may be gone. */
+  isLeftOut(id: string): boolean {
+    return this.#records.find(id)?.isLeftOut === true
+  }
+
+  get overloads(): readonly Overload[] {
+    return [...this.#shedding, ...this.#overloads.all]
+  }
+
+  /** The ids of the targets that need quick samples. */
+  get compared(): readonly string[] {
+    return this.#compared
+  }
+
+  /** Takes the moves of another server, by their places. Those that are later than this server's count from the next look. */
+  hear(moves: readonly (readonly [string, Move])[]): void {
+    this.#heard = this.#heard.concat(moves.filter(([key, move]) => this.#isNews(key, move)))
+    if (this.#heard.length > 0) this.#dueAt = LONG_AGO
+  }
+
+  /** The percentage of failed probes for which the pool of an endpoint is avoided now. The endpoint may be gone. */
+  avoidedFor({ id }: Endpoint, verdicts?: 'early'): number | undefined {
+    const record = this.#records.find(id)
+    return record && avoidedFor(episodeOf(record), verdicts)
+  }
+
+  /** Whether the pool of an endpoint shares its clients with others. */
+  isSharing(endpoint: Endpoint): boolean {
+    return this.#overloads.isSharing(endpoint)
+  }
+
+  /** Prepares for another configuration. */
+  reset(): void {
+    this.#restsUntil = this.#dueAt = LONG_AGO
+    this.#fallen.clear()
+  }
+
+  /** Call it with the old and the new cell of an endpoint. Overload can take a pool down before it has a score. */
+  noteChange(endpoint: Endpoint, was: number, is: number): void {
+    const { pool, family } = this.#records.of(endpoint)
+    if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(familyKey(pool, family))
+    // A machine that is left out must return in the same step in which its neighbour leaves, and so may clients that are shed.
+    if (!isSameState(was, is) && this.#neighbours.has(pool.name)) this.#restsUntil = this.#dueAt = LONG_AGO
+  }
+
+  /** Counts the scores, about once in a beat. Returns the endpoints whose cells may have changed by that. */
+  look(index: EndpointIndex, situation: Situation): Members {
+    const { scores, states, now } = situation
+    if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !situation.hasEarlyVerdicts)) return []
+    const records = this.#records
+    const [excuses, samples] = [this.#excuses, this.#samples]
+    const look = openLook({ index, records, reports: scores(), global: states[0]!, excuses, samples, now })
+    const { cells } = index.table.health
+    const bad = [...look.votes.listSuspects('most')]
+      .map((one) => index.configuration.endpoints[one.index]!.endpoint)
+      .filter((one) => cellResult(cells[one.index]!) === Verdict.up && look.early(one) === 'unreliable')
+    this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
+    this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
+    const keys = new Set([
+      ...(this.#isQuiet ? [] : this.#findKnown(now)),
+      ...this.#heard.map(([key]) => this.#poolKeyOf(key)),
+      ...this.#overloads.keys,
+      ...bad.map((one) => keyOfRecord(records.of(one))),
+    ])
+    const isIdle = this.#isQuiet && keys.size + this.#fallen.size + this.#overloads.size === 0
+    const changed = isIdle ? [] : this.#step(keys, look)
+    this.#isQuiet = keys.size === 0
+    this.#heard = []
+    this.#fallen.clear()
+    const machines = this.#isQuiet ? [] : records.rows.filter(({ move, isLeftOut }) => isLeftOut || move.to > 0)
+    this.#neighbours = new Set([
+      ...machines.map(({ pool }) => pool.name),
+      ...this.#shedding.flatMap(({ pools }) => pools),
+    ])
+    const reads = look.votes.reads + keys.size * READS_IN_A_POOL + index.endpoints.length / ENDPOINTS_IN_A_READ
+    this.#restsUntil = addMs(now, reads * REST_MS)
+    this.#dueAt = addMs(now, BEAT_MS)
+    return changed
+  }
+
+  #step(keys: ReadonlySet<string>, look: Look): Members {
+    const { index, records, grades, now } = look
+    const pools = grades.find(keys)
+    this.#endUnanswered(pools)
+    const before = new Map([...pools].map(([key, members]) => [key, this.#effectOn(members)]))
+    for (const [key, move] of this.#heard)
+      if (pools.get(this.#poolKeyOf(key))?.some(look.avoids) && this.#isNews(key, move)) records.setMove(key, move)
+    const outliers = new Outliers(look, this.#outliers)
+    const judged = new Map([...pools.values()].map((members) => [members, outliers.compareMachines(members)]))
+    for (const [members, some] of judged) followEpisode(members, some, look)
+    this.#overloads.step(pools, look)
+    for (const members of grades.find(this.#fallen).values())
+      if (grades.isLost(members)) this.#overloads.seeFall(members, look)
+    const reports = [...pools].map(([key, members]) => {
+      const isSharing = this.isSharing(members[0]!)
+      const isCompared = isOpen(episodeOf(records.of(members[0]!))) || isActive(records.moveOf(key)!, now)
+      const takers = isCompared ? outliers.comparePool(members, judged.get(members)!, isSharing) : []
+      return { pool: reportEpisode(members, takers, isSharing, look), shedding: sheddingOf(members, takers, look) }
+    })
+    this.#pools = reports.flatMap(({ pool }) => pool ?? [])
+    this.#shedding = reports.flatMap(({ shedding }) => shedding ?? [])
+    const positions = [...outliers.sampled].flat().flatMap((one) => index.endpoints[one.index]!.counting)
+    this.#compared = [...new Set(positions)].map((position) => index.list.ids[position]!)
+    this.#outliers = outliers
+    const all = new Map([...pools, ...grades.find(new Set(this.#overloads.keys.filter((key) => !keys.has(key))))])
+    return [...all].flatMap(([key, members]) => (this.#effectOn(members) === before.get(key) ? [] : members))
+  }
+
+  /** The keys of the pools with an episode, or with a recent move of their own or of a machine. */
+  #findKnown(now: LivedTime): readonly string[] {
+    const { rows, pools } = this.#records
+    const keys = rows.filter(({ move, isLeftOut }) => isLeftOut || isActive(move, now)).map(keyOfRecord)
+    for (const pool of pools.values())
+      for (const family of FAMILIES)
+        if (pool[family].episode || isActive(pool[family].move, now)) keys.push(familyKey(pool, family))
+    return keys
+  }
+
+  /** Only addresses that can be answered are unreliable. `found` has them for all known pools. */
+  #endUnanswered(found: ReadonlyMap<string, Members>): void {
+    for (const pool of this.#records.pools.values())
+      for (const family of FAMILIES)
+        if (pool[family].episode && !found.has(familyKey(pool, family)))
+          pool[family] = { ...pool[family], episode: undefined }
+  }
+
+  /** All that cells and incidents take from here about a pool, as a text to compare. */
+  #effectOn(members: Members): string {
+    const records = members.map((one) => this.#records.of(one))
+    const { episode, move } = records[0]!.pool[records[0]!.family]
+    return `${this.isSharing(members[0]!)} ${isEarly(episode)} ${isOpen(episode)} ${move.to} ${records.map(avoidedUntil)}`
+  }
+
+  #isNews(key: string, move: Move): boolean {
+    return isLater(move, this.#records.moveOf(key) ?? move)
+  }
+
+  #poolKeyOf(place: string): string {
+    const machine = this.#records.find(place)
+    return machine === undefined ? place : keyOfRecord(machine)
+  }
+
+  saveOverloads(now: LivedTime): SavedOverloads {
+    return this.#overloads.save(now)
+  }
+}
+
+function isActive(move: Move, now: LivedTime): boolean {
+  return move.to !== Shed.none || isRecent(move, now)
+}
+
+function keyOfRecord({ pool, family }: EndpointRecord): string {
+  return familyKey(pool, family)
+}
+
+/** Each score that was read delays the next look by this much. That keeps the main thread free when a large site is sick. */
+const REST_MS = 0.2
+/** A look also passes over all endpoints. So many take as long as one score. */
+const ENDPOINTS_IN_A_READ = 20
+/** The comparison of a pool takes as long as so many scores. */
+const READS_IN_A_POOL = 20

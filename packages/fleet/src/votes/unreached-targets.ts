@@ -1,0 +1,189 @@
+import {
+  type CheckLeaf,
+  type DetailLookup,
+  evaluateRule,
+  findLenientChecks,
+  hasFamily,
+  TargetState,
+  unmarked,
+} from '@windrose/health'
+import { BEAT_MS } from '@windrose/system'
+import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
+import { familyOf } from '../verdicts/records/endpoint-record.ts'
+import type { Records } from '../verdicts/records/records.ts'
+import { type Contact, lacksContact } from './contact.ts'
+import type { Evidence } from './named-vantages.ts'
+
+interface Sight {
+  readonly endpointIndex: EndpointIndex
+  readonly records: Records
+  readonly contact: Contact
+}
+
+interface Process {
+  readonly key: string | undefined
+  readonly vantage: string
+  readonly states: Uint8Array
+}
+
+/** What the vantages say of a target that some of them have reached, and others have not. */
+export interface Reach {
+  readonly reached: readonly string[]
+  /** Every probe from there has failed. Sorted. */
+  readonly failing: readonly string[]
+  /** The number of those whose first result has not arrived. */
+  readonly awaited: number
+}
+
+/** Whether most of the vantages with a result have never reached a target. A tie is not enough. */
+export function isUnreached({ reached, failing }: Reach): boolean {
+  return failing.length > reached.length
+}
+
+/** A vantage that restarts or loses its link keeps its say for this long, so that no clients move because of that. */
+const KEPT_MS = 600_000
+
+/** With more than FEW targets or endpoints to read, each of them delays the next look by REST_MS. That keeps the main thread free. */
+const FEW = 200
+const REST_MS = 0.2
+
+/**
+ * Finds the addresses that most vantages have never reached, by checks without `vantages` (C9). Those vantages have no vote, so such an
+ * address is up. But a firewall probably keeps the clients out too, so it ranks below the addresses that most vantages reach. If its
+ * service has none of those, as when all addresses are private, nothing changes.
+ */
+export class UnreachedTargets {
+  #targets: ReadonlyMap<string, Reach> = new Map()
+  #endpoints: ReadonlyMap<string, readonly string[]> = new Map()
+  #inputs: readonly unknown[] = []
+  #restsUntil = 0
+  #hasRecalled = false
+  readonly #heardAt = new Map<string, number>()
+
+  /** By id. Targets that all or no vantages have reached are left out. */
+  get targets(): ReadonlyMap<string, Reach> {
+    return this.#targets
+  }
+
+  /** By id: the endpoints that rank lower, with the vantages that have never reached them. Unchanged parts keep their identity. */
+  get endpoints(): ReadonlyMap<string, readonly string[]> {
+    return this.#endpoints
+  }
+
+  /** Call it at every step. A server that is cut off learns nothing, and one that is starting raises no rank that it remembers. */
+  see(
+    { endpointIndex: index, records, contact }: Sight,
+    heard: readonly Process[],
+    { detailsOf, now }: Evidence,
+  ): void {
+    if (!this.#hasRecalled)
+      this.#endpoints = new Map(
+        records.rows.flatMap(({ id, unreachedFrom }) => (unreachedFrom ? [[id, unreachedFrom]] : [])),
+      )
+    this.#hasRecalled = true
+    if (lacksContact(contact) || now < this.#restsUntil) return
+    // Nothing announces new details, so they are read again with each beat.
+    const inputs = [index, Math.floor(now / BEAT_MS), ...heard.map(({ states }) => states)]
+    if (inputs.length === this.#inputs.length && inputs.every((one, i) => one === this.#inputs[i])) return
+    this.#inputs = inputs
+    for (const { vantage } of heard) this.#heardAt.set(vantage, now)
+    for (const [vantage, at] of this.#heardAt) if (now - at > KEPT_MS) this.#heardAt.delete(vantage)
+    this.#targets = this.#findTargets(index, heard, detailsOf)
+    const isUsed = this.#endpoints.size > 0 || [...this.#targets.values()].some(isUnreached)
+    const read = this.#targets.size + (isUsed ? index.endpoints.length : 0)
+    if (read > FEW) this.#restsUntil = now + read * REST_MS
+    if (!isUsed) return
+    const endpoints = new Map([
+      ...(contact.phase === 'starting' ? this.#endpoints : []),
+      ...this.#findEndpoints(index, heard),
+    ])
+    const isSame =
+      endpoints.size === this.#endpoints.size && [...endpoints].every(([id, one]) => this.#endpoints.get(id) === one)
+    if (!isSame) this.#endpoints = endpoints
+  }
+
+  #findTargets(
+    { targets }: EndpointIndex,
+    heard: readonly Process[],
+    detailsOf: Evidence['detailsOf'],
+  ): Map<string, Reach> {
+    const found = new Map<string, Reach>()
+    const details: DetailLookup[] = []
+    for (const i of findSplit(heard)) {
+      const { id, check } = targets[i]!
+      if (check.vantages !== undefined) continue
+      const reached = vantagesWithState(heard, i)
+      const [failing, awaited] = [new Set<string>(), new Set<string>()]
+      for (const [n, { key, vantage, states }] of heard.entries()) {
+        if (reached.has(vantage) || !hasFamily(states, targets, i)) continue
+        details[n] ??= detailsOf(key)
+        const detail = details[n](i)
+        if (detail === undefined) awaited.add(vantage)
+        else if (detail.hasFailed) failing.add(vantage)
+      }
+      const before = this.#targets.get(id)
+      const isKept = (vantage: string): boolean => this.#heardAt.has(vantage) && !reached.has(vantage)
+      for (const vantage of before?.reached.filter(isKept) ?? []) if (!failing.has(vantage)) reached.add(vantage)
+      for (const vantage of before?.failing.filter(isKept) ?? []) failing.add(vantage)
+      const open = [...awaited].filter((vantage) => !reached.has(vantage) && !failing.has(vantage))
+      found.set(id, { reached: [...reached], failing: [...failing].sort(), awaited: open.length })
+    }
+    return found
+  }
+
+  #findEndpoints(index: EndpointIndex, heard: readonly Process[]): Map<string, readonly string[]> {
+    const { endpoints, targets, configuration } = index
+    const found = new Map<string, readonly string[]>()
+    const lenient = findLenientChecks(configuration.checks ?? [])
+    const reachAt = (i: number): Reach | undefined => this.#targets.get(targets[i]!.id)
+    const isMinor = (i: number): boolean => reachAt(i) !== undefined && isUnreached(reachAt(i)!)
+    const places = new Set(heard.map(({ vantage }) => vantage)).size
+    const isMajor = (i: number): boolean => !isMinor(i) && 2 * vantagesWithState(heard, i).size > places
+    // A changed check has new targets. An endpoint keeps its lower rank until their results are in.
+    const mayBeMinor = (i: number): boolean => {
+      const reach = reachAt(i)
+      if (reach !== undefined) return reach.failing.length + reach.awaited > reach.reached.length
+      return targets[i]!.check.vantages === undefined && vantagesWithState(heard, i).size === 0
+    }
+    const groupsOf = ({ index: row }: IndexedEndpoint): readonly string[] => {
+      const { endpoint, servedBy, lastResortOf = [] } = configuration.endpoints[row]!
+      return servedBy.filter((one) => !lastResortOf.includes(one)).map((one) => `${one} ${familyOf(endpoint)}`)
+    }
+    const probed = endpoints.filter(({ counting }) => counting.length > 0)
+    const groupsWith = (counts: (i: number) => boolean): ReadonlySet<string> =>
+      new Set(probed.filter((one) => passes(one, counts)).flatMap(groupsOf))
+    const [withMajor, withOther] = [groupsWith(isMajor), groupsWith((i) => !isMinor(i))]
+    for (const endpoint of probed) {
+      const before = this.#endpoints.get(endpoint.id)
+      const [isLow, better] = before === undefined ? [isMinor, withMajor] : [mayBeMinor, withOther]
+      if (
+        passes(endpoint, (i, check) => lenient.has(check) || !isLow(i)) ||
+        !groupsOf(endpoint).some((one) => better.has(one))
+      )
+        continue
+      const failing = [...new Set(endpoint.counting.filter(isMinor).flatMap((i) => reachAt(i)!.failing))]
+      found.set(endpoint.id, before && (failing.length === 0 || before.join() === failing.join()) ? before : failing)
+    }
+    return found
+  }
+}
+
+/** The positions at which some processes have a state, and others have none. */
+function findSplit(heard: readonly Process[]): ReadonlySet<number> {
+  const positions = new Set<number>()
+  for (const { states } of heard.length > 1 ? heard : [])
+    for (let i = states.indexOf(TargetState.none); i >= 0; i = states.indexOf(TargetState.none, i + 1))
+      if (heard.some((other) => other.states[i] !== TargetState.none)) positions.add(i)
+  return positions
+}
+
+function vantagesWithState(heard: readonly Process[], position: number): Set<string> {
+  return new Set(heard.filter(({ states }) => states[position] !== TargetState.none).map(({ vantage }) => vantage))
+}
+
+/** Whether an endpoint would be up if only the targets at some positions were. */
+function passes({ rule, positions }: IndexedEndpoint, isUp: (position: number, check: string) => boolean): boolean {
+  const stateOf = ({ target, check }: CheckLeaf): TargetState =>
+    isUp(positions.get(target)!, check) ? TargetState.up : TargetState.down
+  return evaluateRule(unmarked(rule), stateOf) === TargetState.up
+}
