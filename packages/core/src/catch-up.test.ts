@@ -5,14 +5,18 @@ import { Readiness } from './readiness.ts'
 /** A server with a template that has not heard its fleet. The time limit of `work` is over at once. */
 function open(work, stopping = new AbortController().signal) {
   const [hearing, readiness] = [new Value('unheard'), new Readiness()]
-  const fleet = { hasCaughtUp: false, onCaughtUp: jest.fn(), noteHeard: jest.fn(), problems: { set: jest.fn() } }
+  const fleet = {
+    replication: { hasCaughtUp: false, onCaughtUp: jest.fn(), noteHeard: jest.fn() },
+    save: jest.fn(),
+    problems: { set: jest.fn() },
+  }
   const clock = { after: (_, run) => realClock.after(0, run) }
   const lifecycle = { clock, stopping, onRunning: jest.fn() }
   const served = { configured: { configuration: { templates: [{}] } }, followFiles: jest.fn() }
   new CatchUp({ fleet, lifecycle, served, readiness }, hearing).include(work)
   return {
-    catchUp: fleet.onCaughtUp.mock.calls[0][0],
-    state: () => [hearing.current === 'heard', readiness.ready, fleet.noteHeard.mock.calls.length],
+    catchUp: fleet.replication.onCaughtUp.mock.calls[0][0],
+    state: () => [hearing.current === 'heard', readiness.ready, fleet.replication.noteHeard.mock.calls.length],
   }
 }
 

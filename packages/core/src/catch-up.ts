@@ -24,7 +24,7 @@ interface Requirement {
 /**
  * The way from reading the stores to answering with what they had:
  *
- *   fleet.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed ─▶ all of `require` ─▶ `fleet.hasHeard` for good
+ *   fleet.replication.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed ─▶ all of `require` ─▶ `fleet.replication.hasHeard` for good
  *
  * The first answer waits for this while a store is being read. Until a server has come this way once, it denies nothing that the
  * fleet may know: see `Unheard`.
@@ -41,9 +41,11 @@ export class CatchUp {
     const { fleet, served, readiness } = core
     this.#core = core
     this.#hearing = hearing
-    this.#isServed = fleet.hasCaughtUp
+    this.#isServed = fleet.replication.hasCaughtUp
     // Also after an unexpected error: nothing else would end the SERVFAIL.
-    fleet.onCaughtUp(() => within(core.lifecycle.clock, SERVING_MS, this.#work()).finally(() => this.#serve()))
+    fleet.replication.onCaughtUp(() =>
+      within(core.lifecycle.clock, SERVING_MS, this.#work()).finally(() => this.#serve()),
+    )
     readiness.waitFor('fleet', () => (this.#isWithholding ? `fleet: ${this.#reason}` : undefined))
     core.lifecycle.onRunning(() => this.#report())
     served.followFiles(() => this.#report())
@@ -56,7 +58,8 @@ export class CatchUp {
 
   /** Why the first answer waits even for stores that seem lost, if so. A running server saves its state every five minutes. */
   get oldState(): string | undefined {
-    const { clock, currentAt } = this.#core.fleet
+    const { clock, replication } = this.#core.fleet
+    const { currentAt } = replication
     const ageMs = currentAt === undefined ? 0 : clock.timeMs() - currentAt
     return ageMs < OLD_MS ? undefined : `the saved state is ${printSpan(ageMs)} old`
   }
@@ -93,8 +96,10 @@ export class CatchUp {
       this.#lack === undefined ? 'heard' : this.#requirements.some((one) => one.isOutdated) ? 'outdated' : 'unheard'
     if (hearing !== this.#hearing.current) this.#hearing.set(hearing)
     this.#report()
-    if (hearing === 'heard') await fleet.noteHeard()
-    else lifecycle.clock.after(POLL_MS, () => this.#serve())
+    if (hearing === 'heard') {
+      fleet.replication.noteHeard()
+      await fleet.save()
+    } else lifecycle.clock.after(POLL_MS, () => this.#serve())
   }
 
   async #work(): Promise<void> {

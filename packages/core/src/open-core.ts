@@ -76,7 +76,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   const expiredZones = new Value<readonly string[]>([])
   const keylessZones = new Value<readonly string[]>([])
   const serials = new Value<ZoneSerials | undefined>(undefined)
-  const hearing = new Value<FleetHearing>(fleet.hasHeard ? 'heard' : 'unheard')
+  const hearing = new Value<FleetHearing>(fleet.replication.hasHeard ? 'heard' : 'unheard')
   const { served, stop, ...loader } = openServed(
     {
       ...host,

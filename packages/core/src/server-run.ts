@@ -120,9 +120,9 @@ function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): numbe
 async function firstVotes({ fleet, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
   const end = clock.monotonicMs() + FIRST_VOTES_MS
   const isWaiting = (): boolean =>
-    !fleet.replicator.hasReadStores || fleet.countUnseen(fleet.prober.states(fleet.endpointIndex.list)) > 0
-  for (let i = 1; fleet.hasStores && clock.monotonicMs() < end && isWaiting() && !isOver(); i++) {
-    if (i % BEAT_POLLS === 0 && !fleet.replicator.hasReadStores) void fleet.beat()
+    !fleet.replication.replicator.hasReadStores || fleet.countUnseen(fleet.prober.states(fleet.endpointIndex.list)) > 0
+  for (let i = 1; fleet.replication.hasStores && clock.monotonicMs() < end && isWaiting() && !isOver(); i++) {
+    if (i % BEAT_POLLS === 0 && !fleet.replication.replicator.hasReadStores) void fleet.beat()
     await clock.sleep(POLL_MS)
   }
 }
@@ -143,13 +143,20 @@ async function firstVerdicts({ fleet, catchUp, log, host: { clock } }: Server, i
     // The revision in force brings targets of its own.
     if (revision !== fleet.endpointIndex.configuration.revision)
       [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
-    if (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores)) return true
+    if (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replication.replicator.hasReadStores))
+      return true
     if (catchUp.isServed) return false
-    return fleet.hasCaughtUp || (clock.monotonicMs() < readingEnd && (isOld || fleet.replicator.reachesStore))
+    return (
+      fleet.replication.hasCaughtUp ||
+      (clock.monotonicMs() < readingEnd && (isOld || fleet.replication.replicator.reachesStore))
+    )
   }
   for (let i = 1; (isWaiting() || fleet.expectsDissent) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || !fleet.hasCaughtUp || fleet.expectsDissent))
+    if (
+      i % BEAT_POLLS === 0 &&
+      (!fleet.replication.replicator.hasReadStores || !fleet.replication.hasCaughtUp || fleet.expectsDissent)
+    )
       void fleet.beat()
     await clock.sleep(POLL_MS)
   }

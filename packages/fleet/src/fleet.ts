@@ -1,23 +1,23 @@
 import { type DetailLookup, isUnready, type ProbeTarget, type Push } from '@windrose/health'
-import { PART_UPGRADES } from '@windrose/migrations'
 import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
 import type { Clearing, Instruction } from '@windrose/store'
-import { PARTS, Replicator } from '@windrose/store'
 import { type Clocks, type Moment, startClocks } from '@windrose/system'
-import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
+import type { FleetOptions } from './fleet-options.ts'
 import { ExpectedOutages } from './problems/expected-outages.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
 import { Announcer, digestOf } from './replication/announcer.ts'
-import { SharedParts, type Sharing } from './replication/entries/part-sharing.ts'
-import { FleetZones } from './replication/fleet-zones.ts'
+import type { Sharing } from './replication/entries/part-sharing.ts'
+import type { ServerBody } from './replication/entries/server-body.ts'
+import type { FleetProber } from './replication/fleet-prober.ts'
 import type { FleetSet, SetChange } from './replication/instructions/fleet-set.ts'
 import { Instructions } from './replication/instructions/instructions.ts'
-import { PeerUptimes } from './replication/instructions/peer-uptimes.ts'
-import { type Peer, Peers } from './replication/peers.ts'
+import type { Peer } from './replication/peers.ts'
+import { Replication } from './replication/replication.ts'
 import { Roster } from './replication/roster.ts'
 import { TargetDistributor } from './replication/target-distributor.ts'
+import type { SavedFleet } from './state/make-saved-fleet.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import { recallDown } from './state/recall-down.ts'
@@ -25,11 +25,13 @@ import { StateSaver } from './state/state-saver.ts'
 import { paceSteps } from './step-pace.ts'
 import type { EndpointIndex } from './table/endpoint-index.ts'
 import { LoadSharing } from './verdicts/capacity/load-sharing.ts'
+import type { FleetView } from './verdicts/fleet-view.ts'
+import { GLOBAL } from './verdicts/records/pool-record.ts'
 import { TableUpdater } from './verdicts/table-updater.ts'
 import { MoveExchange } from './verdicts/unreliable/move-exchange.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
 import { AuxiliaryTargets } from './votes/auxiliary-targets.ts'
-import { type Contact, firstContact, lacksContact, nextContact, steadyMs } from './votes/contact.ts'
+import { type Contact, firstContact, lacksContact, steadyMs } from './votes/contact.ts'
 import { Pushes, PushSharing } from './votes/pushes.ts'
 import { countTargets, type FleetVotes, VoteCounter, type Voter } from './votes/vote-counter.ts'
 
@@ -37,111 +39,92 @@ import { countTargets, type FleetVotes, VoteCounter, type Voter } from './votes/
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all
  * servers compute the same result from the same entries.
  *
- * Call `beat` every BEAT_MS. Read `step` first: it is the way from check results to the health table.
+ * This class joins the layers. Call `beat` every BEAT_MS. Read `step` first: it is the way from check results to the health table.
  */
-export class Fleet {
-  readonly #options: FleetOptions
-  readonly #replicator: Replicator
-  readonly #prober: FleetProber
-  readonly #announcer: Announcer
-  readonly #instructions: Instructions
-  readonly #uptimes: PeerUptimes
-  readonly #pushSharing: PushSharing
-  readonly #parts: SharedParts
-  readonly #moves: MoveExchange
-  readonly #targets: TargetDistributor
-  readonly #peers = new Peers(() => this.#replicator.received)
-  readonly #voteCounter: VoteCounter
-  readonly #table: TableUpdater
-  readonly outages: ExpectedOutages = new ExpectedOutages(() => this.overrides.inForce)
-  readonly #serviceProblems = new ServiceProblems(() => this.outages.idleHosts())
-  readonly #saver: StateSaver
-  readonly #stepAfterPush: () => void
-  readonly #onCaughtUp: (() => void)[] = []
+export class Fleet implements FleetView {
   readonly vantage: string
   readonly clock: Clocks
+  readonly #options: FleetOptions
+  readonly #prober: FleetProber
+  readonly #saver: StateSaver
+  #endpointIndex: EndpointIndex
+
+  readonly replication: Replication
+  /** A feature shares its data with the other servers through this. */
+  readonly parts: Sharing
+  readonly roster: Roster
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
   readonly resolved: FleetSet<AlertEnd>
+  readonly #instructions: Instructions
+  readonly #announcer: Announcer
+  readonly #targets: TargetDistributor
+
   readonly pushes: Pushes = new Pushes()
-  readonly verdicts: Verdicts
-  readonly problems: Problems
-  readonly capacity: LoadSharing
   readonly auxiliary: AuxiliaryTargets
-  readonly roster: Roster
-  readonly zones: FleetZones
-  #endpointIndex: EndpointIndex
-  #contact: Contact
-  #hasHeard: boolean
-  #hasCaughtUp: boolean
-  #beats = 0
-  #refused = 0
+  readonly #voteCounter: VoteCounter
+  readonly #pushSharing: PushSharing
+  readonly #stepAfterPush: () => void
+
+  readonly verdicts: Verdicts
+  readonly capacity: LoadSharing
+  readonly #moves: MoveExchange
+  readonly #table: TableUpdater
+
+  readonly problems: Problems
+  readonly outages: ExpectedOutages = new ExpectedOutages(() => this.overrides.inForce)
+  readonly #serviceProblems = new ServiceProblems(() => this.outages.idleHosts())
 
   constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
-    const { saved, clock, log, self, stores, onStoreProblem } = options
+    const { saved, clock, log, self } = options
     this.clock = startClocks(clock)
     const { now, timeMs } = this.clock
     const timing = { monotonicMs: now, after: clock.after }
+    const soon = (run: () => void): (() => void) => paceSteps(timing, () => this.#endpointIndex.targets.length, run)
+    const stepSoon = soon(() => this.step())
+    const onReceived = (): void => this.#saver.noteMinorChange()
+    const contact = firstContact({ now: now(), timeMs: timeMs() }, saved?.currentAt)
     this.vantage = self.vantage
     this.#options = options
-    this.#contact = firstContact({ now: now(), timeMs: timeMs() }, saved?.currentAt)
     this.#endpointIndex = endpointIndex
-    this.#hasCaughtUp = stores.length === 0
-    this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => ({ pools: [], moved: [] })), saved?.shares)
     this.#saver = new StateSaver({
       ...options,
       now,
       problems: this.problems,
-      state: () => makeSavedFleet(this, this.#instructions, this.#prober, this.#replicator),
+      state: () => makeSavedFleet(this, this.#instructions, this.#prober),
     })
     this.verdicts = new Verdicts(endpointIndex, saved ?? {}, now())
-    const soon = (run: () => void): (() => void) => paceSteps(timing, () => this.#endpointIndex.targets.length, run)
-    const stepSoon = soon(() => this.step())
-    this.#stepAfterPush = soon(() => {
-      this.#pushSharing.publish(this.#endpointIndex, true)
-      this.step()
-    })
-    const isTakeover = options.mayWrite?.() === false
-    this.zones = new FleetZones(options, endpointIndex.configuration)
-    this.#replicator = new Replicator({
-      ...options,
-      self: { kind: 'server', ...self },
-      parts: PARTS,
-      upgrades: PART_UPGRADES,
-      clock: timing,
-      isOfFleet: (body) => this.zones.admit(body),
-      remembered: saved?.exchange,
-      mayWrite: isTakeover ? options.mayWrite : () => !this.#contact.awaitsOwnVotes && options.mayWrite?.() !== false,
+    this.replication = new Replication(options, endpointIndex, this.clock, {
+      awaitsOwnVotes: () => this.contact.awaitsOwnVotes,
       onReceived: stepSoon,
-      onOwnPart: (part, body) => (part === 'checks' ? this.#peers.recall(body) : this.#parts.recall(part, body)),
-      onProblem: (problem) => {
-        if (problem.event === 'entry_refused') this.#refused++
-        onStoreProblem?.(problem)
-      },
     })
+    const { replicator, peers, parts, uptimes } = this.replication
+    this.parts = parts
     this.#prober = options.startProber(recallDown(saved?.prober, endpointIndex, this.verdicts), stepSoon)
-    this.#announcer = new Announcer(this.#replicator, this.#prober, this.#peers, options)
-    this.#targets = new TargetDistributor(this.#replicator, this.#prober)
-    this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers)
-    this.#parts = new SharedParts(this.#replicator)
-    this.#moves = new MoveExchange(this.#parts, this.verdicts.records, this.verdicts.unreliable)
-    this.roster = new Roster(options, this.#parts)
-    this.auxiliary = new AuxiliaryTargets(this, this.#targets, this.#prober, this.#peers)
-    const onReceived = (): void => this.#saver.noteMinorChange()
-    this.#uptimes = new PeerUptimes(clock)
-    const timers = { start: options.startedAt, monotonicMs: clock.monotonicMs, uptimes: this.#uptimes }
-    const context = { parts: this.#parts, timeMs, timers, onReceived }
-    this.#instructions = new Instructions(context, saved, endpointIndex.configuration)
+    this.#voteCounter = new VoteCounter(self, this.#prober, this.replication, contact)
+    this.#announcer = new Announcer(replicator, this.#prober, peers, options)
+    this.#targets = new TargetDistributor(replicator, this.#prober)
+    this.#moves = new MoveExchange(parts, this.verdicts.records, this.verdicts.unreliable)
+    this.roster = new Roster(options, parts)
+    this.auxiliary = new AuxiliaryTargets(this, this.#targets, this.#prober, peers)
+    const timers = { start: options.startedAt, monotonicMs: clock.monotonicMs, uptimes }
+    const savedEndpoints = Object.keys(saved?.verdicts?.[GLOBAL] ?? {})
+    const context = { parts, timeMs, timers, onReceived }
+    this.#instructions = new Instructions(context, saved, savedEndpoints, endpointIndex.configuration)
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
     this.resolved = this.#instructions.resolved
     this.pushes.merge(saved?.pushes, now())
-    this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, self, onReceived)
+    this.#pushSharing = new PushSharing(this.pushes, parts, this.clock, self, onReceived)
     this.#pushSharing.publish(endpointIndex, false)
+    this.#stepAfterPush = soon(() => {
+      this.#pushSharing.publish(this.#endpointIndex, true)
+      this.step()
+    })
     const { verdicts, overrides, capacity } = this
     this.#table = new TableUpdater({ self, voteCounter: this.#voteCounter, verdicts, overrides, capacity, log })
     this.adopt(endpointIndex)
@@ -151,7 +134,7 @@ export class Fleet {
   adopt(endpointIndex: EndpointIndex, changed?: readonly number[]): void {
     const before = this.#endpointIndex
     this.#endpointIndex = endpointIndex
-    this.zones.adopt(endpointIndex.configuration)
+    this.replication.zones.adopt(endpointIndex.configuration)
     const hasFollowed = this.#instructions.adopt(endpointIndex.configuration, changed)
     if (changed === undefined) this.#table.reset(endpointIndex, before)
     else this.#table.replaceRows(endpointIndex, before, changed)
@@ -165,7 +148,7 @@ export class Fleet {
       return
     }
     this.pushes.forgetGone(before, endpointIndex)
-    this.#peers.setList(endpointIndex.list, endpointIndex.common, endpointIndex.targets)
+    this.replication.peers.setList(endpointIndex.list, endpointIndex.common, endpointIndex.targets)
     if (changed !== undefined && endpointIndex.common === before.common) this.#targets.change(before, endpointIndex)
     else this.#targets.set(endpointIndex)
     this.step()
@@ -180,80 +163,49 @@ export class Fleet {
     // Some problems are reported only when they have lasted.
     this.problems.setAll(this.#serviceProblems.all)
     this.#announcer.publishDetails(this.clock.now())
-    this.#parts.prepareBeat()
-    await this.#replicator.beat()
-    this.#beats++
-    this.#saver.beat(this.capacity.state, this.zones.marks)
-    if (this.#hasCaughtUp || !this.#replicator.hasReadFleet) return
-    this.step()
-    this.#hasCaughtUp = true
-    for (const run of this.#onCaughtUp) run()
-  }
-
-  /** Whether this process has read all parts of the servers in a store, and their owners have got them. True without stores. */
-  get hasCaughtUp(): boolean {
-    return this.#hasCaughtUp
-  }
-
-  /** When the state was last up to date, in epoch milliseconds. A start that reads no store does not make it younger. */
-  get currentAt(): number | undefined {
-    return this.#hasCaughtUp ? this.clock.timeMs() : this.#options.saved?.currentAt
-  }
-
-  /** Calls `run` when `hasCaughtUp` turns true. */
-  onCaughtUp(run: () => void): void {
-    this.#onCaughtUp.push(run)
-  }
-
-  /** Whether this process or an earlier one has called `noteHeard`: then the disk has what the fleet knew at some time. */
-  get hasHeard(): boolean {
-    return this.#hasHeard
-  }
-
-  noteHeard(): Promise<void> {
-    this.#hasHeard = true
-    return this.save()
+    await this.replication.exchange()
+    this.#saver.beat(this.capacity.state, this.replication.zones.marks)
+    this.replication.catchUp(() => this.step())
   }
 
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
   step(): void {
-    const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
-    this.#uptimes.measure(this.#replicator.received)
-    this.#parts.step()
-    this.#instructions.passTime(timeMs, this.#options.log)
-    const [peers, { awaitsOwnVotes }] = [this.#peers.all(now), this.#contact]
-    const contact = this.#updateContact(peers, { now, timeMs })
-    const situation = { ...this.#voteCounter.count(this, peers, now), contact, now, timeMs }
-    const { changes, mustSave } = this.#table.update(this, situation)
+    const at = { now: this.clock.now(), timeMs: this.clock.timeMs() }
+    const { awaitsOwnVotes } = this.contact
+    this.replication.receive()
+    this.#instructions.passTime(at.timeMs, this.#options.log)
+    const tally = this.#voteCounter.count(this, at)
+    const { changes, mustSave } = this.#table.update(this, { ...tally, ...at })
+
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
-    if (this.roster.update(this.#replicator.received, peers, now, timeMs)) this.#saver.noteMinorChange()
+    const { received } = this.replication.replicator
+    if (this.roster.update(received, this.peers, at.now, at.timeMs)) this.#saver.noteMinorChange()
     if (mustSave) this.#saver.noteVerdictChange()
     else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
     this.#findServiceProblems()
-    const uptime = Math.round(this.#options.clock.monotonicMs())
-    const figures = { ...this.capacity.published, uptime, steady: steadyMs(contact), zones: this.zones.marks }
-    this.#moves.step(this.#endpointIndex)
-    const moment = { now, timeMs, requests: this.verdicts.requests }
-    const body = this.#announcer.publish(this, [...this.votes.vantages.keys()], figures, moment)
-    if (awaitsOwnVotes && !contact.awaitsOwnVotes && this.#beats > 0) void this.beat()
-    const found = findProblems(this, this.#options, body)
-    this.problems.setAll(new Map([...found, ['own_key_not_trusted', this.#announcer.trust.findProblems(peers)]]))
+    const body = this.#announce(at)
+    if (awaitsOwnVotes && !tally.contact.awaitsOwnVotes && this.replication.beats > 0) void this.beat()
+    const found = findProblems(this, this.#options, body, this.#announcer.trust)
+    this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
   }
 
-  #updateContact(peers: readonly Peer[], at: Moment): Contact {
-    const stores = { hasStores: this.hasStores, hasReadStores: this.#replicator.hasReadStores }
-    const { list, targets, configuration } = this.#endpointIndex
-    const own = { failsTest: this.#prober.isCut, ownStates: this.#prober.states(list), targets }
-    const place = { vantage: this.vantage, sites: configuration.sites }
-    this.#contact = nextContact(this.#contact, { ...stores, ...own, ...place, ...at, peers })
-    return this.#contact
+  #announce(at: Moment): ServerBody {
+    const figures = {
+      ...this.capacity.published,
+      uptime: Math.round(this.#options.clock.monotonicMs()),
+      steady: steadyMs(this.contact),
+      zones: this.replication.zones.marks,
+    }
+    this.#moves.step(this.#endpointIndex)
+    const moment = { ...at, requests: this.verdicts.requests }
+    return this.#announcer.publish(this, [...this.votes.vantages.keys()], figures, moment)
   }
 
   #findServiceProblems(): void {
-    const [found, isCut] = [this.#serviceProblems, lacksContact(this.#contact)]
-    if (found.update(this.#endpointIndex, isCut, this.clock.now())) this.problems.setAll(found.all)
+    const found = this.#serviceProblems
+    if (found.update(this.#endpointIndex, lacksContact(this.contact), this.clock.now())) this.problems.setAll(found.all)
   }
 
   override(made: Override): Promise<void> {
@@ -282,67 +234,38 @@ export class Fleet {
     if (this.#pushSharing.add(target, push)) this.#stepAfterPush()
   }
 
-  /** A feature shares its data with the other servers through this. */
-  get parts(): Sharing {
-    return this.#parts
-  }
-  /** Data of other processes. */
-  get replicator(): Pick<
-    Replicator,
-    'received' | 'strangers' | 'hasReadStores' | 'hasReadAllStores' | 'reachesStore' | 'isDisplaced'
-  > {
-    return this.#replicator
-  }
   get endpointIndex(): EndpointIndex {
     return this.#endpointIndex
   }
+  get prober(): FleetView['prober'] {
+    return this.#prober
+  }
   get contact(): Contact {
-    return this.#contact
+    return this.#voteCounter.contact
+  }
+  get peers(): readonly Peer[] {
+    return this.#voteCounter.peers
   }
   get votes(): FleetVotes {
     return this.#voteCounter.votes
   }
-  get hasStores(): boolean {
-    return this.#options.stores.length > 0
-  }
-
-  /** All other processes that are known from the stores. `roster` also has those that the stores have forgotten. */
-  get peers(): readonly Peer[] {
-    return this.#voteCounter.peers
-  }
-  /** All processes that vote now, this server first. */
   voters(): readonly Voter[] {
-    return this.#voteCounter.voters(this.#endpointIndex, this.#contact)
+    return this.#voteCounter.voters(this.#endpointIndex)
   }
-  /** The details of the targets that a peer has, by position; without a key those of this server. */
   details(key?: string): DetailLookup {
-    if (key !== undefined) return this.#peers.details(key)
-    const { ids } = this.#endpointIndex.list
-    return (position) => this.#prober.detail(ids[position]!)
+    return this.#voteCounter.details(this.#endpointIndex, key)
   }
   /** The clients of a service that have no healthy address. */
   unservedOf({ index }: { readonly index: number }): readonly UnservedSubject[] {
     return this.#serviceProblems.unservedOf(index)
   }
-  /** The prober of this server. */
-  get prober(): Pick<FleetProber, 'isCut' | 'states' | 'stats' | 'sample'> {
-    return this.#prober
-  }
-  /** Number of exchanges with the stores since the start, including failed ones. */
-  get beats(): number {
-    return this.#beats
-  }
-  /** Number of damaged or wrongly signed entries of others; the same entry counts once a minute. */
-  get refusedEntries(): number {
-    return this.#refused
-  }
   /** Whether any health was ever known. Before that, answers mean nothing. */
   get hasSeenHealth(): boolean {
     return this.#voteCounter.hasSeenHealth
   }
-  /** Whether the first answers should wait a moment: a peer whose beat has not arrived yet disagrees with this server's checks. */
+  /** Whether the first answers should wait a moment for a peer that disagrees. */
   get expectsDissent(): boolean {
-    return this.#contact.awaitsPeers && this.#voteCounter.expectsDissent(this.#endpointIndex)
+    return this.#voteCounter.expectsDissent(this.#endpointIndex)
   }
   /** Number of targets without a state in this row, which this server has not probed yet either. Targets that push are not counted. */
   countUnseen(states: Uint8Array = this.votes.global): number {
@@ -376,6 +299,6 @@ export class Fleet {
 
   async stop(hasSuccessor = false): Promise<void> {
     await this.save()
-    await Promise.all([this.#replicator.stop(this.#announcer.farewell(hasSuccessor)), this.#prober.stop()])
+    await Promise.all([this.replication.replicator.stop(this.#announcer.farewell(hasSuccessor)), this.#prober.stop()])
   }
 }

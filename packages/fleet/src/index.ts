@@ -1,11 +1,13 @@
 /**
  * What all servers and agents know together: verdicts, overrides, load and problems. It writes the health table.
  *
- * Read `fleet.ts` first, and there `step()`. `verdicts/` counts the votes, and `table/` hands the result to the answering threads.
+ * Read `fleet.ts` first, and there `step()`. The folders are layers, and each imports only earlier ones: `table/` lays out the endpoints,
+ * `replication/` exchanges entries, `votes/` counts check results, `verdicts/` writes the table, `problems/` finds what is wrong, and
+ * `state/` saves it all.
  */
 
 export { Fleet } from './fleet.ts'
-export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
+export type { FleetOptions } from './fleet-options.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { CLOCK_TOLERANCE_MS } from './problems/find-problems.ts'
 export { behindProblem } from './problems/late-probers.ts'
@@ -29,7 +31,9 @@ export { packMarks } from './replication/entries/passive-marks.ts'
 export { targetsToProbe } from './replication/entries/placed-targets.ts'
 export { readPublished } from './replication/entries/published-checks.ts'
 export { SelfReport } from './replication/entries/self-report.ts'
+export type { SiteFlow } from './replication/entries/server-body.ts'
 export { EXPIRING_MAX, type QueryRates, type ServerBody } from './replication/entries/server-body.ts'
+export type { FleetProber } from './replication/fleet-prober.ts'
 export {
   ALERT_ENDS,
   ALERT_ENDS_MAX,
@@ -46,6 +50,7 @@ export { sourcesDiffer } from './replication/keyed/source-digest.ts'
 export { TargetSubscriber } from './replication/keyed/wanted-targets.ts'
 export type { Peer } from './replication/peers.ts'
 export { isVoting } from './replication/peers.ts'
+export type { SavedFleet } from './state/make-saved-fleet.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export type { IndexedEndpoint } from './table/endpoint-index.ts'
 export { type EndpointIndex, indexEndpoints, reindexChanged, stateOn } from './table/endpoint-index.ts'
@@ -57,7 +62,6 @@ export {
   INTERVAL_MS,
   type MeasuredSite,
   NOBODY_MOVED,
-  type SiteFlow,
   stepCapacity,
 } from './verdicts/capacity/step-capacity.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'

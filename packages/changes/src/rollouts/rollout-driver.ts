@@ -73,7 +73,7 @@ export class RolloutDriver {
   get lack(): string | undefined {
     if (this.unavailable !== undefined) return undefined
     const peers = this.#peers.all
-    if (peers.length === 0 && !this.#server.fleet.replicator.hasReadAllStores)
+    if (peers.length === 0 && !this.#server.fleet.replication.replicator.hasReadAllStores)
       return 'has found no other server, and has not read all stores yet'
     const unread = peers.find(
       ({ takesPart, isLost, reported }) => takesPart && (reported ? !this.#merged.has(reported) : !isLost),
@@ -122,7 +122,7 @@ export class RolloutDriver {
 
   /** Until this is true, the ledger of this server may be days old. */
   get isInformed(): boolean {
-    return this.#isRunning && this.#server.fleet.replicator.hasReadStores
+    return this.#isRunning && this.#server.fleet.replication.replicator.hasReadStores
   }
 
   /** All rollouts and servers, as the control API shows them. */

@@ -14,7 +14,7 @@ function open({ peer = {}, reported = {}, versions = ['rollouts'], offers = [] }
   const fleet = {
     parts: { share },
     peers: [{ key: 'key', kind: 'server', vantage: 'iad', name: 'ns2', isAlive: true, knownMs: SILENCE_MS, ...peer }],
-    replicator: { received: new Map([['key', { versions: new Set(versions) }]]) },
+    replication: { replicator: { received: new Map([['key', { versions: new Set(versions) }]]) } },
   }
   const gunzip = jest.fn(realCompression.gunzip)
   return { peers: new RolloutPeers({ fleet, host: { compression: { gunzip } } }), published, gunzip }

@@ -62,9 +62,9 @@ export class RolloutPeers {
   }
 
   get all(): readonly RolloutPeer[] {
-    const { peers, replicator } = this.#server.fleet
+    const { peers, replication } = this.#server.fleet
     return peers.flatMap(({ key, kind, vantage, name, isAlive, knownMs }) => {
-      const received = replicator.received.get(key)
+      const received = replication.replicator.received.get(key)
       if (kind !== 'server' || received === undefined) return []
       const reported = this.#rollouts.of(key)
       const takesPart = received.versions.has('rollouts') && reported?.isOff !== true

@@ -254,7 +254,7 @@ test('a new server has heard its fleet when it has read the others, and serves a
   const reported = { ledger: [{ ...nextRollout([], asked), doneAt: 1 }], serving: packed.hash }
   const peer = { server: 'a/b', takesPart: true, isLost: false }
   const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([])
-  jest.spyOn(fleet.replicator, 'hasReadAllStores', 'get').mockReturnValue(false)
+  jest.spyOn(fleet.replication.replicator, 'hasReadAllStores', 'get').mockReturnValue(false)
   expect(rollouts.lack).toMatch('has not read all stores')
   for (const one of [peer, { ...peer, reported }]) {
     peers.mockReturnValue([one])
@@ -382,7 +382,7 @@ test('only servers count, and only content with the right hash', async () => {
     ])
     const peer = { key: 'key', kind, vantage: 'fra', name: 'ns2', isAlive: true, parts, versions: parts }
     const replicator = { received: new Map([['key', peer]]) }
-    const fleet = { peers: [peer], replicator, parts: new SharedParts(replicator) }
+    const fleet = { peers: [peer], replication: { replicator }, parts: new SharedParts(replicator) }
     return new RolloutPeers({ fleet, host: { compression: realCompression } })
   }
   expect((await peersOf('server', good).fetch(good.hash)).revision).toEqual(good.revision)

@@ -57,7 +57,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
     name: 'windrose_store_entries_refused_total',
     type: 'counter',
     help: 'Store entries rejected as malformed or wrongly signed; each counts at most once a minute.',
-    collect: ({ fleet }) => [{ value: fleet.refusedEntries }],
+    collect: ({ fleet }) => [{ value: fleet.replication.refusedEntries }],
   },
   {
     name: 'windrose_verdict_basis',
@@ -74,7 +74,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
     name: 'windrose_beats_total',
     type: 'counter',
     help: 'Heartbeats: exchanges of health data with the stores, one every two seconds.',
-    collect: ({ fleet }) => [{ value: fleet.beats }],
+    collect: ({ fleet }) => [{ value: fleet.replication.beats }],
   },
 ]
 

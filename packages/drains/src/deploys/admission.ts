@@ -83,8 +83,9 @@ export class Admission {
 
   /** A silent server may still answer queries, also after months. If it has only just gone silent, `confirm` waits for the evidence. */
   #findSilent(): string | undefined {
-    const { roster, hasCaughtUp, contact } = this.#server.fleet
-    if (!hasCaughtUp || lacksContact(contact)) return 'this server has no contact with the fleet; see "windrose status"'
+    const { roster, replication, contact } = this.#server.fleet
+    if (!replication.hasCaughtUp || lacksContact(contact))
+      return 'this server has no contact with the fleet; see "windrose status"'
     const silent = roster.members.flatMap(({ kind, isAlive, ageMs, vantage, name }) =>
       kind === 'server' && !isAlive && ageMs >= CONFIRM_MS ? `${vantage}/${name}` : [],
     )

@@ -98,7 +98,8 @@ export class Renewals {
 
   /** Silence proves nothing if the command may be at a server that this one cannot hear. */
   #hearsRenewals(): boolean {
-    const { hasCaughtUp, hasStores, contact, replicator } = this.#server.fleet
+    const { replication, contact } = this.#server.fleet
+    const { hasCaughtUp, hasStores, replicator } = replication
     return !hasStores || (hasCaughtUp && replicator.reachesStore && !lacksContact(contact))
   }
 }

@@ -47,7 +47,7 @@ export class OverrideReach {
   beyondFleet(): Pick<Reach, 'isAlone' | 'outsideServers'> {
     const outsideServers = this.#others.listOutside()
     return {
-      ...(!this.#server.fleet.hasStores && { isAlone: true }),
+      ...(!this.#server.fleet.replication.hasStores && { isAlone: true }),
       ...(outsideServers.length > 0 && { outsideServers }),
     }
   }

@@ -1,43 +1,34 @@
 import type { ProblemKind } from '@windrose/api'
-import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
-import type { Replicator } from '@windrose/store'
-import type { Clocks } from '@windrose/system'
+import { TargetState } from '@windrose/health'
 import { printSpan } from '@windrose/text'
-import type { FleetOptions } from '../fleet-options.ts'
 import type { ServerBody } from '../replication/entries/server-body.ts'
 import type { Peer } from '../replication/peers.ts'
-import type { Roster } from '../replication/roster.ts'
-import type { EndpointIndex } from '../table/endpoint-index.ts'
-import type { LoadSharing } from '../verdicts/capacity/load-sharing.ts'
-import type { Verdicts } from '../verdicts/verdicts.ts'
-import type { Pushes } from '../votes/pushes.ts'
+import type { ReplicationOptions } from '../replication/replication-options.ts'
+import type { ServerTrust } from '../replication/server-trust.ts'
+import type { FleetView } from '../verdicts/fleet-view.ts'
 import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
 import { findLateProbers } from './late-probers.ts'
 import { findLimitedChecks } from './limited-checks.ts'
 import type { FoundProblem } from './problems.ts'
+import { THIS_SERVER } from './problems.ts'
 
-interface FleetState {
-  readonly endpointIndex: EndpointIndex
-  readonly peers: readonly Peer[]
-  readonly roster: Roster
-  readonly verdicts: Verdicts
-  readonly votes: Votes
-  readonly pushes: Pushes
-  readonly capacity: LoadSharing
-  readonly clock: Clocks
-  readonly replicator: Pick<Replicator, 'isDisplaced' | 'strangers'>
-  details(): DetailLookup
+/** What the problems of the fleet need of the server's options. */
+export interface ProblemOptions extends Pick<ReplicationOptions, 'stores' | 'namespace'> {
+  /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
+  readonly notBefore?: number
 }
 
 /** The problems that are checked at every step. `own` is what this server has just sent to the others. */
 export function findProblems(
-  fleet: FleetState,
-  { stores, namespace, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'namespace' | 'notBefore'>,
+  fleet: FleetView,
+  { stores, namespace, notBefore = 0 }: ProblemOptions,
   own: ServerBody,
+  trust: ServerTrust,
 ): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { endpointIndex, peers, verdicts, votes, clock } = fleet
-  const { isDisplaced, strangers } = fleet.replicator
+  const { isDisplaced, strangers } = fleet.replication.replicator
+  const distrust = trust.explainDistrust(peers)
   const unconfirmed = findUnconfirmed(endpointIndex, {
     stale: verdicts.stale(endpointIndex),
     states: votes.global,
@@ -65,6 +56,7 @@ export function findProblems(
     ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],
     ['site_full', findFullSites(fleet.capacity.sites(endpointIndex))],
     ['servers_differ', findDifferences(own, peers)],
+    ['own_key_not_trusted', distrust ? [{ level: 'error', subject: '', about: THIS_SERVER, message: distrust }] : []],
   ])
 }
 

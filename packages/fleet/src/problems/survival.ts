@@ -8,9 +8,10 @@ import {
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
 import { type ClientMap, cellResult, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
-import type { Fleet } from '../fleet.ts'
 import type { Peer } from '../replication/peers.ts'
 import { stateOn } from '../table/endpoint-index.ts'
+import type { FleetView } from '../verdicts/fleet-view.ts'
+import type { Problems } from './problems.ts'
 
 /** What users would miss if a site were lost with everything in it. */
 export interface SiteLoss {
@@ -39,6 +40,8 @@ interface SiteGaps {
   readonly doubts: readonly Gap[]
 }
 
+type Fleet = FleetView & { readonly problems: Problems }
+
 /** Finds what the present fleet can lose, in a few sentences for each site. */
 export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteLoss[] {
   return describeLosses(findGaps(fleet, predictor, self))
@@ -65,7 +68,7 @@ export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing)
   return configuration.sites.map(({ name }, site) => {
     const isServed = placed.some(({ vantage }) => vantage !== name)
     const { missing, doubts } = findMissing(fleet, predictor, site)
-    if (!isServed && unplaced.length === 0 && !fleet.hasStores)
+    if (!isServed && unplaced.length === 0 && !fleet.replication.hasStores)
       doubts.push({
         cause: 'name_server',
         text: 'this server has no store, so it cannot see the other name servers',
@@ -201,7 +204,7 @@ const SOURCE_FAILS = 'a source is failing, and without stores each server would 
 
 /** The state that predictions of losses start from. `maps` are the client maps of the configuration. */
 export function stateBeforeLoss(
-  { endpointIndex, capacity }: Pick<Fleet, 'endpointIndex' | 'capacity'>,
+  { endpointIndex, capacity }: Pick<FleetView, 'endpointIndex' | 'capacity'>,
   maps: readonly ClientMap[],
 ): PredictedState {
   return { health: endpointIndex.table.health, maps, measured: capacity.measured(endpointIndex) }

@@ -2,8 +2,8 @@ import { isHealthy } from '@windrose/guarantees'
 import { isUpState, positionsIn } from '@windrose/health'
 import { LastResult } from '@windrose/system'
 import { printFirst } from '@windrose/text'
-import type { Fleet } from '../fleet.ts'
 import type { IndexedEndpoint } from '../table/endpoint-index.ts'
+import type { FleetView } from '../verdicts/fleet-view.ts'
 import { isUnreached } from '../votes/unreached-targets.ts'
 import type { FoundNote } from './problems.ts'
 
@@ -15,7 +15,7 @@ export interface UnreachedAddresses {
 }
 
 /** Finds the healthy endpoints that most vantages have never reached. Without `vantages` in the check, these do not vote (C9). */
-export function findUnreachedAddresses(fleet: Fleet): UnreachedAddresses {
+export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
   const { endpointIndex, votes } = fleet
   const { unreached } = votes
   return FOUND.of(fleet, [endpointIndex, unreached.targets], () => {

@@ -3,10 +3,9 @@ import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
-import type { FleetOptions } from '../fleet-options.ts'
 import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
-import type { Verdicts } from '../verdicts/verdicts.ts'
+import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { DoubtExchange, type DoubtingProber, type Requests } from './doubt-exchange.ts'
 import { packMarks } from './entries/passive-marks.ts'
 import { SelfReport } from './entries/self-report.ts'
@@ -14,12 +13,13 @@ import type { ServerBody } from './entries/server-body.ts'
 import { VotesWriter } from './keyed/keyed-votes.ts'
 import { SourceDigest } from './keyed/source-digest.ts'
 import { packedStates } from './peers.ts'
+import type { ReplicationOptions } from './replication-options.ts'
 import { ServerTrust } from './server-trust.ts'
 import type { Findings } from './twins/findings.ts'
 import { LentVotes, type OtherTargets, type OwnResults } from './twins/lent-votes.ts'
 
 type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
-type About = Pick<FleetOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
+type About = Pick<ReplicationOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
 type OwnStates = Pick<Prober, 'isCut' | 'stats'> & OwnResults & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -53,7 +53,7 @@ export class Announcer {
 
   /** Call it at every beat, and at once when a check result changes. `vantages` are those that vote. Returns what was sent. */
   publish(
-    { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: Verdicts },
+    { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: KnownVerdicts },
     vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime' | 'zones'>,
     { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: Requests },

@@ -23,8 +23,10 @@ const problemsOf = ({ fleet }: TestServer): string[] => fleet.problems.all.map((
 
 /** Its beats lack the field `zones` from now on. */
 function hideZones(server: TestServer): TestServer {
-  Object.defineProperty(server.fleet.zones, 'marks', { value: Object.assign([], { toJSON: () => undefined }) })
-  server.fleet.zones.admit = () => true
+  Object.defineProperty(server.fleet.replication.zones, 'marks', {
+    value: Object.assign([], { toJSON: () => undefined }),
+  })
+  server.fleet.replication.zones.admit = () => true
   return server
 }
 
@@ -71,7 +73,7 @@ test('a new server and one without its disk take the overrides of dead servers o
   for (const name of ['ns2', 'ns1']) {
     const server = start(name, PRODUCTION)
     await server.pass(2)
-    expect([drainsOf(server), server.fleet.hasCaughtUp]).toEqual([['fra'], true])
+    expect([drainsOf(server), server.fleet.replication.hasCaughtUp]).toEqual([['fra'], true])
   }
 })
 
@@ -94,7 +96,7 @@ test('servers of two fleets with one name leak nothing, whichever of them has th
   await passTogether(12, ns1, ns2, twin)
   expect(problemsOf(twin)).toContain('name_in_use ')
   await passTogether(20, ns2, twin)
-  expect([twin.fleet.replicator.isDisplaced, peersOf(ns2)]).toEqual([false, []])
+  expect([twin.fleet.replication.replicator.isDisplaced, peersOf(ns2)]).toEqual([false, []])
   const wiped = start('ns1', PRODUCTION)
   await passTogether(20, wiped, ns2)
   expect([ns2, wiped, twin].map(drainsOf)).toEqual([['fra'], ['fra'], ['iad']])
@@ -121,7 +123,7 @@ test('5,000 zones add under 400 octets to a beat, and a server that has any one 
   await passTogether(8, large, small, other)
   expect([large, small, other].map(drainsOf)).toEqual([['fra'], ['fra'], ['iad']])
   large.reload({ zones: MANY.map((zone) => `new.${zone}`) })
-  expect(JSON.stringify(large.fleet.zones.marks).length).toBeLessThan(400)
+  expect(JSON.stringify(large.fleet.replication.zones.marks).length).toBeLessThan(400)
 })
 
 test('a zone counts in any case of letters, and before its first transfer', () => {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type Configuration, zoneNamesOf } from '@windrose/config'
-import type { FleetOptions } from '../fleet-options.ts'
 import { fieldsOf } from './entries/fields-of.ts'
+import type { ReplicationOptions } from './replication-options.ts'
 
 type Zones = Partial<Pick<Configuration, 'zones' | 'transfers'>>
 
@@ -13,15 +13,16 @@ type Zones = Partial<Pick<Configuration, 'zones' | 'transfers'>>
  * fleet. Servers take over each other's marks, so none stands between two fleets and repeats to one what the other has said.
  */
 export class FleetZones {
-  readonly #trust: FleetOptions['trust']
+  readonly #trust: ReplicationOptions['trust']
   #zones: Zones['zones']
   /** The marks of all present zones, in ascending order. */
   #own: ReadonlySet<string> = new Set()
   #marks: readonly string[]
 
-  constructor({ trust, saved }: Pick<FleetOptions, 'trust' | 'saved'>, configuration: Zones) {
+  /** `saved` are the marks in the state file. */
+  constructor(trust: ReplicationOptions['trust'], saved: unknown, configuration: Zones) {
     this.#trust = trust
-    this.#marks = readMarks(saved?.zones) ?? []
+    this.#marks = readMarks(saved) ?? []
     this.adopt(configuration)
   }
 

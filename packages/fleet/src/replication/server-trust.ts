@@ -1,20 +1,19 @@
 import { createHash, type KeyObject } from 'node:crypto'
 import { type FleetKeys, isReplicas, LastResult, memberOf, printPublicKey, writerKey } from '@windrose/system'
 import { printFirst } from '@windrose/text'
-import type { FleetOptions } from '../fleet-options.ts'
-import { type FoundProblem, THIS_SERVER } from '../problems/problems.ts'
 import type { Peer } from './peers.ts'
+import type { ReplicationOptions } from './replication-options.ts'
 
 /**
  * Finds out whether other servers ignore this one. They do not read the entries of a writer that their keys lack, so they cannot
  * report it. Instead, each server says in its beat which servers it trusts, as a short fingerprint of each name with its key.
  */
 export class ServerTrust {
-  readonly #options: Pick<FleetOptions, 'self' | 'stores' | 'sign' | 'trust'>
+  readonly #options: Pick<ReplicationOptions, 'self' | 'stores' | 'sign' | 'trust'>
   readonly #trusted = new LastResult<string>()
   readonly #own = new LastResult<readonly string[]>()
 
-  constructor(options: Pick<FleetOptions, 'self' | 'stores' | 'sign' | 'trust'>) {
+  constructor(options: Pick<ReplicationOptions, 'self' | 'stores' | 'sign' | 'trust'>) {
     this.#options = options
   }
 
@@ -31,8 +30,8 @@ export class ServerTrust {
     return isReplicas((keys && memberOf(keys, writerKey({ kind: 'server', ...self }))) ?? '')
   }
 
-  /** The problem `own_key_not_trusted`. This server's own keys stand for those of servers that it cannot hear. */
-  findProblems(peers: readonly Peer[]): readonly FoundProblem[] {
+  /** Why other servers ignore this one, if any does. This server's own keys stand for those of servers that it cannot hear. */
+  explainDistrust(peers: readonly Peer[]): string | undefined {
     const { self, stores, sign } = this.#options
     const key = sign?.()
     const members = [self.name, '*'].map((name) => writerKey({ kind: 'server', vantage: self.vantage, name }))
@@ -42,11 +41,10 @@ export class ServerTrust {
     const ignoring = peers.flatMap(({ isAlive, vantage, name, body }) =>
       isAlive && lacksOwn(body.trusts) ? `${vantage}/${name}` : [],
     )
-    if (ignoring.length === 0 && (stores.length === 0 || !lacksOwn(this.published))) return []
+    if (ignoring.length === 0 && (stores.length === 0 || !lacksOwn(this.published))) return undefined
     const where = ignoring.length > 0 ? `health.keys of ${printFirst(ignoring, 3)}` : 'health.keys'
     const reason = key ? `${where} does not list its signing key` : 'it has no health.signing_key'
-    const message = `other servers ignore the drains, endpoints and votes of ${self.vantage}/${self.name}: ${reason}`
-    return [{ level: 'error', subject: '', about: THIS_SERVER, message }]
+    return `other servers ignore the drains, endpoints and votes of ${self.vantage}/${self.name}: ${reason}`
   }
 }
 

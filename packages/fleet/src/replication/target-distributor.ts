@@ -1,9 +1,9 @@
 import type { ProbeTarget } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
-import type { FleetProber } from '../fleet-options.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { targetsBetween, targetsToProbe } from './entries/placed-targets.ts'
 import { printPublished } from './entries/published-checks.ts'
+import type { FleetProber } from './fleet-prober.ts'
 import { TargetPublisher } from './keyed/wanted-targets.ts'
 
 /** Gives the targets of a server to its own prober, and to the agents. */

@@ -1,34 +1,21 @@
-import type { Replicator } from '@windrose/store'
-import type { Clocks } from '@windrose/system'
-import type { FleetProber, SavedFleet } from '../fleet-options.ts'
-import type { FleetZones } from '../replication/fleet-zones.ts'
-import type { Instructions } from '../replication/instructions/instructions.ts'
-import type { Roster } from '../replication/roster.ts'
-import type { EndpointIndex } from '../table/endpoint-index.ts'
-import type { LoadSharing } from '../verdicts/capacity/load-sharing.ts'
+import type { ProberMemory } from '@windrose/agent'
+import type { ReplicatorMemory } from '@windrose/store'
+import type { FleetProber } from '../replication/fleet-prober.ts'
+import type { Instructions, SavedInstructions } from '../replication/instructions/instructions.ts'
+import type { SavedRoster } from '../replication/roster.ts'
+import type { FleetView } from '../verdicts/fleet-view.ts'
+import type { SavedRecords } from '../verdicts/records/saved-records.ts'
 import { saveRecords } from '../verdicts/records/saved-records.ts'
-import type { Verdicts } from '../verdicts/verdicts.ts'
-import type { Pushes } from '../votes/pushes.ts'
-
-interface FleetView {
-  readonly clock: Clocks
-  readonly verdicts: Verdicts
-  readonly pushes: Pushes
-  readonly capacity: LoadSharing
-  readonly endpointIndex: EndpointIndex
-  readonly roster: Roster
-  readonly zones: FleetZones
-  readonly currentAt: number | undefined
-  readonly hasHeard: boolean
-}
+import type { SavedOverloads } from '../verdicts/unreliable/overloads.ts'
+import type { SavedPushes } from '../votes/pushes.ts'
 
 /** Makes the content of the state file in short steps. All but the records is read in the last step, so it is up to date. */
 export function* makeSavedFleet(
   fleet: FleetView,
   instructions: Instructions,
   prober: FleetProber,
-  replicator: Replicator,
 ): Generator<void, SavedFleet> {
+  const { replication } = fleet
   const now = fleet.clock.now()
   const records = yield* saveRecords(fleet.verdicts.records, now)
   return {
@@ -38,10 +25,27 @@ export function* makeSavedFleet(
     pushes: fleet.pushes.save(fleet.endpointIndex, now),
     shares: fleet.capacity.state,
     prober: prober.memory(),
-    exchange: replicator.memory(),
+    exchange: replication.replicator.memory(),
     roster: fleet.roster.saved,
-    zones: fleet.zones.marks,
-    currentAt: fleet.currentAt,
-    ...(fleet.hasHeard ? {} : { unheard: true }),
+    zones: replication.zones.marks,
+    currentAt: replication.currentAt,
+    ...(replication.hasHeard ? {} : { unheard: true }),
   }
+}
+
+/** State that survives a restart, in one file. */
+export interface SavedFleet extends SavedInstructions, SavedRecords {
+  readonly pushes: SavedPushes
+  /** The shares of clients that full sites keep and take. */
+  readonly shares: unknown
+  readonly unreliable: SavedRecords['unreliable'] & { readonly overloads: SavedOverloads }
+  readonly prober: ProberMemory | undefined
+  readonly exchange: ReplicatorMemory | undefined
+  readonly roster: SavedRoster
+  /** The marks of `FleetZones`. */
+  readonly zones: readonly string[]
+  /** When a process that had read the stores last saved the state, in epoch milliseconds. */
+  readonly currentAt: number | undefined
+  /** Only until the server has heard its fleet. */
+  readonly unheard?: true
 }

@@ -1,18 +1,17 @@
 import type { ProberMemory } from '@windrose/agent'
 import { SLOWDOWN_MAX } from '@windrose/agent'
 import type { SavedMemory } from '@windrose/health'
-import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../replication/entries/fields-of.ts'
 import { goodFields } from '../replication/entries/foreign-data.ts'
+import type { SavedReplication } from '../replication/replication.ts'
 import { MOVE } from '../verdicts/records/move.ts'
 import { REACTIONS } from '../verdicts/records/pool-record.ts'
 import type { RestoredVerdicts } from '../verdicts/verdicts.ts'
 
 /** A SavedFleet as it was read. A malformed field is missing; those that are `unknown` are checked when used. */
-export interface RestoredFleet extends RestoredVerdicts {
+export interface RestoredFleet extends RestoredVerdicts, SavedReplication {
   readonly prober?: ProberMemory | undefined
-  readonly exchange?: ReplicatorMemory | undefined
   readonly overrides?: unknown
   readonly challenges?: unknown
   readonly revoked?: unknown
@@ -20,9 +19,6 @@ export interface RestoredFleet extends RestoredVerdicts {
   readonly pushes?: unknown
   readonly shares?: unknown
   readonly roster?: unknown
-  readonly zones?: unknown
-  readonly currentAt?: number | undefined
-  readonly unheard?: unknown
 }
 
 const TEXTS = z.array(z.string()).catch([])

@@ -1,7 +1,10 @@
-import type { FleetOptions, SavedFleet } from '../fleet-options.ts'
+import type { Clock } from '@windrose/system'
 import { type Problems, THIS_SERVER } from '../problems/problems.ts'
+import type { SavedFleet } from './make-saved-fleet.ts'
 
-interface Sources extends Pick<FleetOptions, 'save' | 'clock'> {
+interface Sources {
+  readonly save: (state: SavedFleet) => Promise<void>
+  readonly clock: Clock
   /** Milliseconds of LivedClock. */
   readonly now: () => number
   /** Makes the present state in short steps. */

@@ -14,7 +14,7 @@ import {
   type TargetList,
   type TargetState,
 } from '@windrose/health'
-import type { ClientMap } from '@windrose/steering'
+import type { ClientMap, Endpoint, Family } from '@windrose/steering'
 import { renewRows, type Table } from './table.ts'
 
 export type IndexedConfiguration = Pick<
@@ -212,4 +212,9 @@ function watchOne(
 /** The state of an endpoint by one row of results. */
 export function stateOn({ rule, positions }: IndexedEndpoint, states: Uint8Array): TargetState {
   return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
+}
+
+/** A name counts with the IPv4 addresses. */
+export function familyOf({ kind }: Endpoint): Family {
+  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }

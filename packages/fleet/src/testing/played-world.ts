@@ -1,5 +1,6 @@
 import { decide, type HealthTable, healthCell, type Service, STABILITY_MAX, Verdict, WHOLE } from '@windrose/steering'
-import type { CapacityState, SiteFlow } from '../verdicts/capacity/step-capacity.ts'
+import type { SiteFlow } from '../replication/entries/server-body.ts'
+import type { CapacityState } from '../verdicts/capacity/step-capacity.ts'
 
 /** Clients that are steered alike, and their demand for one service. */
 export interface PlayedClients {

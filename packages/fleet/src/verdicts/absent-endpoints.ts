@@ -12,8 +12,9 @@ import {
 import { cellResult, type Endpoint, type Family, isCandidate, Verdict } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, type LivedTime, LONG_AGO, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
+import { familyOf } from '../table/endpoint-index.ts'
 import { lacksContact } from '../votes/contact.ts'
-import { type EndpointRecord, familyOf } from './records/endpoint-record.ts'
+import type { EndpointRecord } from './records/endpoint-record.ts'
 import type { Situation } from './write-table.ts'
 
 interface Watched {

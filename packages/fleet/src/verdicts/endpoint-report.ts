@@ -13,10 +13,10 @@ import { type Override, rankOverrides } from '@windrose/overrides'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import { NO_END } from '@windrose/system'
 import { printSpan } from '@windrose/text'
-import type { Fleet } from '../fleet.ts'
 import { type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { isPassiveOn } from '../votes/passive-votes.ts'
 import { verdictOfState } from './endpoint-cell.ts'
+import type { FleetView } from './fleet-view.ts'
 import { avoidedUntil } from './records/endpoint-record.ts'
 import { isShedding } from './records/move.ts'
 
@@ -60,7 +60,7 @@ export interface ReportedState extends Disagreement {
 }
 
 /** Creates a function that reports on endpoints. The data of peers is read once for all endpoints. */
-export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => EndpointReport {
+export function createReporter(fleet: FleetView): (endpoint: IndexedEndpoint) => EndpointReport {
   const { endpointIndex, overrides, verdicts, votes, pushes, clock } = fleet
   const { health } = endpointIndex.table
   const now = clock.now()
@@ -210,7 +210,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 
 /** A long report outlasts changes of the endpoints, so this needs the index that the report began with. */
 function explainUnreliable(
-  { verdicts, endpointIndex }: Pick<Fleet, 'verdicts' | 'endpointIndex'>,
+  { verdicts, endpointIndex }: Pick<FleetView, 'verdicts' | 'endpointIndex'>,
   { id, index }: IndexedEndpoint,
 ): string | undefined {
   const { endpoint } = endpointIndex.configuration.endpoints[index]!

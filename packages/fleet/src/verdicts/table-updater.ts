@@ -1,8 +1,8 @@
 import type { Override } from '@windrose/overrides'
 import { Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
-import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../replication/instructions/fleet-set.ts'
+import type { ReplicationOptions } from '../replication/replication-options.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { VoteCounter } from '../votes/vote-counter.ts'
 import type { LoadPeers, LoadSharing } from './capacity/load-sharing.ts'
@@ -12,7 +12,7 @@ import type { Verdicts } from './verdicts.ts'
 import type { Situation } from './write-table.ts'
 
 interface Sources {
-  readonly self: FleetOptions['self']
+  readonly self: ReplicationOptions['self']
   readonly voteCounter: VoteCounter
   readonly verdicts: Verdicts
   readonly overrides: FleetSet<Override>

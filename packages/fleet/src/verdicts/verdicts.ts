@@ -16,6 +16,7 @@ import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering
 import { earlierOf, type LivedTime, LONG_AGO, NO_END, trueUntil } from '@windrose/system'
 import type { Requests } from '../replication/doubt-exchange.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
+import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { findRemarked, isPassiveOn, settledStateOn } from '../votes/passive-votes.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
 import { FirstFailures } from './first-failures.ts'
@@ -47,7 +48,7 @@ export type RestoredVerdicts = RestoredRecords & {
 }
 
 /** Turns check results into verdicts. It keeps the records of endpoints and pools up to date, and writes the table from them. */
-export class Verdicts {
+export class Verdicts implements KnownVerdicts {
   readonly records: Records
   readonly failures: FirstFailures = new FirstFailures()
   readonly unreliable: UnreliablePools
@@ -213,7 +214,6 @@ export class Verdicts {
     return this.#hasTrial
   }
 
-  /** Whether an endpoint keeps its verdict because its checks are on trial. */
   isOnTrial(id: string): boolean {
     return this.records.find(id)?.isOnTrial === true
   }
@@ -233,7 +233,10 @@ export class Verdicts {
     return [...this.#unvoted.stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
   }
 
-  /** The memory of the global verdict. */
+  listUnreached(): ReadonlyMap<string, readonly string[]> {
+    return new Map(this.records.rows.flatMap(({ id, unreachedFrom }) => (unreachedFrom ? [[id, unreachedFrom]] : [])))
+  }
+
   memoryOf(id: string): EndpointMemory {
     return this.records.memoryOf(id)
   }

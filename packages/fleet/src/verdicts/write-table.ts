@@ -1,6 +1,5 @@
 import {
   type Check,
-  type DetailLookup,
   hasRoles,
   isStale,
   isUnready,
@@ -14,38 +13,19 @@ import type { Override } from '@windrose/overrides'
 import { STABILITY_MAX } from '@windrose/steering'
 import { addMs, earlierOf, type LivedTime, type Moment, maxOf, minOf, NO_END, type WallTime } from '@windrose/system'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
-import { type Contact, lacksContact } from '../votes/contact.ts'
+import { lacksContact } from '../votes/contact.ts'
 import { isPassiveOn } from '../votes/passive-votes.ts'
-import type { ScoreReport } from '../votes/samples/score-votes.ts'
+import type { Tally } from '../votes/tally.ts'
 import { endpointCell, rampLengthMs } from './endpoint-cell.ts'
 import type { FirstFailures } from './first-failures.ts'
 import { avoidedUntil, type EndpointRecord, memoryIn } from './records/endpoint-record.ts'
 import { GLOBAL, returnsAt } from './records/pool-record.ts'
 
 /** The data that the table is computed from. */
-export interface Situation extends Moment {
-  /** The results by position of the target: first the common ones, then those of each vantage with a view. */
-  readonly states: readonly Uint8Array[]
-  /** By view: the ids of the targets that are passive if `states` has them as down. */
-  readonly passive: readonly ReadonlySet<string>[]
-  /** By position: "up" if any place sees the target up. */
-  readonly seenUp: Uint8Array
-  /** When the latest "up" for a target has arrived, in milliseconds of LivedClock. Infinity if this server votes so, or a push. */
-  readonly seenUpAt: (position: number) => number
-  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. False while it is cut off. */
-  readonly hasFailed: (position: number) => boolean
-  /** Why a target fails, from the first process that votes it down. Without a vote, from one whose latest probe has failed. */
-  readonly failureOf: DetailLookup
-  /** By id: the endpoints that rank lower, with the vantages that have never reached them. The same map while nothing changes. */
-  readonly unreached?: ReadonlyMap<string, readonly string[]>
-  /** The failure scores of all who vote; empty if they are no evidence. Undefined between two counts of the votes. */
-  readonly scores?: (() => readonly ScoreReport[]) | undefined
-  /** Whether quick samples have found a target unreliable, so that the scores are urgent. */
-  readonly hasEarlyVerdicts?: boolean
+export interface Situation extends Tally, Moment {
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
-  readonly contact: Contact
 }
 
 /** What is known of one endpoint besides the present votes. */

@@ -1,7 +1,7 @@
 import { type ProbeTarget, TargetState } from '@windrose/health'
-import type { FleetProber } from '../fleet-options.ts'
 import { type ForeignFields, fieldsOf } from '../replication/entries/fields-of.ts'
 import type { SharedPart, Sharing } from '../replication/entries/part-sharing.ts'
+import type { FleetProber } from '../replication/fleet-prober.ts'
 import { isVoting, type Peer, type Peers } from '../replication/peers.ts'
 import type { TargetDistributor } from '../replication/target-distributor.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'

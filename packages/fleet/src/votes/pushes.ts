@@ -16,7 +16,7 @@ import { readServerBody } from '../replication/entries/server-body.ts'
 import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
-import type { Verdicts } from '../verdicts/verdicts.ts'
+import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { CATCH_UP_MS, type Contact } from './contact.ts'
 
 /** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
@@ -181,7 +181,7 @@ export class Pushes {
     endpointIndex: EndpointIndex,
     states: Uint8Array,
     now: number,
-    verdicts: Pick<Verdicts, 'memoryOf'>,
+    verdicts: Pick<KnownVerdicts, 'memoryOf'>,
   ): Uint8Array {
     const { pushing, endpointsOf } = endpointIndex
     if (pushing.length === 0) return states

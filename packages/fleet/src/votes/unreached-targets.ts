@@ -9,14 +9,14 @@ import {
 } from '@windrose/health'
 import { BEAT_MS } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
-import { familyOf } from '../verdicts/records/endpoint-record.ts'
-import type { Records } from '../verdicts/records/records.ts'
+import { familyOf } from '../table/endpoint-index.ts'
+import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, lacksContact } from './contact.ts'
 import type { Evidence } from './named-vantages.ts'
 
 interface Sight {
   readonly endpointIndex: EndpointIndex
-  readonly records: Records
+  readonly verdicts: KnownVerdicts
   readonly contact: Contact
 }
 
@@ -72,14 +72,11 @@ export class UnreachedTargets {
 
   /** Call it at every step. A server that is cut off learns nothing, and one that is starting raises no rank that it remembers. */
   see(
-    { endpointIndex: index, records, contact }: Sight,
+    { endpointIndex: index, verdicts, contact }: Sight,
     heard: readonly Process[],
     { detailsOf, now }: Evidence,
   ): void {
-    if (!this.#hasRecalled)
-      this.#endpoints = new Map(
-        records.rows.flatMap(({ id, unreachedFrom }) => (unreachedFrom ? [[id, unreachedFrom]] : [])),
-      )
+    if (!this.#hasRecalled) this.#endpoints = verdicts.listUnreached()
     this.#hasRecalled = true
     if (lacksContact(contact) || now < this.#restsUntil) return
     // Nothing announces new details, so they are read again with each beat.

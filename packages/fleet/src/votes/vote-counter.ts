@@ -14,19 +14,22 @@ import {
   TargetState,
   vantageView,
 } from '@windrose/health'
+import type { Moment } from '@windrose/system'
 import { BEAT_MS, minOf } from '@windrose/system'
-import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import { NO_MARKS } from '../replication/entries/passive-marks.ts'
+import type { FleetProber } from '../replication/fleet-prober.ts'
 import { isVoting, type Peer, type Peers } from '../replication/peers.ts'
+import type { Replication } from '../replication/replication.ts'
+import type { ReplicationOptions } from '../replication/replication-options.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
-import type { Verdicts } from '../verdicts/verdicts.ts'
-import type { Situation } from '../verdicts/write-table.ts'
-import { type Contact, hearsMost } from './contact.ts'
+import type { KnownVerdicts } from '../table/known-verdicts.ts'
+import { type Contact, hearsMost, nextContact } from './contact.ts'
 import { type CountedVotes, type Evidence, NamedVantages } from './named-vantages.ts'
 import { countMarks, type MarkedVote } from './passive-votes.ts'
 import type { Pushes } from './pushes.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { ScoreReport } from './samples/score-votes.ts'
+import type { Tally } from './tally.ts'
 import { UnreachedTargets } from './unreached-targets.ts'
 
 /** A process that votes. This server has no key. */
@@ -54,14 +57,14 @@ type Connected = Pick<Voter, 'key' | 'vantage' | 'name' | 'states' | 'passive'> 
 interface FleetState {
   readonly endpointIndex: EndpointIndex
   readonly pushes: Pushes
-  readonly verdicts: Verdicts
-  readonly contact: Contact
+  readonly verdicts: KnownVerdicts
 }
 
 /** Finds out who votes, and counts the votes on every target. */
 export class VoteCounter {
-  readonly #self: FleetOptions['self']
+  readonly #self: ReplicationOptions['self']
   readonly #prober: FleetProber
+  readonly #replication: Replication
   readonly #reader: Peers
   readonly #returning = new ReturningPeers()
   readonly #unreached = new UnreachedTargets()
@@ -74,11 +77,18 @@ export class VoteCounter {
     unreached: this.#unreached,
   }
   #hasSeenHealth = false
+  #contact: Contact
 
-  constructor(self: FleetOptions['self'], prober: FleetProber, reader: Peers) {
+  constructor(self: ReplicationOptions['self'], prober: FleetProber, replication: Replication, contact: Contact) {
     this.#self = self
     this.#prober = prober
-    this.#reader = reader
+    this.#replication = replication
+    this.#reader = replication.peers
+    this.#contact = contact
+  }
+
+  get contact(): Contact {
+    return this.#contact
   }
 
   get peers(): readonly Peer[] {
@@ -93,30 +103,29 @@ export class VoteCounter {
     return this.#hasSeenHealth
   }
 
-  /** `now` is in milliseconds of LivedClock. */
-  count(
-    { endpointIndex, pushes, verdicts, contact }: FleetState,
-    peers: readonly Peer[],
-    now: number,
-  ): Pick<
-    Situation,
-    | 'states'
-    | 'passive'
-    | 'seenUp'
-    | 'seenUpAt'
-    | 'hasFailed'
-    | 'failureOf'
-    | 'unreached'
-    | 'scores'
-    | 'hasEarlyVerdicts'
-  > {
+  /** Updates the contact, and counts what this server and its peers report now. */
+  count({ endpointIndex, pushes, verdicts }: FleetState, at: Moment): Tally {
     const { list, table, targets } = endpointIndex
+    const { now } = at
+    const peers = this.#reader.all(now)
+    const contact = nextContact(this.#contact, {
+      ...at,
+      vantage: this.#self.vantage,
+      sites: endpointIndex.configuration.sites,
+      hasStores: this.#replication.hasStores,
+      hasReadStores: this.#replication.replicator.hasReadStores,
+      peers,
+      failsTest: this.#prober.isCut,
+      ownStates: this.#prober.states(list),
+      targets,
+    })
+    this.#contact = contact
     this.#peers = peers
     this.#returning.see(peers, endpointIndex, now, contact)
-    const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
+    const detailOf = this.details(endpointIndex)
     const evidence = this.#evidenceOf(endpointIndex, verdicts, detailOf, now)
-    this.#named.see(this.#connected(endpointIndex, contact), evidence)
-    const heard = this.voters(endpointIndex, contact)
+    this.#named.see(this.#connected(endpointIndex), evidence)
+    const heard = this.voters(endpointIndex)
     const isFirstAlone = contact.phase === 'starting' && heard.length === 1 && heard[0]!.key === undefined
     const voters = isFirstAlone ? [this.#withoutOutvoted(heard[0]!, endpointIndex, verdicts)] : heard
     const self = this.#own(endpointIndex)
@@ -129,7 +138,7 @@ export class VoteCounter {
       table.health.vantages,
     )
     this.#votes = { ...votes, passive: passive[0]!, unreached: this.#unreached }
-    this.#unreached.see({ endpointIndex, records: verdicts.records, contact }, heard, evidence)
+    this.#unreached.see({ endpointIndex, verdicts, contact }, heard, evidence)
     pushes.hear(endpointIndex, peers, now, contact)
     const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     if (!this.#hasSeenHealth) {
@@ -137,6 +146,7 @@ export class VoteCounter {
       this.#hasSeenHealth = probed === 0 || unseen < probed
     }
     return {
+      contact,
       states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       passive,
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
@@ -162,6 +172,11 @@ export class VoteCounter {
     }
   }
 
+  /** The details of the targets that a peer has, by position; without a key those of this server. */
+  details({ list }: EndpointIndex, key?: string): DetailLookup {
+    return key === undefined ? (position) => this.#prober.detail(list.ids[position]!) : this.#reader.details(key)
+  }
+
   #scoresOf({ key, vantage, states, unreliable, early, sampled, counted }: Voter, own: DetailLookup): ScoreReport {
     const details = (): DetailLookup => (key === undefined ? own : this.#reader.details(key))
     return { key, vantage, states, details, unreliable: unreliable(), early, sampled, counted }
@@ -171,7 +186,7 @@ export class VoteCounter {
    * The prober recalls each "down" from before the start, also one that the others had outvoted. Until they are heard again or a probe
    * fails, that is no reason to change the verdict.
    */
-  #withoutOutvoted(own: Voter, { list, endpointsOf }: EndpointIndex, verdicts: Verdicts): Voter {
+  #withoutOutvoted(own: Voter, { list, endpointsOf }: EndpointIndex, verdicts: KnownVerdicts): Voter {
     const wasUp = (memory: EndpointMemory): boolean => memory.isRecalled && isAlive(memory)
     const isOutvoted = (position: number): boolean =>
       !own.passive.has(list.ids[position]!) &&
@@ -206,8 +221,8 @@ export class VoteCounter {
   }
 
   /** All processes that vote now, this server first. */
-  voters(endpointIndex: EndpointIndex, contact: Contact): readonly Voter[] {
-    return this.#connected(endpointIndex, contact).map((one) => {
+  voters(endpointIndex: EndpointIndex): readonly Voter[] {
+    return this.#connected(endpointIndex).map((one) => {
       const { key, vantage, name, states: reported, passive } = one
       const counted = key === undefined ? this.#prober.counted?.() : one.counted
       const early = key === undefined ? this.#prober.early?.() : one.body?.early
@@ -229,8 +244,8 @@ export class VoteCounter {
     })
   }
 
-  #connected(endpointIndex: EndpointIndex, { trustsOwnResults }: Contact): readonly Connected[] {
-    return [...(trustsOwnResults ? [this.#own(endpointIndex)] : []), ...this.#peers.filter(isVoting)]
+  #connected(endpointIndex: EndpointIndex): readonly Connected[] {
+    return [...(this.#contact.trustsOwnResults ? [this.#own(endpointIndex)] : []), ...this.#peers.filter(isVoting)]
   }
 
   #own({ list }: EndpointIndex): Connected {
@@ -244,7 +259,7 @@ export class VoteCounter {
 
   #evidenceOf(
     { targets, endpointsOf, configuration }: EndpointIndex,
-    verdicts: Verdicts,
+    verdicts: KnownVerdicts,
     own: DetailLookup,
     now: number,
   ): Evidence {
@@ -259,8 +274,12 @@ export class VoteCounter {
     }
   }
 
-  /** An entry counts when its writer is seen to write again, which a living one does within a beat. */
+  /**
+   * Whether the first answers should wait a moment: a peer whose beat has not arrived yet disagrees with this server's checks. An entry
+   * counts when its writer is seen to write again, which a living one does within a beat.
+   */
   expectsDissent({ list }: EndpointIndex): boolean {
+    if (!this.#contact.awaitsPeers) return false
     const own = this.#prober.states(list)
     const differs = (state: number, i: number): boolean =>
       state !== TargetState.none && isUpState(state) !== isUpState(own[i]!)

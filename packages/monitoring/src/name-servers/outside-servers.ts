@@ -11,7 +11,7 @@ type Hosts = NameServerSet['hosts']
 export function listOutsideServers(server: Server, dashboards: Dashboards): readonly string[] {
   const { fleet, served, self } = server
   // Behind NAT, the addresses of the fleet's own servers are unknown. Without transfers, no host can be a secondary.
-  if (fleet.hasStores && !served.current.snapshot.copies?.length) return []
+  if (fleet.replication.hasStores && !served.current.snapshot.copies?.length) return []
   const own = dnsAddresses(server)
   // A server that only this machine can query is not in the company of public name servers.
   if (!own.isProxied && own.addresses.every(isLoopback)) return []

@@ -101,7 +101,7 @@ describe('health.ramp', () => {
     ['is the first reading of a file', { isInitial: true }, 0, true, '00'],
   ])('a list that %s', async (_, more, ageMs, hasCaughtUp, expected) => {
     await open(configOf(WARM, { checks: '[]', ramp: '8s' }))
-    jest.spyOn(server.fleet, 'hasCaughtUp', 'get').mockReturnValue(hasCaughtUp)
+    jest.spyOn(server.fleet.replication, 'hasCaughtUp', 'get').mockReturnValue(hasCaughtUp)
     const at = clock.wallMs() - ageMs
     const sent = {
       service: 'app',

@@ -31,7 +31,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   registry.server = {
     id: server.id,
     verdicts: fleet,
-    hasCaughtUp: () => fleet.hasCaughtUp,
+    hasCaughtUp: () => fleet.replication.hasCaughtUp,
     graceMs: () => served.current.compiled.configuration.sources.graceMs,
   }
   fleet.outages.idleHosts = followIdleHosts(registry, served)
@@ -78,7 +78,7 @@ function passTime({ host, fleet, served, transitions, sources }: WithSources): v
     // The watermarks may rise only while this server has all lists of the others.
     const isSure =
       registry.clock.now() - peerSync.heardAt < GAP_MS && !fleet.problems.all.some(({ kind }) => kind === 'clock_wrong')
-    if (isSure && fleet.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
+    if (isSure && fleet.replication.hasCaughtUp) registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
     lastWallMs = host.clock.wallMs()
   })
   let lastEpochs = 0

@@ -367,7 +367,7 @@ test.each([
 })
 
 test('while the server is not sure to hear all others, an overdue endpoint outlasts a short failure, and not a long one', async () => {
-  jest.spyOn(server.fleet, 'hasHeard', 'get').mockReturnValue(false)
+  jest.spyOn(server.fleet.replication, 'hasHeard', 'get').mockReturnValue(false)
   await list({ web: [1, 2] }, { forMs: 10_000 })
   await report([1, 2], Verdict.up)
   await clock.advance(20_000)
@@ -379,7 +379,7 @@ test('while the server is not sure to hear all others, an overdue endpoint outla
 })
 
 test('each overdue endpoint has five minutes from its own failure', async () => {
-  jest.spyOn(server.fleet, 'hasHeard', 'get').mockReturnValue(false)
+  jest.spyOn(server.fleet.replication, 'hasHeard', 'get').mockReturnValue(false)
   await list({ web: [1, 2, 3] }, { forMs: 10_000 })
   await report([1, 2, 3], Verdict.up)
   await clock.advance(20_000)

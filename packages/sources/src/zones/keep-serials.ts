@@ -26,7 +26,8 @@ export function keepSerials(server: Server): void {
     const now = { seconds: clock.wallMs() / 1000, livedMs: fleet.clock.now() }
     const living = new Set(fleet.peers.flatMap(({ key, kind, isAlive }) => (kind === 'server' && isAlive ? key : [])))
     const parts = shared.all()
-    const isInformed = server.catchUp.isServed && (server.stores.length === 0 || fleet.replicator.reachesStore)
+    const isInformed =
+      server.catchUp.isServed && (server.stores.length === 0 || fleet.replication.replicator.reachesStore)
     const isClockWrong = fleet.problems.all.some(({ kind, subject }) => kind === 'clock_wrong' && subject === '')
     if (hasGivenUp(living, now.livedMs)) for (const zone of zones.values()) zone.doubtBefore(now.livedMs)
 

@@ -123,7 +123,7 @@ test('a server takes overrides and ACME records from other servers, but not from
   write('agent:sin/probe', { body: { cut: false, words: {}, version: '1' }, ...partsOf('agent') })
   write('server:sin/ns', { body: read('server:ord/ord'), ...partsOf('server') })
   await server.pass(4)
-  expect([...server.fleet.replicator.received.get('agent:sin/probe')!.parts.keys()]).toEqual([
+  expect([...server.fleet.replication.replicator.received.get('agent:sin/probe')!.parts.keys()]).toEqual([
     'overrides',
     'challenges',
   ])

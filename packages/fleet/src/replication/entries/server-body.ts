@@ -9,7 +9,6 @@ import {
 } from '@windrose/health'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
-import type { SiteFlow } from '../../verdicts/capacity/step-capacity.ts'
 import { fieldsOf } from './fields-of.ts'
 import { AMOUNT, goodFields, TIME } from './foreign-data.ts'
 import type { PackedMarks } from './passive-marks.ts'
@@ -180,4 +179,16 @@ const SERVER_BODY = z.object({
 /** Reads the body of another process. Missing fields and those of a wrong type become empty; unknown fields are dropped. */
 export function readServerBody(body: unknown): ServerBody {
   return SERVER_BODY.parse(fieldsOf(body))
+}
+
+/** Answers a second that concern one site, summed over all servers. */
+export interface SiteFlow {
+  /** Answers of services that take no part in capacity. */
+  readonly fixed: number
+  /** Answers with this site to clients that prefer it. */
+  readonly own: number
+  /** Answers with this site to clients that prefer another one, which is full or down. */
+  readonly taken: number
+  /** Answers with another site to clients that prefer this one. */
+  readonly gone: number
 }

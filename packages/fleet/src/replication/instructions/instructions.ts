@@ -1,7 +1,5 @@
 import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
 import type { Log } from '@windrose/system'
-import type { RestoredFleet } from '../../state/read-saved-fleet.ts'
-import { GLOBAL } from '../../verdicts/records/pool-record.ts'
 import { tidyAlertEnds, tidyOverrides } from './alert-versions.ts'
 import { FleetSet, type SavedSet, type SetContext } from './fleet-set.ts'
 import { isAlertEnd, isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
@@ -29,8 +27,14 @@ export class Instructions {
   readonly resolved: FleetSet<AlertEnd>
   readonly #followed: FollowedOverrides
 
-  constructor(context: SetContext, saved: RestoredFleet | undefined, configuration: LaidOut) {
-    this.#followed = new FollowedOverrides(configuration, Object.keys(saved?.verdicts?.[GLOBAL] ?? {}))
+  /** `savedEndpoints` are the ids of the endpoints that the state file has verdicts on. */
+  constructor(
+    context: SetContext,
+    saved: UncheckedSets | undefined,
+    savedEndpoints: readonly string[],
+    configuration: LaidOut,
+  ) {
+    this.#followed = new FollowedOverrides(configuration, savedEndpoints)
     this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides, this.#followed)
     this.challenges = new FleetSet(context, 'challenges', isChallenge)
     this.revoked = new FleetSet(context, 'revoked', isRevocation)

@@ -9,10 +9,10 @@ import {
   TargetState,
 } from '@windrose/health'
 import { LastResult } from '@windrose/system'
-import type { FleetProber } from '../../fleet-options.ts'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
-import type { Verdicts } from '../../verdicts/verdicts.ts'
+import type { KnownVerdicts } from '../../table/known-verdicts.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
+import type { FleetProber } from '../fleet-prober.ts'
 import { type Findings, repeatFindings, withTwins } from './findings.ts'
 import { NO_TWINS, type TwinIds } from './twin-targets.ts'
 
@@ -48,7 +48,7 @@ export class LentVotes {
   update(
     { list, common, targets, endpointsOf }: EndpointIndex,
     { twins, published }: OtherTargets,
-    verdicts: Pick<Verdicts, 'hasTrial' | 'isOnTrial' | 'memoryOf'>,
+    verdicts: KnownVerdicts,
   ): void {
     this.#list = list
     this.#twins = twins

@@ -2,20 +2,13 @@ import { type MeasuredLoads, takesLoad } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { WHOLE } from '@windrose/steering'
 import * as z from 'zod'
-import type { ServerBody } from '../../replication/entries/server-body.ts'
+import type { ServerBody, SiteFlow } from '../../replication/entries/server-body.ts'
 import type { Peer } from '../../replication/peers.ts'
 import type { EndpointIndex, IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { type CountedAnswers, countsBefore, smoothRates } from './counted-answers.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
 import { figureOfSite, type LoadReport, type LoadTarget } from './site-figure.ts'
-import {
-  type CapacityState,
-  INTERVAL_MS,
-  type MeasuredSite,
-  NOBODY_MOVED,
-  type SiteFlow,
-  stepCapacity,
-} from './step-capacity.ts'
+import { type CapacityState, INTERVAL_MS, type MeasuredSite, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
 
 /** The use of a site with a capacity. */
 export interface SiteUse {

@@ -1,17 +1,6 @@
 import type { LoadFigure } from '@windrose/health'
+import type { SiteFlow } from '../../replication/entries/server-body.ts'
 import { answersFor, learnLoad, NOTHING_REPORTED, type ReportedLoad } from './reported-load.ts'
-
-/** Answers a second that concern one site, summed over all servers. */
-export interface SiteFlow {
-  /** Answers of services that take no part in capacity. */
-  readonly fixed: number
-  /** Answers with this site to clients that prefer it. */
-  readonly own: number
-  /** Answers with this site to clients that prefer another one, which is full or down. */
-  readonly taken: number
-  /** Answers with another site to clients that prefer this one. */
-  readonly gone: number
-}
 
 /** A site as measured since the last step. */
 export interface MeasuredSite {

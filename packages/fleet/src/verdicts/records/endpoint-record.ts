@@ -1,6 +1,7 @@
 import { type EndpointMemory, isAlive, NO_MEMORY } from '@windrose/health'
 import type { Endpoint, Family } from '@windrose/steering'
 import { addMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
+import { familyOf } from '../../table/endpoint-index.ts'
 import { ejectedUntil, type Move, NO_MOVE } from './move.ts'
 import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
 
@@ -69,11 +70,6 @@ export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: Rememb
     maintenanceUntil: undefined,
     scoreExcusedUntil: undefined,
   }
-}
-
-/** A name counts with the IPv4 addresses. */
-export function familyOf({ kind }: Endpoint): Family {
-  return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }
 
 export function memoryIn({ memory, views }: RememberedVerdicts, view: string): EndpointMemory {

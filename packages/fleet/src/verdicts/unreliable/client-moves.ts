@@ -12,7 +12,7 @@ import {
 } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
-import { familyOf } from '../records/endpoint-record.ts'
+import { familyOf } from '../../table/endpoint-index.ts'
 import { keyOf, type Members, servicesOf } from './pool-grades.ts'
 
 /** Asks steering where the clients of a pool go if some pools are in another state. */

@@ -1,6 +1,7 @@
 import { FAMILIES } from '@windrose/guarantees'
 import type { Endpoint, Family } from '@windrose/steering'
-import { episodeOf, familyOf } from '../records/endpoint-record.ts'
+import { familyOf } from '../../table/endpoint-index.ts'
+import { episodeOf } from '../records/endpoint-record.ts'
 import { backoffAt, isShedding, Shed } from '../records/move.ts'
 import { isOpen } from '../records/pool-record.ts'
 import { poolOf } from '../records/records.ts'

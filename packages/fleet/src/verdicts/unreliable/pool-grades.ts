@@ -15,8 +15,8 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
+import { familyOf } from '../../table/endpoint-index.ts'
 import type { Grade, ScoreVotes } from '../../votes/samples/score-votes.ts'
-import { familyOf } from '../records/endpoint-record.ts'
 import { poolOf } from '../records/records.ts'
 
 /** The endpoints of one pool and family. There is at least one. */

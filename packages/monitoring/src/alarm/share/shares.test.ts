@@ -61,7 +61,10 @@ test('a healthy service has the share 0, one without checks has none, and no bea
   await open()
   expect(gauge()).toEqual([{ labels: { service: 'web' }, value: 0 }])
   expect(server.shares.current.changed.size).toBe(0)
-  expect([...server.fleet.replicator.received.values()].map(({ body }) => 'counted' in body)).toEqual([false, false])
+  expect([...server.fleet.replication.replicator.received.values()].map(({ body }) => 'counted' in body)).toEqual([
+    false,
+    false,
+  ])
 })
 
 test('requests to the last resort count apart while it works, and as failed while it does not', async () => {

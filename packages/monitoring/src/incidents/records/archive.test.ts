@@ -75,14 +75,14 @@ function exchange(...archives) {
     }
     const share = (_name, options) => readers.push(options) && { publish, of: (key) => shelves[key] }
     return {
-      beats: 0,
+      replication: { beats: 0 },
       parts: { share },
       peers: [...archives.keys()].flatMap((key) => (key === own ? [] : { key, isAlive: true })),
     }
   })
   const exchanges = archives.map((archive, i) => new RecordExchange(fleets[i], archive))
   for (let beat = 0; beat < 20; beat++) {
-    for (const fleet of fleets) fleet.beats = beat
+    for (const fleet of fleets) fleet.replication.beats = beat
     for (const one of exchanges) one.beat()
   }
   return published

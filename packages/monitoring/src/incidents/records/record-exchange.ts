@@ -14,7 +14,7 @@ interface Shelf {
   readonly offered: readonly string[]
 }
 
-type ExchangingFleet = Pick<Fleet, 'parts' | 'peers' | 'beats'>
+type ExchangingFleet = Pick<Fleet, 'parts' | 'peers' | 'replication'>
 
 /**
  * Gives each server the records of all others. Each lists what it has, and offers what a living server lacks. So the stores hold
@@ -58,7 +58,8 @@ export class RecordExchange {
 
   /** `open` are the ids of this server's open incidents. */
   beat(open: readonly string[]): void {
-    const { peers, beats } = this.#fleet
+    const { peers } = this.#fleet
+    const { beats } = this.#fleet.replication
     const { isLoaded, changes, horizon } = this.#archive
     const before = this.#published
     const shelves = peers.flatMap(({ isAlive, key }) => (isAlive && this.#part.of(key)) || [])

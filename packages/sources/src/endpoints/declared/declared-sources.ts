@@ -95,7 +95,7 @@ export function followDeclaredSources(server: WithSources): void {
 
   /** A server that has just started must not overwrite lists that it has not read yet, nor wait for lost stores for ever. */
   function knowsLists(): boolean {
-    return fleet.hasCaughtUp || clock.monotonicMs() >= quietUntil
+    return fleet.replication.hasCaughtUp || clock.monotonicMs() >= quietUntil
   }
 
   served.followFiles(adopt)

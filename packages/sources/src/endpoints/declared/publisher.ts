@@ -166,7 +166,7 @@ export class Publisher {
     const { service, site, source } = this.#declared
     const lists = new Map([[service, endpoints]])
     const { sources, fleet } = this.#server
-    const isTentative = !fleet.hasHeard && !fleet.hasCaughtUp
+    const isTentative = !fleet.replication.hasHeard && !fleet.replication.hasCaughtUp
     return sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true, isTentative })
   }
 

@@ -20,13 +20,13 @@ type Body = ReadonlyMap<string, Reading>
 
 /** What each server reads in the sources that the configuration declares, by the keys of their lists. */
 export class Readings {
-  readonly #fleet: Pick<Fleet, 'peers' | 'replicator'>
+  readonly #fleet: Pick<Fleet, 'peers' | 'replication'>
   readonly #part: SharedPart<Body>
   readonly #own = new Map<string, Reading>()
   /** The part is published even if it is empty: that tells the others that this server reads nothing. */
   #isChanged = true
 
-  constructor(fleet: Pick<Fleet, 'parts' | 'peers' | 'replicator'>) {
+  constructor(fleet: Pick<Fleet, 'parts' | 'peers' | 'replication'>) {
     this.#fleet = fleet
     this.#part = fleet.parts.share('readings', { read: readBody })
   }
@@ -54,7 +54,7 @@ export class Readings {
   ofOthers(key: string): ReadonlyMap<string, Reading> | undefined {
     const readings = new Map<string, Reading>()
     for (const peer of this.#fleet.peers) {
-      const entry = this.#fleet.replicator.received.get(peer.key)
+      const entry = this.#fleet.replication.replicator.received.get(peer.key)
       if (peer.kind !== 'server' || entry === undefined) continue
       if (peer.isAlive ? !hasCurrentParts(entry) : peer.knownMs < SILENCE_MS) return undefined
       const reading = peer.isAlive ? this.#part.of(peer.key)?.get(key) : undefined

@@ -6,7 +6,7 @@ import { BEAT_MS } from '@windrose/system'
 export const LIST_PARTS: ReturnType<typeof levelNames<'lists'>> = levelNames('lists')
 const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']
 
-type Heard = Pick<Fleet, 'peers' | 'replicator' | 'prober' | 'hasHeard'>
+type Heard = Pick<Fleet, 'peers' | 'replication' | 'prober'>
 
 /** Tracks up to when this server has read the lists of all other servers. Times are those of the SteadyClock. */
 export class PeerSync {
@@ -23,7 +23,8 @@ export class PeerSync {
 
   /** Call it in each step of the fleet. Returns the length of a silence that has just ended, or 0. */
   listen(now: number): number {
-    const { peers, replicator, prober, hasHeard } = this.#fleet
+    const { peers, replication, prober } = this.#fleet
+    const { replicator, hasHeard } = replication
     const before = this.#servers
     this.#servers = new Map()
     let heardAt = prober.isCut || !hasHeard ? this.heardAt : now

@@ -1,0 +1,10 @@
+import type { Prober } from '@windrose/agent'
+import type { DoubtingProber } from './doubt-exchange.ts'
+
+/** What the fleet needs of this server's prober, which may run in another thread. */
+export type FleetProber = Pick<
+  Prober,
+  'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
+> &
+  DoubtingProber &
+  Partial<Pick<Prober, 'changeTargets' | 'doubtClock' | 'counted' | 'passive' | 'early' | 'sampled' | 'sample'>>
