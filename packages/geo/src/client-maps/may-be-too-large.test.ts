@@ -1,5 +1,5 @@
 import { nameAreas } from '../areas/named-areas.ts'
-import { openDatabase } from '../mmdb/database.ts'
+import { openDatabase } from '../databases/open-database.ts'
 import { defaultDatabase } from '../mmdb/default-database.ts'
 import { mapPlaces } from '../places/place-map.ts'
 import { INCLUDED_DISTRICTS_MAX, mayBeTooLarge } from './may-be-too-large.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { maskAddress, readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { openDatabase } from '../mmdb/database.ts'
+import { openDatabase } from '../databases/open-database.ts'
 import { defaultDatabase } from '../mmdb/default-database.ts'
 import { mapPlaces } from '../places/place-map.ts'
 import { compileMap, compileMaps, findClass, table } from '../testing/areas.ts'

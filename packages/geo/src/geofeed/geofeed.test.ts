@@ -1,6 +1,6 @@
 import fc from 'fast-check'
+import { placeInIncluded } from '../databases/open-database.ts'
 import { greatCircleKm } from '../distance/great-circle.ts'
-import { placeInIncluded } from '../mmdb/database.ts'
 import { placeRows } from './compose-geofeed.ts'
 import { type NetworkRow, ROWS_MAX, readNetworkTable, TABLE_OCTETS_MAX } from './network-table.ts'
 

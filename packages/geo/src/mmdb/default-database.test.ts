@@ -1,9 +1,10 @@
 import { readAddress } from '@windrose/ip'
 import { nameAreas } from '../areas/named-areas.ts'
+import { openDatabase } from '../databases/open-database.ts'
 import { greatCircleKm } from '../distance/great-circle.ts'
 import { knownNames } from '../places/known-names.ts'
 import { locate } from '../places/locate.ts'
-import { type Database, openDatabase } from './database.ts'
+import type { Database } from './database.ts'
 import { defaultDatabase } from './default-database.ts'
 
 test('the included database opens and has cells, and is opened once if it is kept', () => {

@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import type { Address } from '@windrose/ip'
-import { openDatabase } from '../mmdb/database.ts'
+import { openDatabase } from '../databases/open-database.ts'
 import { compilePath, FieldReader } from '../mmdb/field-reader.ts'
 import { COUNTRY_PATHS } from '../mmdb/schema.ts'
 import { dataOffset, dataStart, METADATA_MARKER, readRecord, type SearchTree } from '../mmdb/search-tree.ts'
