@@ -1,11 +1,9 @@
 import type { Exchange } from '../exchange.ts'
 import type { ResponseSettings } from '../settings.ts'
+import { CLIENT_COOKIE, COOKIE } from '../wire/query.ts'
 import type { Protection } from './protection.ts'
 import { siphash } from './siphash.ts'
 
-/** Octets of a client cookie, and of a cookie with a server part like ours: RFC 7873 4, RFC 9018 4. */
-export const CLIENT_COOKIE = 8
-export const COOKIE = 24
 /** Positions of the time and the hash, after the version. */
 const TIME = 12
 const HASH = 16

@@ -1,8 +1,7 @@
 import { EdnsOption, Opcode, Rcode, Rtype } from '@windrose/dns'
 import { scanQname } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
-import { CLIENT_COOKIE, COOKIE } from '../protection/cookie.ts'
-import type { Query } from './query.ts'
+import { CLIENT_COOKIE, COOKIE, type Query } from './query.ts'
 import { copyOctets } from './slice.ts'
 
 export const HEADER_LENGTH: number = 12

@@ -42,3 +42,7 @@ export class Query {
   /** The 16 octets of the address in `subnet`. */
   readonly subnetAddress: Uint8Array = new Uint8Array(this.subnet.buffer, SUBNET_FIXED)
 }
+
+/** Octets of a client cookie, and of a cookie with a server part like ours: RFC 7873 4, RFC 9018 4. */
+export const CLIENT_COOKIE = 8
+export const COOKIE = 24
