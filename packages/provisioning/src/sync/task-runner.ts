@@ -11,16 +11,10 @@ import { quote } from '../remote/ssh-session.ts'
 import { listLost } from '../setup/until-working.ts'
 import type { Task } from '../steps/step.ts'
 import { moveFiles } from './addresses/move-files.ts'
+import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from './files/replace-files.ts'
 import { updateFiles, updateTokens } from './files/update-files.ts'
 import { awaitRelief, hasOtherServer } from './last-server.ts'
-import {
-  RESTART_STORE,
-  replaceFiles,
-  restartCommand,
-  setUpMachine,
-  startCommand,
-  tellMachine,
-} from './machine-actions.ts'
+import { setUpMachine, tellMachine } from './machine-actions.ts'
 import type { Plan } from './plan.ts'
 import { publishAddresses, publishMoves } from './revision.ts'
 import type { SeenMachine } from './survey.ts'

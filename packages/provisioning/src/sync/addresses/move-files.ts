@@ -5,7 +5,7 @@ import { OWN_FILE } from '../../folder/layout.ts'
 import { writeProgress } from '../../folder/machine-progress.ts'
 import { digestsOf, fetchFiles } from '../../remote/transfer.ts'
 import { compareFiles } from '../files/compare-files.ts'
-import { RESTART_STORE, replaceFiles, restartCommand } from '../machine-actions.ts'
+import { RESTART_STORE, replaceFiles, restartCommand } from '../files/replace-files.ts'
 import type { SeenMachine } from '../survey.ts'
 import { keepListening, listMovedFiles } from './list-moved-files.ts'
 

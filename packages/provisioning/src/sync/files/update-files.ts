@@ -6,9 +6,9 @@ import { readProgress, writeProgress } from '../../folder/machine-progress.ts'
 import { quote } from '../../remote/ssh-session.ts'
 import { type Files, fileOf, loadFiles } from '../../remote/transfer.ts'
 import type { TokenUpdate, Update } from '../../steps/work.ts'
-import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from '../machine-actions.ts'
 import type { SeenMachine } from '../survey.ts'
 import { noteSending, sourceOfCopy } from './compare-files.ts'
+import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from './replace-files.ts'
 
 /**
  * A new copy of the fleet settings only permits the next `apply` to use the files that it names. So a running server gets it after
