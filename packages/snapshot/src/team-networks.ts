@@ -2,7 +2,8 @@ import { type Configuration, isInNetworks, type Team, teamOfService } from '@win
 import type { CheckRule, ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
-import { type CompiledEndpoint, type ExpandedAlias, withRule } from './alias/expand-alias.ts'
+import type { ExpandedAlias } from './alias/expand-alias.ts'
+import { type CompiledEndpoint, withRule } from './compiled-endpoint.ts'
 
 /** An address or an alias that is not probed, because that could leave the networks of its team, or leak a check's secret. */
 export interface Unprobed {

@@ -2,9 +2,9 @@ import type { Configuration } from '@windrose/config'
 import type { ProbeTarget } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { ZoneSet } from '@windrose/zone'
+import type { CompiledEndpoint } from '../compiled-endpoint.ts'
 import { confineAlias } from '../team-networks.ts'
 import { addressesFor } from './alias-names.ts'
-import type { CompiledEndpoint } from './expand-alias.ts'
 import { type ExpandedAlias, expandAlias } from './expand-alias.ts'
 import {
   type AliasHealth,

@@ -10,9 +10,7 @@ import {
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { Endpoint } from '@windrose/steering'
-
-/** An endpoint with its service, site and checks. */
-export type CompiledEndpoint = Configuration['endpoints'][number]
+import { type CompiledEndpoint, withRule } from '../compiled-endpoint.ts'
 
 /** An alias with an endpoint for each of its addresses. */
 export interface ExpandedAlias {
@@ -62,10 +60,6 @@ export function expandAlias(
   })
   const anyAddress: CheckRule = { kind: 'group', word: 'any', least: 1, of: addresses.map(({ rule }) => confine(rule)) }
   return { alias: withRule({ ...configured, endpoint: alias }, anyAddress), addresses, probes }
-}
-
-export function withRule(endpoint: CompiledEndpoint, rule: CheckRule): CompiledEndpoint {
-  return { ...endpoint, rule, targets: [...new Set(leavesOf(rule).map(({ target }) => target))] }
 }
 
 const NO_ADDRESS: CheckRule = { kind: 'group', word: 'any', least: 1, of: [], failure: 'the name has no address' }

@@ -2,8 +2,8 @@ import type { Fleet } from '@windrose/fleet'
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import { cellResult, DRAINED, type Family, Verdict } from '@windrose/steering'
+import type { CompiledEndpoint } from '../compiled-endpoint.ts'
 import { FAILING_MS, PoolNeeds } from '../pool-needs.ts'
-import type { CompiledEndpoint } from './expand-alias.ts'
 
 /** An alias with the addresses that its name has; undefined if they are not known. */
 export interface FoundAlias {

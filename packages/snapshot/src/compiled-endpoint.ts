@@ -1,0 +1,9 @@
+import type { Configuration } from '@windrose/config'
+import { type CheckRule, leavesOf } from '@windrose/health'
+
+/** An endpoint with its service, site and checks. */
+export type CompiledEndpoint = Configuration['endpoints'][number]
+
+export function withRule(endpoint: CompiledEndpoint, rule: CheckRule): CompiledEndpoint {
+  return { ...endpoint, rule, targets: [...new Set(leavesOf(rule).map(({ target }) => target))] }
+}
