@@ -1,10 +1,9 @@
 import { labelCount, type Name, nameKey, parentName } from '@windrose/dns'
-import { slotsFor } from './build/grow.ts'
 import { type BlockList, Blocks, blockCount, listBlocks } from './image/block.ts'
 import { apexLength } from './image/image.ts'
 import type { ZoneImage } from './image/layout.ts'
 import { hasOctets } from './lookup/find-node.ts'
-import { hashName, homeSlot } from './lookup/hash-name.ts'
+import { hashName, homeSlot, slotsFor } from './lookup/hash-name.ts'
 import type { QnameScan } from './lookup/qname-scan.ts'
 import type { Zone } from './zone.ts'
 

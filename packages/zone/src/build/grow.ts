@@ -5,10 +5,3 @@ export function grown<Table extends Int32Array | Uint8Array>(table: Table, lengt
   longer.set(table)
   return longer
 }
-
-/** The number of slots for a hash table with open addressing: a power of two that leaves at least half of them empty. */
-export function slotsFor(entries: number): number {
-  let slots = 2
-  while (slots < 2 * entries) slots *= 2
-  return slots
-}

@@ -1,6 +1,6 @@
 import { type Name, readName } from '@windrose/dns'
 import type { CheckedZone } from '../checks/occlusion.ts'
-import { APEX } from './name-table.ts'
+import { APEX } from '../image/layout.ts'
 
 /**
  * The `_acme-challenge` name of each host that the zone answers for. A wildcard shares that of the name above it (RFC 8555 section 8.4).

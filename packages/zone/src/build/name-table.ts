@@ -1,9 +1,7 @@
 import { LOWER_CASE, type Name } from '@windrose/dns'
-import { hashName, homeSlot } from '../lookup/hash-name.ts'
-import { grown, slotsFor } from './grow.ts'
-
-/** The node of the apex, in every zone. */
-export const APEX = 0
+import { APEX } from '../image/layout.ts'
+import { hashName, homeSlot, slotsFor } from '../lookup/hash-name.ts'
+import { grown } from './grow.ts'
 
 /**
  * All names that exist in a zone, including the empty non-terminals between them and the apex (RFC 4592 section 2.2.2). Each is a

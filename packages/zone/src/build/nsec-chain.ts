@@ -1,10 +1,10 @@
 import { composeTypeBitmap, type FileRr, NAME_OCTETS_MAX, Rtype, Writer } from '@windrose/dns'
 import type { CheckedZone } from '../checks/occlusion.ts'
+import { APEX } from '../image/layout.ts'
 import { negativeTtlOf } from '../image/negative-ttl.ts'
 import { QnameScan, scanQname } from '../lookup/qname-scan.ts'
 import { CanonicalKey, compareKeys } from './canonical-key.ts'
 import { grown } from './grow.ts'
-import { APEX } from './name-table.ts'
 
 /** The NSEC chain of a signed zone. */
 export interface Chain {

@@ -16,13 +16,13 @@ import {
   rrsetType,
   zoneSoa,
 } from '../image/image.ts'
+import { APEX } from '../image/layout.ts'
 import { nodeName, rdataOf, rrsetRecords } from '../image/records.ts'
 import { findName, recordsAt } from '../lookup/lookup.ts'
 import { nameOf, zoneOf } from '../testing/zones.ts'
 import { linkZones } from '../zone-set.ts'
 import { buildZone } from './build-zone.ts'
 import { rebuildZone, withSerial, zoneRecords } from './edit-zone.ts'
-import { APEX } from './name-table.ts'
 
 const TEXT = `WWW.Deep 60 A 192.0.2.1\nwww.deep 60 A 192.0.2.2\nsub NS ns.Sub\nns.sub AAAA 2001:db8::53
 x TXT "text"\nx MX 10 mail\nx A 192.0.2.3\nx AAAA ::1\nx HINFO "a" "b"\nx CAA 0 issue "a"`

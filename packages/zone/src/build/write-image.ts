@@ -15,10 +15,9 @@ import {
   rrsetType,
 } from '../image/image.ts'
 import * as Layout from '../image/layout.ts'
+import { APEX } from '../image/layout.ts'
 import { effectiveTtl, negativeTtlOf } from '../image/negative-ttl.ts'
-import { homeSlot } from '../lookup/hash-name.ts'
-import { slotsFor } from './grow.ts'
-import { APEX } from './name-table.ts'
+import { homeSlot, slotsFor } from '../lookup/hash-name.ts'
 import type { Chain } from './nsec-chain.ts'
 import { RrsetHash } from './rrset-hash.ts'
 import type { ZoneTree } from './zone-tree.ts'

@@ -1,6 +1,6 @@
 import { isWithin, printName, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
-import { APEX } from '../build/name-table.ts'
+import { APEX } from '../image/layout.ts'
 import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
 import { printPosition, printTypes, warn } from './zone-problem.ts'
 

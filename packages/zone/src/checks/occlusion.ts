@@ -1,6 +1,6 @@
 import { type FileRr, Rtype } from '@windrose/dns'
-import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
+import { APEX } from '../image/layout.ts'
 
 /** Why names below a node are not answered from their own records: the node is a zone cut or owns a DNAME. */
 export type Occluder = 'cut' | 'dname'

@@ -1,7 +1,7 @@
 import { equalNames, type FileRr, isWithin, type Name, printName, Rtype } from '@windrose/dns'
 import type { Position, Problem } from '@windrose/text'
-import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
+import { APEX } from '../image/layout.ts'
 import { standsBesideCname } from '../lookup/lookup.ts'
 import type { CheckedZone } from './occlusion.ts'
 import { printTypes, refuse, warn } from './zone-problem.ts'

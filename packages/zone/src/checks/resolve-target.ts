@@ -1,6 +1,6 @@
 import { isWithin, type Name, parentName } from '@windrose/dns'
-import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
+import { APEX } from '../image/layout.ts'
 import type { CheckedZone, Occluder } from './occlusion.ts'
 
 /** What a query for a record's target would find in this zone. */

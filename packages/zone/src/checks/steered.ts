@@ -1,7 +1,7 @@
 import { isWithin, type Name, printName, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
-import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
+import { APEX } from '../image/layout.ts'
 import { isChallenge, type SteeredName } from '../zone.ts'
 import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
 import { findWildcard } from './resolve-target.ts'

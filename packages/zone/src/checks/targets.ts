@@ -1,7 +1,7 @@
 import { type FileRr, isWithin, nameInRdata, parentName, printName, printRtype, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
-import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
+import { APEX } from '../image/layout.ts'
 import type { CheckedZone } from './occlusion.ts'
 import { resolveTarget } from './resolve-target.ts'
 import { warn } from './zone-problem.ts'

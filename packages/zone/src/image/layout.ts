@@ -34,6 +34,9 @@ export const HEADER_SOA = 10
 export const HEADER_NEGATIVE_TTL = 11
 export const HEADER_APEX_LENGTH = 12
 
+/** The node of the apex, in every zone. */
+export const APEX = 0
+
 export const NODE_WORDS = 16
 /** Offset in octets of the name in lower case. */
 export const NODE_FOLDED = 0

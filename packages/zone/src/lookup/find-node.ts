@@ -1,7 +1,7 @@
 import { LOWER_CASE } from '@windrose/dns'
-import { APEX } from '../build/name-table.ts'
 import { apexLength } from '../image/image.ts'
 import {
+  APEX,
   HEADER_INDEX,
   HEADER_SLOT_MASK,
   HEADER_WORDS,

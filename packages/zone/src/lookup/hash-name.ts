@@ -33,3 +33,10 @@ const MULTIPLIER = 0x5bd1e995
 export function homeSlot(hash: number, mask: number): number {
   return (hash ^ (hash >>> 16)) & mask
 }
+
+/** The number of slots for a hash table with open addressing: a power of two that leaves at least half of them empty. */
+export function slotsFor(entries: number): number {
+  let slots = 2
+  while (slots < 2 * entries) slots *= 2
+  return slots
+}
