@@ -4,13 +4,12 @@ import type { Grant } from '@windrose/config'
 import { hashToken, printFleetKeys, writerKey } from '@windrose/system'
 import { STATE_DIR } from '../host/machine.ts'
 import { urlOf } from '../host/store.ts'
-import { addressAt, type Layout, type Member, nameServerAddress } from './layout.ts'
+import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress } from './layout.ts'
 
 /** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
 const DATABASE = resolve('geo-data/test.mmdb')
 
 export const ZONE = 'gslb.test'
-export const CONTROL_SERVER = '192.0.2.1:53'
 
 /** The settings that all servers share, as in windrose.yaml. Each subject adds its own. */
 export interface Settings {
@@ -160,3 +159,6 @@ function keyOf({ name }: Member): KeyObject {
 
 /** The start of a private key for Ed25519, up to the key itself (RFC 8410). */
 const PRIVATE_DER = Buffer.from('302e020100300506032b657004220420', 'hex')
+
+/** The keys against sites that half work, for a check with an interval of its own. */
+export const GRAY_KEYS: object = { when_unreliable: 'avoid', vantages: 'all' }

@@ -22,6 +22,8 @@ export interface Layout {
   readonly hasDownAfter?: boolean
 }
 
+export const CONTROL_SERVER = '192.0.2.1:53'
+
 /** The rest of the Internet: users, operators, control servers and the receiver of notices. It never fails. */
 export const OUTSIDE: Member = { role: 'other', name: 'outside', site: 'outside' }
 

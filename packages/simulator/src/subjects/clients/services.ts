@@ -1,8 +1,8 @@
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
+import { GRAY_KEYS } from '../../world/configuration.ts'
 import { addressAt, type Layout } from '../../world/layout.ts'
 import type { Family } from '../../world/user.ts'
-import { GRAY_KEYS } from '../gray/init-fleet.ts'
 
 /** A service as the judges know it. It is steered under its own name. */
 export interface Service {

@@ -4,9 +4,6 @@ import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { type GrayFailure, printGrayFailure } from '../../world/gray-failure.ts'
 import { addressAt, layoutOf } from '../../world/layout.ts'
 
-/** The keys against sites that half work, for a check with an interval of its own. */
-export const GRAY_KEYS: object = { when_unreliable: 'avoid', vantages: 'all' }
-
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {
   const layout = layoutOf(sites, { stores: ['cloud'], isSigned: false })

@@ -5,7 +5,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
 import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { statusOf } from '../health/truth.ts'
+import { HEARD_MS, RETURN_MS, returnMs, statusOf } from '../health/truth.ts'
 import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
 import type { InitService } from './init-fleet.ts'
 
@@ -171,16 +171,6 @@ export class UnreliableJudge {
   }
 }
 
-/** C8: a repaired pool counts as unreliable for so long at most. */
-export function returnMs(intervalMs: number): number {
-  return RETURN_PROBES * intervalMs + HEARD_MS
-}
-
 /** So many failed probes are to be expected at each vantage before the judge insists. */
 const FAILURES = 18
-/** What a vantage has found reaches all servers in this time. */
-const HEARD_MS = 15_000
-const RETURN_MS = 300_000
-/** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
-const RETURN_PROBES = 57
 const STATUS_MS = 10_000

@@ -5,9 +5,9 @@ import { FLEET } from '../../world/faults.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
+import { returnMs } from '../health/truth.ts'
 import { noticesOf } from '../notices/notice.ts'
 import { addInitService, grayStep, type InitService, initFleet } from './init-fleet.ts'
-import { returnMs } from './judge-unreliable.ts'
 
 /** What happens to two sites with a server each, and how many of their pools it hits. */
 const SCENES: Readonly<Record<SceneName, { failure: GrayFailure; pools: number; forMs: number }>> = {

@@ -197,3 +197,14 @@ export function knowsBetter(
     (good!.includes('up') && bad!.some((one) => one !== 'up')) || (good!.includes('disputed') && bad!.includes('down'))
   )
 }
+
+/** C8: a repaired pool counts as unreliable for so long at most. */
+export function returnMs(intervalMs: number): number {
+  return RETURN_PROBES * intervalMs + HEARD_MS
+}
+
+/** What a vantage has found reaches all servers in this time. */
+export const HEARD_MS = 15_000
+export const RETURN_MS = 300_000
+/** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
+const RETURN_PROBES = 57

@@ -5,9 +5,8 @@ import { KEPT, type Ruling } from '../../ruling.ts'
 import { type Member, siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
-import { returnMs } from '../gray/judge-unreliable.ts'
 import { webAddresses } from '../health/services.ts'
-import { membersOf, onlyEpisode, placesOf, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
+import { membersOf, onlyEpisode, placesOf, returnMs, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
 import {
   hasAlias,
   hasRoutineCause,
