@@ -28,10 +28,10 @@ export {
   sendToUnix,
   sendWithSockets,
 } from './sockets/pass-sockets.ts'
+export type { CountedLoad } from './supervisor/thread-load.ts'
+export { nameLoad } from './supervisor/thread-load.ts'
 export { descriptorOf } from './tcp/bound-client-memory.ts'
 export { sign } from './threads/sign.ts'
-export type { CountedLoad } from './threads/thread-load.ts'
-export { nameLoad } from './threads/thread-load.ts'
 export { nameQuestions } from './traffic/counted-questions.ts'
 export type { QuerySample } from './traffic/thread-samples.ts'
 export { copyRecords } from './transfer/copy-records.ts'

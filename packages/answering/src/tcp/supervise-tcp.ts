@@ -1,6 +1,6 @@
 import { ListenError, printListenAddress } from '../listen-error.ts'
+import type { ThreadSupervisor } from '../supervisor/thread-supervisor.ts'
 import type { ListenAddress, TcpLimits } from '../threads/thread-data.ts'
-import type { ThreadSupervisor } from '../threads/thread-supervisor.ts'
 import type { TcpSockets } from './tcp-sockets.ts'
 
 const TCP_THREAD: URL = new URL('./tcp-thread.js', import.meta.url)

@@ -1,7 +1,7 @@
 import { printName, printRcode, printRtype } from '@windrose/dns'
 import { Counter, type Snapshot, TYPE_CELLS } from '@windrose/nameserver'
 import { APEX, nodeName, openZones } from '@windrose/zone'
-import type { Layout } from '../threads/thread-cells.ts'
+import type { Layout } from '../supervisor/thread-cells.ts'
 
 /** Exact numbers of queries since the start, without those that are 0. Clients cannot add a key. */
 export type CountedQuestions = Readonly<Record<'services' | 'zones' | 'types' | 'rcodes', ReadonlyMap<string, number>>>

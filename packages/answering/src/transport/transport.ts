@@ -2,9 +2,9 @@ import type { Libc } from '@windrose/system'
 import type { AnsweringEvent } from '../answering-event.ts'
 import type { SendDatagram } from '../relay/relayed.ts'
 import type { HeldSockets } from '../sockets/held-sockets.ts'
-import type { AnsweringThread } from '../threads/answering-thread.ts'
+import type { AnsweringThread } from '../supervisor/answering-thread.ts'
+import type { ThreadSupervisor } from '../supervisor/thread-supervisor.ts'
 import type { ListenAddress } from '../threads/thread-data.ts'
-import type { ThreadSupervisor } from '../threads/thread-supervisor.ts'
 
 /** A way to move UDP packets between the kernel and `respond`. Each has a folder here. */
 export interface Transport {

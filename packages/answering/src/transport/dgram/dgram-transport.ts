@@ -1,7 +1,7 @@
 import { isWildcard } from '@windrose/ip'
 import { ListenError, printListenAddress } from '../../listen-error.ts'
+import type { ThreadSupervisor } from '../../supervisor/thread-supervisor.ts'
 import type { ListenAddress } from '../../threads/thread-data.ts'
-import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
 import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
 
 const DGRAM_THREAD: URL = new URL('./dgram-thread.js', import.meta.url)

@@ -11,9 +11,9 @@ import {
   setUpUdpSocket,
   type UdpSocket,
 } from '../../sockets/udp-socket.ts'
-import type { AnsweringThread } from '../../threads/answering-thread.ts'
+import type { AnsweringThread } from '../../supervisor/answering-thread.ts'
+import type { ThreadSupervisor } from '../../supervisor/thread-supervisor.ts'
 import type { ListenAddress } from '../../threads/thread-data.ts'
-import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
 import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
 import { arenaOctets, heldPackets, packetRoom } from './arena.ts'
 import { routedSender } from './datagram-route.ts'

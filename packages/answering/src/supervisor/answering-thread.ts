@@ -5,14 +5,14 @@ import type { ThreadEvent } from '../answering-event.ts'
 import { QueryRing, RING_OCTETS } from '../query-log/query-ring.ts'
 import type { RelayingThread } from '../relay/main-relay.ts'
 import type { Relayed } from '../relay/relayed.ts'
+import type { SnapshotChanges } from '../threads/snapshot-changes.ts'
+import type { ListenOutcome, SnapshotMessage, ThreadData } from '../threads/thread-data.ts'
+import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
 import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
 import { widenCount } from '../widen-count.ts'
-import type { SnapshotChanges } from './snapshot-changes.ts'
 import { ThreadCells } from './thread-cells.ts'
-import type { ListenOutcome, SnapshotMessage, ThreadData } from './thread-data.ts'
 import { LOAD_LAYOUT } from './thread-load.ts'
-import { WORKER_CELLS, WorkerCell } from './worker-cells.ts'
 
 /** Events for the supervisor of a thread. */
 export interface ThreadEvents {

@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 import type { Snapshot } from '@windrose/nameserver'
 import { collectGarbage } from '@windrose/system'
-import { WorkerCell } from './worker-cells.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 
 /**
  * Frees the shared buffers of replaced snapshots. A buffer stays until every thread that got it has collected its garbage. V8 does

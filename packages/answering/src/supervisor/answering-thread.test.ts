@@ -6,9 +6,9 @@ import { createGains, type Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import { AnsweringThread } from './answering-thread.ts'
 import { watchHeartbeats } from './thread-supervisor.ts'
-import { WorkerCell } from './worker-cells.ts'
 
 const protection = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 const SNAPSHOT = { services: [], zones: linkZones([]), shares: createSiteShares(0) } as unknown as Snapshot

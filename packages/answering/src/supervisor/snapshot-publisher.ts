@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Snapshot } from '@windrose/nameserver'
+import { changesBetween, type SnapshotChanges, shortenChanges } from '../threads/snapshot-changes.ts'
 import type { AnsweringThread } from './answering-thread.ts'
-import { changesBetween, type SnapshotChanges, shortenChanges } from './snapshot-changes.ts'
 import { SnapshotCollector } from './snapshot-collector.ts'
 
 /** Sends snapshots to all answering threads, in order. */

@@ -1,10 +1,10 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import { createGains, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from '../answering-event.ts'
+import { INLINING_PERIOD_MS, lowerInliningLimitsIfIdle } from '../threads/inlining-limits.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
-import { INLINING_PERIOD_MS, lowerInliningLimitsIfIdle } from './inlining-limits.ts'
 import { SnapshotPublisher } from './snapshot-publisher.ts'
-import { WorkerCell } from './worker-cells.ts'
 
 /** Keeps the answering threads running: one that fails or hangs starts again with the latest snapshot. */
 export class ThreadSupervisor {
