@@ -7,6 +7,6 @@
 
 export { failureOf, ResponseLost } from './client/request-failures.ts'
 export { deploy } from './deploy/deploy-steps.ts'
-export type { Pipeline } from './deploy/pipeline.ts'
+export type { Pipeline } from './pipeline/pipeline.ts'
 export { createProgram } from './program.ts'
 export { run } from './run.ts'

@@ -1,11 +1,11 @@
 import { confirm, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 import { askTeamPlan, packTeamFiles, teamFileNamer } from '../plan/ask-plan.ts'
+import { FolderHistory } from '../plan/outdated-folder.ts'
 import { planText } from '../plan/plan-text.ts'
+import { originOf } from '../plan/refuse-undoing.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { FolderHistory } from './outdated-folder.ts'
-import { originOf } from './refuse-undoing.ts'
 import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE` for a team. Returns the exit code. */

@@ -2,10 +2,10 @@ import { CommandFailure, confirm, type ExitCode, print, printNote } from '@windr
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { planText } from '../plan/plan-text.ts'
+import { planLines, rolloutTitle } from '../rollouts/rollout-lines.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { askRollbackPlan } from './rollback-plan.ts'
-import { planLines, rolloutTitle } from './rollout-lines.ts'
 import { admitPlan, checkFleet, isRunning, runRollout } from './run-rollout.ts'
 
 /** `windrose rollback`. Returns the exit code. */

@@ -17,10 +17,10 @@ import type { ControlClient } from '../client/control-client.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import { TURN_MS } from '../client/waits.ts'
 import { planSummary } from '../plan/plan-text.ts'
+import { ownerView } from '../rollouts/owner-view.ts'
+import { rolloutTitle } from '../rollouts/rollout-lines.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { ownerView } from './owner-view.ts'
-import { rolloutTitle } from './rollout-lines.ts'
 
 type StartKey =
   | 'POST /api/v1/rollouts'

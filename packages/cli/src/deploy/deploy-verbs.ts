@@ -1,12 +1,12 @@
 import { CommandFailure, ExitCode, interruptible, print, printJson } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { readRequest } from '../overrides/override-verbs.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
+import { realPipeline } from '../pipeline/real-pipeline.ts'
 import { readDurationOption } from '../times.ts'
 import type { DEPLOY_BEGIN, DEPLOY_END, DRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { begin, deploy, end } from './deploy-steps.ts'
-import type { Pipeline } from './pipeline.ts'
-import { realPipeline } from './real-pipeline.ts'
 import { refuseMissing, startCommand } from './run-command.ts'
 
 /* The steps are reported on standard error, because standard output belongs to the command, or has the id. */

@@ -1,6 +1,6 @@
 import type { Cancel } from '@windrose/system'
 import { Unauthorized } from '../client/request-failures.ts'
-import type { DrainHandle, Pipeline } from './pipeline.ts'
+import type { DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
 
 /** Tells the servers that the deploy still runs, until the result is called (T11). A failure does not stop the deploy. */
 export function keepRenewing({ after, note }: Pipeline, { id, client }: DrainHandle): Cancel {

@@ -1,14 +1,14 @@
 import type { DrainBody, OverrideBody, OverrideMadeBody } from '@windrose/api'
 import { maxOf } from '@windrose/system'
 import { CommandFailure, progress } from '@windrose/terminal'
-import { awaitCaches } from '../deploy/follow-drain.ts'
-import { hasOutsiders, refuseUndrained } from '../deploy/other-servers.ts'
-import type { Pipeline } from '../deploy/pipeline.ts'
+import { awaitConfirmed } from '../pipeline/confirmations.ts'
+import type { Sent } from '../pipeline/each-server.ts'
+import type { Pipeline } from '../pipeline/pipeline.ts'
 import { printTime } from '../times.ts'
-import { awaitConfirmed } from './confirmations.ts'
-import type { Sent } from './each-server.ts'
+import { awaitCaches } from './follow-drain.ts'
 import { printLinger } from './linger.ts'
 import { describeObstacles, describeStaying } from './obstacles.ts'
+import { hasOutsiders, refuseUndrained } from './other-servers.ts'
 
 /* `--wait` succeeds only when every windrose server that may answer queries has the change (T7). */
 

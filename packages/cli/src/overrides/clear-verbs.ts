@@ -8,12 +8,7 @@ import {
 import { CommandFailure, print, printJson, printNote, userName } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { NotFound, ResponseLost } from '../client/request-failures.ts'
-import type { DeployClient, Pipeline } from '../deploy/pipeline.ts'
-import { realPipeline } from '../deploy/real-pipeline.ts'
-import { printTime } from '../times.ts'
-import type { FAILBACK, OVERRIDE_CLEAR, UNDRAIN } from '../verbs/change.ts'
-import type { InputOf } from '../verbs/define-verb.ts'
-import { awaitConfirmed } from './confirmations.ts'
+import { awaitConfirmed } from '../pipeline/confirmations.ts'
 import {
   type Advice,
   joinEffects,
@@ -22,7 +17,12 @@ import {
   type Sent,
   sendEverywhere,
   warnOfOutside,
-} from './each-server.ts'
+} from '../pipeline/each-server.ts'
+import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
+import { realPipeline } from '../pipeline/real-pipeline.ts'
+import { printTime } from '../times.ts'
+import type { FAILBACK, OVERRIDE_CLEAR, UNDRAIN } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 import { describeOverride, listDistinct } from './override-verbs.ts'
 
 const CLEAR_BY_ID = 'run "windrose override list --api URL" for each, and then "windrose override clear ID --api URL"'

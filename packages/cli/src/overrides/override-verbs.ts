@@ -4,17 +4,24 @@ import { CommandFailure, ExitCode, print, printJson, printNote, userName } from 
 import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { ResponseLost } from '../client/request-failures.ts'
-import { refuseUndrained } from '../deploy/other-servers.ts'
-import type { DeployClient, Pipeline } from '../deploy/pipeline.ts'
-import { realPipeline } from '../deploy/real-pipeline.ts'
+import {
+  joinEffects,
+  printServers,
+  refuseLacking,
+  type Sent,
+  sendEverywhere,
+  warnOfOutside,
+} from '../pipeline/each-server.ts'
+import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
+import { realPipeline } from '../pipeline/real-pipeline.ts'
 import { overrideTable } from '../status/status-tables.ts'
 import { printTimeHere, readDurationOption, readStart } from '../times.ts'
 import type { DEPLOY_BEGIN, DRAIN, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { awaitDrain } from './await-override.ts'
-import { joinEffects, printServers, refuseLacking, type Sent, sendEverywhere, warnOfOutside } from './each-server.ts'
 import { readLinger } from './linger.ts'
 import { describeStaying } from './obstacles.ts'
+import { refuseUndrained } from './other-servers.ts'
 import { printMoves } from './print-moves.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */

@@ -1,6 +1,6 @@
 import { userName } from '@windrose/terminal'
-import { originOf } from '../apply/refuse-undoing.ts'
 import { askPlan } from './ask-plan.ts'
+import { originOf } from './refuse-undoing.ts'
 
 const FILE = '/nowhere/gslb.yaml'
 

@@ -12,13 +12,13 @@ import {
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '@windrose/terminal'
 import type { Problem } from '@windrose/text'
-import { ownerView } from '../apply/owner-view.ts'
-import { type AuthoredChange, compareOrigin, isOwnChange } from '../apply/refuse-undoing.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { FilesRefused } from '../client/request-failures.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { compareMachine } from '../config/compare-machine.ts'
+import { ownerView } from '../rollouts/owner-view.ts'
 import { readTexts } from '../what-if/read-texts.ts'
+import { type AuthoredChange, compareOrigin, isOwnChange } from './refuse-undoing.ts'
 
 interface PlanOptions {
   readonly notesMachineSettings?: boolean

@@ -12,7 +12,7 @@ import type {
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/messages'
 import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
-import { rolloutTitle } from '../apply/rollout-lines.ts'
+import { rolloutTitle } from '../rollouts/rollout-lines.ts'
 import { printSite, shareAt } from '../what-if/print-shares.ts'
 import { isOver } from './plan-headline.ts'
 

@@ -1,8 +1,8 @@
 import type { EffectBody } from '@windrose/api'
 import { asFailure, CommandFailure, print } from '@windrose/terminal'
 import { Forbidden, NotConnected, NotFound, NotReady, ResponseLost, Unauthorized } from '../client/request-failures.ts'
-import type { DeployClient, DrainHandle, Pipeline } from '../deploy/pipeline.ts'
 import { awaitConfirmed, awaitRunning, type Change } from './confirmations.ts'
+import type { DeployClient, DrainHandle, Pipeline } from './pipeline.ts'
 
 /* Servers that have no store, or have lost it, do not tell each other. So the command sends a change to each one that it is given (T7). */
 

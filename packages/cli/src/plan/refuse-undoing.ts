@@ -4,8 +4,8 @@ import type { PlanBody, RolloutsBody } from '@windrose/api'
 import { CommandFailure, userName } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
+import { rolloutTitle } from '../rollouts/rollout-lines.ts'
 import { commitOf, commitTimeOf, hasCommit, isShallow } from './git-history.ts'
-import { rolloutTitle } from './rollout-lines.ts'
 
 /** A file of this machine as a rollout records it: `HOST:PATH`, and `@COMMIT` if git has the file as it is. */
 export function originOf(file: string): string {

@@ -1,7 +1,7 @@
 import type { EffectBody } from '@windrose/api'
 import { asFailure, CommandFailure, progress } from '@windrose/terminal'
 import { requireField } from '../client/request-failures.ts'
-import type { DeployClient, Pipeline } from '../deploy/pipeline.ts'
+import type { DeployClient, Pipeline } from './pipeline.ts'
 
 /** A change of overrides, as one server has reported it. */
 export interface Change {

@@ -1,7 +1,7 @@
 import type { EffectBody } from '@windrose/api'
 import { CommandFailure, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import type { DrainHandle, Pipeline } from './pipeline.ts'
+import type { DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
 
 /* A drain stays on its server if that has no store. These steps look at the other name servers of the zones (T7). */
 

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readBase, writeBase } from '@windrose/provisioning'
-import { askTeamPlan } from '../plan/ask-plan.ts'
+import { askTeamPlan } from './ask-plan.ts'
 import { FolderHistory } from './outdated-folder.ts'
 import { originOf } from './refuse-undoing.ts'
 

@@ -1,9 +1,9 @@
 import type { DeployCheckBody, DrainBody } from '@windrose/api'
 import { CommandFailure, ExitCode, progress } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
-import { printLinger } from '../overrides/linger.ts'
-import { describeObstacles } from '../overrides/obstacles.ts'
-import type { DrainHandle, Pipeline } from './pipeline.ts'
+import type { DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
+import { printLinger } from './linger.ts'
+import { describeObstacles } from './obstacles.ts'
 
 /** Waits until the target has been out of the answers for a TTL and a linger (T12). `judge` gets each look at
  * the drains, and may throw. By default it throws a CommandFailure as soon as clients would be worse off. */

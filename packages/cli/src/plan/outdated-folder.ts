@@ -4,9 +4,9 @@ import type { PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
 import { type FolderBase, isInGit, readBase, writeBase } from '@windrose/provisioning'
 import { CommandFailure, printNote, userName } from '@windrose/terminal'
 import { printFirst } from '@windrose/text'
+import { rolloutTitle } from '../rollouts/rollout-lines.ts'
 import { isShallow } from './git-history.ts'
 import { compareOrigin, isOwnChange } from './refuse-undoing.ts'
-import { rolloutTitle } from './rollout-lines.ts'
 
 /** What an apply may undo, and what to do. */
 interface Objection {
