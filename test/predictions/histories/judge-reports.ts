@@ -1,7 +1,7 @@
 import assert from 'node:assert'
 import { reportSummary, reportTables, statusHeadline } from '@windrose/messages'
-import { listChanges } from '../../../packages/dashboard/src/now/changes.ts'
 import { userImpact } from '../../../packages/dashboard/src/now/user-impact.ts'
+import { listChanges } from '../../../packages/dashboard/src/timeline/changes.ts'
 import { timelineHeadline } from '../../../packages/dashboard/src/timeline/headline.ts'
 import { layLanes } from '../../../packages/dashboard/src/timeline/lanes.ts'
 import { ClientWatch } from './watch-clients.ts'

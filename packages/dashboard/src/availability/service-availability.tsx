@@ -1,7 +1,7 @@
 import { availabilityWords, figuresWords } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
-import { Chip } from '../now/site-table.tsx'
+import { Chip } from '../sites/site-table.tsx'
 import { DayLegend, DayStrip } from './day-strip.tsx'
 
 interface ServiceAvailabilityProps {

@@ -4,7 +4,7 @@ import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { movedCountries, newSitesOf } from '../map/countries.ts'
-import { Chip } from '../now/site-table.tsx'
+import { Chip } from '../sites/site-table.tsx'
 
 interface CountryTableProps {
   readonly clients: ClientsBody | undefined

@@ -4,7 +4,7 @@ import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { MANY_SITES } from '../map/order-sites.ts'
-import { Chip, LoadBar } from '../now/site-table.tsx'
+import { Chip, LoadBar } from '../sites/site-table.tsx'
 
 interface RoomTableProps {
   readonly sites: readonly SiteBody[]

@@ -1,8 +1,8 @@
 import type { AreaExplanationBody } from '@windrose/api'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
-import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
+import { Chip } from '../sites/site-table.tsx'
 
 interface AreaPartsProps {
   readonly area: AreaExplanationBody

@@ -19,8 +19,8 @@ import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { ClientMap } from '../map/client-map.tsx'
 import { MapNote } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
-import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
+import { Chip } from '../sites/site-table.tsx'
 import { AreaParts } from './area-parts.tsx'
 
 interface ExplainViewProps {

@@ -1,6 +1,6 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
 import { countAlive, failingNotes, shownCounts } from '@windrose/messages'
-import { type Harm, listHarms } from './harms.ts'
+import { type Harm, listHarms } from '../incident/harms.ts'
 
 type Listed = ServicesBody['services'][number]
 

@@ -1,4 +1,4 @@
-import { listHarms } from './harms.ts'
+import { listHarms } from '../incident/harms.ts'
 import { listProblemLines } from './problem-lines.ts'
 
 const problems = [

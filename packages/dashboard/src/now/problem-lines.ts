@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { remedyOf } from '@windrose/api'
 import { shownNotes } from '@windrose/messages'
-import { severityOf } from './harms.ts'
+import { severityOf } from '../incident/harms.ts'
 
 /** A cause, a problem or a note. */
 export interface ProblemLine {

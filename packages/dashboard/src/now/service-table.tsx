@@ -8,8 +8,8 @@ import { linkTo } from '../route.ts'
 import { markAvoided } from '../service/avoided-sites.ts'
 import { describeRest } from '../service/headline.ts'
 import { describeRate } from '../service/hour-chart.tsx'
+import { Chip } from '../sites/site-table.tsx'
 import { FEW_SERVICES, groupServices, type ServiceGroup, type Situation, STATES } from './group-services.ts'
-import { Chip } from './site-table.tsx'
 
 interface ServiceTableProps {
   readonly status: StatusBody

@@ -1,7 +1,7 @@
 import { hourMinute } from '@windrose/messages'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
-import { Chip } from '../now/site-table.tsx'
+import { Chip } from '../sites/site-table.tsx'
 import { rateTicks } from '../traffic/stack-rates.ts'
 import { spreadLabels } from './spread-labels.ts'
 import { MINUTES, traceLine } from './trace-line.ts'

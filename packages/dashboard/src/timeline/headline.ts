@@ -2,7 +2,7 @@ import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import type { SiteFacts } from '@windrose/messages'
 import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/messages'
 import { printRoughDuration } from '@windrose/text'
-import { isScheduled, recovery } from '../now/changes.ts'
+import { isScheduled, recovery } from './changes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 type Change = Exclude<AuditBody['actions'][number], { kind: 'problem' }> | SourceChangeBody

@@ -3,7 +3,7 @@ import { clock, hourMinute, queryRate } from '@windrose/messages'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
-import { Chip } from '../now/site-table.tsx'
+import { Chip } from '../sites/site-table.tsx'
 import { layLanes } from '../timeline/lanes.ts'
 import { type Band, rateTicks, stackRates } from './stack-rates.ts'
 

@@ -11,7 +11,7 @@ import {
   targetName,
 } from '@windrose/messages'
 import { printCount, printList } from '@windrose/text'
-import { mergeLoads } from '../timeline/merge-loads.ts'
+import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
 export interface Change {
