@@ -1,5 +1,5 @@
+import { readOctets } from './character-string.ts'
 import { LABEL_OCTETS_MAX, NAME_OCTETS_MAX, type Name, ROOT } from './name.ts'
-import { readOctets } from './rdata/character-string.ts'
 
 /** Why a text is not a valid name: one short sentence, without the text itself. */
 export interface NameProblem {

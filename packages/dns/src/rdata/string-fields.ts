@@ -1,6 +1,6 @@
+import { printQuoted, readOctets } from '../character-string.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
-import { printQuoted, readOctets } from './character-string.ts'
 import type { Field } from './field.ts'
 import type { Word, Words } from './words.ts'
 

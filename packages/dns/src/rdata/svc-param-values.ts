@@ -1,6 +1,6 @@
 import { printAddress, readAddress } from '@windrose/ip'
+import { printQuoted } from '../character-string.ts'
 import { printBase64, readBase64 } from './base-encodings.ts'
-import { printQuoted } from './character-string.ts'
 
 /** How to read the value of a SvcParamKey from the octets of its text, how to print it, and whether it is well formed. */
 export interface SvcParamForm {

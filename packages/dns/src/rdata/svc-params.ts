@@ -1,4 +1,4 @@
-import { printQuoted, readOctets } from './character-string.ts'
+import { printQuoted, readOctets } from '../character-string.ts'
 import type { Field } from './field.ts'
 import { formOf, mandatoryKeys, printSvcParamKey, SvcParamKey, svcParamKeyOf } from './svc-param-values.ts'
 import type { Words } from './words.ts'
