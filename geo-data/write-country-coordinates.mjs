@@ -1,5 +1,5 @@
 /**
- * Writes packages/geo/src/places/country-coordinates.ts from country-coordinates.csv, which is the file to edit.
+ * Writes packages/geo/src/countries/country-coordinates.ts from country-coordinates.csv, which is the file to edit.
  *
  *   node geo-data/write-country-coordinates.mjs
  */
@@ -37,4 +37,4 @@ export function countryCodes(): string[] {
 }
 `
 
-writeFileSync(new URL('../packages/geo/src/places/country-coordinates.ts', import.meta.url), source)
+writeFileSync(new URL('../packages/geo/src/countries/country-coordinates.ts', import.meta.url), source)

@@ -217,7 +217,7 @@ test('the folders of provisioning do not import each other in a circle', () => {
 })
 
 /** Files that a script generates from data may be longer. */
-const GENERATED = ['packages/geo/src/places/country-coordinates.ts']
+const GENERATED = ['packages/geo/src/countries/country-coordinates.ts']
 
 function linesWith(code: RegExp, sources: readonly SourceFile[]): string[] {
   return sources.flatMap(({ path, text }) =>

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { composeGazetteer } from '../../packages/geo/dist/geofeed/compose-gazetteer.js'
+import { reduceDatabases } from '../../packages/geo/dist/databases/reduce-databases.js'
 import { openDatabase } from '../../packages/geo/dist/mmdb/database.js'
-import { reduceDatabases } from '../../packages/geo/dist/mmdb/reduce-databases.js'
+import { composeGazetteer } from '../../packages/geo/dist/places/compose-gazetteer.js'
 
 /**
  * Large regions whose name at DB-IP is in neither list.

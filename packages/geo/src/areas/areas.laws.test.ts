@@ -9,8 +9,8 @@ import {
   readPrefix,
 } from '@windrose/ip'
 import fc from 'fast-check'
+import { countryCoordinates } from '../countries/country-coordinates.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
-import { countryCoordinates } from '../places/country-coordinates.ts'
 import { locate } from '../places/locate.ts'
 import { compileMaps, findClass, matcher, orderOf } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'

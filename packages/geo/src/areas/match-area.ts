@@ -1,6 +1,6 @@
 import { type Address, containsAddress, isSpecialPurpose } from '@windrose/ip'
+import { continentCode } from '../countries/continents.ts'
 import type { MapRule } from '../map-spec.ts'
-import { continentCode } from '../places/continents.ts'
 import type { Located } from '../places/locate.ts'
 import type { Place } from '../places/place.ts'
 import type { Region } from '../places/region-table.ts'

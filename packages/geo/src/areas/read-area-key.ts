@@ -1,7 +1,7 @@
 import { readPrefix } from '@windrose/ip'
 import { suggestName } from '@windrose/text'
-import { CONTINENT_CODES, CONTINENTS } from '../places/continents.ts'
-import { countryCodes } from '../places/country-coordinates.ts'
+import { CONTINENT_CODES, CONTINENTS } from '../countries/continents.ts'
+import { countryCodes } from '../countries/country-coordinates.ts'
 import type { AreaMatcher } from './area-table.ts'
 
 /** The meaning of a key of `areas`, or the problem with it. */

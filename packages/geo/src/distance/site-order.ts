@@ -1,6 +1,6 @@
 import type { ClientClass } from '@windrose/steering'
-import { orderByRoundTrip } from '../learnt/round-trips.ts'
 import type { Coordinates } from './great-circle.ts'
+import { orderByRoundTrip } from './round-trips.ts'
 import { type MeasuredSites, type SiteDistances, sortByDistance } from './site-distances.ts'
 
 /** How a client map orders its sites. */

@@ -2,7 +2,7 @@ import { readAddress, readPrefix } from '@windrose/ip'
 import { decodeText } from '@windrose/system'
 import { findUndecoded, isFillerLine, readCellNumber } from '@windrose/text'
 import { parse } from 'csv-parse/sync'
-import { plainName } from './gazetteer.ts'
+import { plainName } from '../places/gazetteer.ts'
 
 /** The names that a column may have in a header, best first, as `plainName` writes them. */
 const HEADINGS = {

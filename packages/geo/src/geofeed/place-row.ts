@@ -1,8 +1,8 @@
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
+import { countryCodes, countryCoordinates } from '../countries/country-coordinates.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
-import { countryCodes, countryCoordinates } from '../places/country-coordinates.ts'
+import { findName, plainName } from '../places/gazetteer.ts'
 import { isPlaced, type Place } from '../places/place.ts'
-import { findName, plainName } from './gazetteer.ts'
 import type { NetworkRow, TableProblem } from './network-table.ts'
 
 /** A network of a geofeed, and where it is. Unknown names are empty. */

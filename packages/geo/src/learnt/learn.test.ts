@@ -1,6 +1,6 @@
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { explainOrder } from '../distance/explain-order.ts'
+import { explainOrder } from '../client-maps/explain-order.ts'
 import { locate } from '../places/locate.ts'
 import { compileMap, findClass } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'

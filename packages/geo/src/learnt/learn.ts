@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { type Address, maskAddress, printAddress } from '@windrose/ip'
 import { Distances } from '../distance/distances.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
+import { MS_PER_KM, median, orderByRoundTrip, sumCorrections } from '../distance/round-trips.ts'
 import { sortByDistance } from '../distance/site-distances.ts'
 import { groupRows, type LearntRow, VOTES_MIN } from './learnt-map.ts'
 import type { PlacedClient } from './place-client.ts'
-import { MS_PER_KM, median, orderByRoundTrip, sumCorrections } from './round-trips.ts'
 
 interface Network {
   readonly groups: readonly string[]

@@ -1,5 +1,5 @@
 import { type Address, maskAddress, printPrefix, readPrefix } from '@windrose/ip'
-import type { Corrections } from './round-trips.ts'
+import type { Corrections } from '../distance/round-trips.ts'
 
 /** What `windrose learn` found out, for the sites of one configuration. Plain data. */
 export interface LearntMap {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { Coordinates } from '../distance/great-circle.ts'
-import { gazetteer, namesOfCity, plainName } from '../geofeed/gazetteer.ts'
 import { includedFile } from '../mmdb/default-database.ts'
 import { POPULATIONS } from '../population/populations.ts'
+import { gazetteer, namesOfCity, plainName } from './gazetteer.ts'
 
 /** An airport or a city. */
 export interface NamedPlace {

@@ -1,11 +1,11 @@
 import { type NamedAreas, NO_AREAS } from '../areas/named-areas.ts'
+import { countryCoordinates } from '../countries/country-coordinates.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
 import type { Database } from '../mmdb/database.ts'
 import { type CompiledPath, FieldReader } from '../mmdb/field-reader.ts'
 import { onceForEachRecord } from '../mmdb/record-numbers.ts'
 import { VAGUE_KM } from '../mmdb/schema.ts'
 import { dataOffset } from '../mmdb/search-tree.ts'
-import { countryCoordinates } from './country-coordinates.ts'
 import { isPlaced } from './place.ts'
 import { compileField, type Region, RegionTable } from './region-table.ts'
 

@@ -1,6 +1,6 @@
+import { countryCoordinates } from '../countries/country-coordinates.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
 import { type DatabaseField, fieldAt, type Schema, toAsn, toNumber, VAGUE_KM } from '../mmdb/schema.ts'
-import { countryCoordinates } from './country-coordinates.ts'
 
 /** The data that a database has for an address. */
 export interface Place {

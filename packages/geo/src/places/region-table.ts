@@ -1,9 +1,9 @@
 import { foldName } from '../areas/area-table.ts'
 import type { NamedAreas } from '../areas/named-areas.ts'
+import { continentCode } from '../countries/continents.ts'
 import type { Database } from '../mmdb/database.ts'
 import { type CompiledPath, compilePath, type FieldReader } from '../mmdb/field-reader.ts'
 import type { DatabaseField, Schema } from '../mmdb/schema.ts'
-import { continentCode } from './continents.ts'
 
 /** The parts of a place that areas can name. Names that no area uses are left out. */
 export interface Region {

@@ -1,10 +1,10 @@
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { greatCircleKm } from '../distance/great-circle.ts'
+import { composeMmdb } from '../mmdb/compose-mmdb.ts'
+import { type Database, openDatabaseOctets } from '../mmdb/database.ts'
 import { locate } from '../places/locate.ts'
 import { mapPlaces } from '../places/place-map.ts'
-import { composeMmdb } from './compose-mmdb.ts'
-import { type Database, openDatabaseOctets } from './database.ts'
 import { reduceDatabases } from './reduce-databases.ts'
 
 const at = (country_code, state1, latitude, longitude) => ({ country_code, state1, latitude, longitude, city: 'Town' })

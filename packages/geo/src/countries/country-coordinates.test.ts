@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { greatCircleKm } from '../distance/great-circle.ts'
+import { isPlaced } from '../places/place.ts'
 import { countryCodes, countryCoordinates } from './country-coordinates.ts'
-import { isPlaced } from './place.ts'
 
 describe('the point of a country', () => {
   test.each(['DE', 'de', 'De'])('the position of a country is found by %s', (code) => {

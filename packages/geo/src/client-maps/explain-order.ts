@@ -1,11 +1,11 @@
 import type { Address } from '@windrose/ip'
+import type { CableRoute } from '../distance/cable-routes.ts'
+import { Distances } from '../distance/distances.ts'
+import { estimateRoundTrip, sumCorrections } from '../distance/round-trips.ts'
+import { biasFactor, sortByDistance } from '../distance/site-distances.ts'
 import { placeClient } from '../learnt/place-client.ts'
-import { estimateRoundTrip, sumCorrections } from '../learnt/round-trips.ts'
 import { learntAt, type MapSpec } from '../map-spec.ts'
 import type { Located } from '../places/locate.ts'
-import type { CableRoute } from './cable-routes.ts'
-import { Distances } from './distances.ts'
-import { biasFactor, sortByDistance } from './site-distances.ts'
 
 export interface ExplainedOrder {
   /** For the sites of the client's class, in its order. */

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { openDatabase } from '../databases/open-database.ts'
 import { makeMmdb } from '../testing/mmdb.ts'
+import { openDatabase } from './open-database.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'windrose-geo-'))
 afterAll(() => rmSync(directory, { recursive: true }))

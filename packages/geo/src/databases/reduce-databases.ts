@@ -1,16 +1,16 @@
 import { BinaryTrie } from '@windrose/ip'
 import { nameAreas } from '../areas/named-areas.ts'
 import { type Coordinates, greatCircleKm } from '../distance/great-circle.ts'
-import { findName, gazetteer } from '../geofeed/gazetteer.ts'
+import { composeFromTrie } from '../mmdb/compose-mmdb.ts'
+import { MmdbData, type MmdbRecord } from '../mmdb/data.ts'
+import type { Database } from '../mmdb/database.ts'
+import { onceForEachRecord } from '../mmdb/record-numbers.ts'
+import { CELL_KM, CELLS_SUFFIX, STATES_COUNTRY, STATES_SUFFIX } from '../mmdb/schema.ts'
+import { SHARED_HEIGHT_MAX, walkSearchTree } from '../mmdb/walk-search-tree.ts'
 import { fillGaps, halfOf } from '../overlay.ts'
+import { findName, gazetteer } from '../places/gazetteer.ts'
 import { PlaceTable } from '../places/place-table.ts'
 import type { Region } from '../places/region-table.ts'
-import { composeFromTrie } from './compose-mmdb.ts'
-import { MmdbData, type MmdbRecord } from './data.ts'
-import type { Database } from './database.ts'
-import { onceForEachRecord } from './record-numbers.ts'
-import { CELL_KM, CELLS_SUFFIX, STATES_COUNTRY, STATES_SUFFIX } from './schema.ts'
-import { SHARED_HEIGHT_MAX, walkSearchTree } from './walk-search-tree.ts'
 
 /**
  * Reduces City databases to one small MMDB file. Each country, and each state of the US, is divided into cells of `CELL_KM`. A

@@ -1,10 +1,10 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import type { Address } from '@windrose/ip'
-import { openDatabase } from '../databases/open-database.ts'
 import { compilePath, FieldReader } from '../mmdb/field-reader.ts'
 import { COUNTRY_PATHS } from '../mmdb/schema.ts'
 import { dataOffset, dataStart, METADATA_MARKER, readRecord, type SearchTree } from '../mmdb/search-tree.ts'
-import { unwrapAddress } from './locate.ts'
+import { unwrapAddress } from '../places/locate.ts'
+import { openDatabase } from './open-database.ts'
 
 /**
  * Finds the countries of a few hundred addresses a second. The search tree is nearly all of a database, so it stays in the file,

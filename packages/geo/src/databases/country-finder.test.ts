@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readAddress } from '@windrose/ip'
 import fc from 'fast-check'
-import { openDatabase } from '../databases/open-database.ts'
 import type { Database } from '../mmdb/database.ts'
 import { defaultDatabase } from '../mmdb/default-database.ts'
+import { locate } from '../places/locate.ts'
 import { makeMmdb } from '../testing/mmdb.ts'
 import { CountryFinder } from './country-finder.ts'
-import { locate } from './locate.ts'
+import { openDatabase } from './open-database.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-countries-'))
 afterAll(() => rmSync(folder, { recursive: true }))
