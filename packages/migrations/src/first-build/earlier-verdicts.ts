@@ -1,7 +1,7 @@
 import { type CheckRule, evaluateRule, NO_MEMORY, saveMemory, TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
 import { PROCESS_START } from '@windrose/system'
-import { readEarlierVerdicts } from '../state/earlier-files.ts'
+import { readEarlierVerdicts } from './earlier-files.ts'
 
 interface Endpoint {
   readonly id: string

@@ -2,7 +2,7 @@ import { type Override, printOverrideTarget } from '@windrose/overrides'
 import type { Visit, Visitor } from '@windrose/store'
 import { type Clearing, type GrowingSet, isCleared, isExpired } from '@windrose/store'
 import type { Clock, Disk, Log, StateFile } from '@windrose/system'
-import { readEarlierOverrides } from '../state/earlier-files.ts'
+import { readEarlierOverrides } from './earlier-files.ts'
 import { type AuditEntry, earlierAcl, readEarlierStore } from './earlier-store.ts'
 import { withOwnId } from './stored-overrides.ts'
 

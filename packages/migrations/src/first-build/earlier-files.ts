@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
 import { type Fields, isFields } from '../fields.ts'
-import { readJson, type StoredOverrides, sortOut } from '../first-build/stored-overrides.ts'
+import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
 
 /** The overrides that release 8ff3baa kept in a state directory. */
 export interface EarlierFile extends StoredOverrides {
