@@ -3,8 +3,8 @@ import { printTime } from '@windrose/core'
 import { maxOf } from '@windrose/system'
 import { lengthOf, printDestinations } from './destinations.ts'
 import { type HurtService, type Incident, printIncident } from './incident.ts'
+import { groupOverlapping } from './overlapping.ts'
 import { type Period, wasCached } from './periods.ts'
-import { groupOverlapping } from './reports/overlapping.ts'
 
 /** In epoch milliseconds. The end is infinite while nobody knows it. */
 type Span = readonly [from: number, to: number]

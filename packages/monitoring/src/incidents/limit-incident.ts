@@ -1,7 +1,7 @@
 import type { ServiceChoice } from '@windrose/core'
 import { maxOf } from '@windrose/system'
 import type { Incident } from './incident.ts'
-import { groupOverlapping } from './reports/overlapping.ts'
+import { groupOverlapping } from './overlapping.ts'
 
 /** An incident as a receiver or a team sees it that is limited to some services: it ends when these have recovered. */
 export function limitTo(isChosen: ServiceChoice, incident: Incident): Incident | undefined {

@@ -1,5 +1,5 @@
+import { groupOverlapping } from '../overlapping.ts'
 import type { Testimony } from './build-report.ts'
-import { groupOverlapping } from './overlapping.ts'
 
 /** Records are of the same incident if they have the same site, and their times overlap or they have the same id. Oldest first. */
 export function groupByIncident(all: readonly Testimony[]): readonly (readonly Testimony[])[] {

@@ -1,6 +1,6 @@
 import { maxOf, minOf } from '@windrose/system'
+import { groupOverlapping } from '../overlapping.ts'
 import type { Bounds, Outage, Period } from '../periods.ts'
-import { groupOverlapping } from './overlapping.ts'
 
 /** The server of one record. */
 export interface Witness {
