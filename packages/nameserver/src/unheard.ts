@@ -1,7 +1,7 @@
 import { type Name, Rtype } from '@windrose/dns'
 import { Found, type Lookup, nodeRrsetCount } from '@windrose/zone'
 import type { Exchange } from './exchange.ts'
-import { ACME_SERVICE } from './records/built-in-services.ts'
+import { ACME_SERVICE } from './steered/built-in-services.ts'
 import { HEADER_LENGTH } from './wire/parse-query.ts'
 
 /**

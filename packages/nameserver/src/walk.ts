@@ -14,26 +14,14 @@ import type { Answer } from './answer.ts'
 import { countService, countZone } from './count-question.ts'
 import { Counter } from './counters.ts'
 import { dnssecRecordsFor, mergeProofs, signatureAnswer, signedAdditionals } from './dnssec/dnssec-records.ts'
-import { shortenSigned } from './dnssec/shorten-signed.ts'
 import { measureProof } from './dnssec/write-proof.ts'
 import type { Exchange } from './exchange.ts'
 import { isServed } from './is-served.ts'
-import { ACME_SERVICE, WHOAMI_SERVICE } from './records/built-in-services.ts'
 import { challengeRecords } from './records/challenge-records.ts'
 import { hintedRecords, isHinted } from './records/hinted-records.ts'
 import { hasSteeredHosts, hostsAnswer } from './records/hosts-answer.ts'
 import { whoamiRecords } from './records/whoami-records.ts'
-import type { Runtime } from './runtime.ts'
-import { poolAliasKey, type Snapshot } from './snapshot.ts'
-import { BodyHalf, bodyHalf, negativeBody } from './static/body-image.ts'
-import { answered, anyRecord, negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
-import { Entry, EntryFlag, Variant, VariantKind } from './steered/cache-words.ts'
-import { countLoad } from './steered/count-load.ts'
-import { steer } from './steered/steer.ts'
-import { variantRecords } from './steered/variant-records.ts'
-import { mayBeKnown } from './unheard.ts'
-import { addExtendedError, InfoCode } from './wire/extended-error.ts'
-import { HEADER_LENGTH } from './wire/parse-query.ts'
+import { shortenSigned } from './response/shorten-signed.ts'
 import {
   AA,
   hasAdditionals,
@@ -42,7 +30,19 @@ import {
   writeEmpty,
   writeTruncated,
   writeVariant,
-} from './wire/write-response.ts'
+} from './response/write-response.ts'
+import type { Runtime } from './runtime.ts'
+import { poolAliasKey, type Snapshot } from './snapshot.ts'
+import { BodyHalf, bodyHalf, negativeBody } from './static/body-image.ts'
+import { answered, anyRecord, negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
+import { ACME_SERVICE, WHOAMI_SERVICE } from './steered/built-in-services.ts'
+import { Entry, EntryFlag, Variant, VariantKind } from './steered/cache-words.ts'
+import { countLoad } from './steered/count-load.ts'
+import { steer } from './steered/steer.ts'
+import { variantRecords } from './steered/variant-records.ts'
+import { mayBeKnown } from './unheard.ts'
+import { addExtendedError, InfoCode } from './wire/extended-error.ts'
+import { HEADER_LENGTH } from './wire/parse-query.ts'
 
 /**
  * Answers a question: looks up its name and follows the chain of CNAMEs from there (RFC 1034 4.3.2).

@@ -15,8 +15,8 @@ import {
   type ZoneImage,
 } from '@windrose/zone'
 import { viewOf } from '../exchange.ts'
-import { WHOAMI_SERVICE } from '../records/built-in-services.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { WHOAMI_SERVICE } from '../steered/built-in-services.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
 import { recordsBetween } from '../steered/variant-records.ts'
 import type { Slice } from '../wire/slice.ts'

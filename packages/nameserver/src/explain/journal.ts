@@ -3,9 +3,9 @@ import type { Prefix } from '@windrose/ip'
 import type { ClientClass, Cohort, Decision, Family, Service } from '@windrose/steering'
 import { APEX, Found, type Lookup, nodeName } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
-import { ACME_SERVICE, WHOAMI_SERVICE } from '../records/built-in-services.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { AnswerCache } from '../steered/answer-cache.ts'
+import { ACME_SERVICE, WHOAMI_SERVICE } from '../steered/built-in-services.ts'
 import { clientBucket, clientKey } from '../steered/client-key.ts'
 
 /** The result of the lookup of a name, or the name of a built-in service. */

@@ -1,10 +1,10 @@
 import type { Pool, Service } from '@windrose/steering'
 import { Found } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
-import { WHOAMI_SERVICE } from '../records/built-in-services.ts'
 import { respond } from '../respond.ts'
 import type { Runtime } from '../runtime.ts'
 import type { AnswerCache } from '../steered/answer-cache.ts'
+import { WHOAMI_SERVICE } from '../steered/built-in-services.ts'
 
 /** The service that decided an answer, and the site it leads to. */
 export interface SteeredTo {

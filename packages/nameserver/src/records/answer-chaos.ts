@@ -1,11 +1,11 @@
 import { LOWER_CASE, type Name, Rclass, Rcode, Rtype } from '@windrose/dns'
 import type { QnameScan } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
+import { writeAnswer, writeEmpty } from '../response/write-response.ts'
 import type { Runtime } from '../runtime.ts'
 import { answered } from '../static/static-answer.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
-import { writeAnswer, writeEmpty } from '../wire/write-response.ts'
-import { asciiOctets, textRdata } from './text-record.ts'
+import { asciiOctets, textRdata } from '../wire/text-record.ts'
 
 /**
  * Answers queries in class CHAOS about the server itself: `version.bind`, `version.server`, `hostname.bind` and `id.server` (RFC

@@ -5,9 +5,9 @@ import type { Runtime } from '../runtime.ts'
 import { BodyHalf, bodyHalf } from '../static/body-image.ts'
 import type { AnswerCache } from '../steered/answer-cache.ts'
 import { Entry, EntryFlag, Variant, VariantKind } from '../steered/cache-words.ts'
+import { isServiceBinding, serviceTarget, steeredTargets } from '../steered/service-binding.ts'
 import { steer } from '../steered/steer.ts'
 import { variantRecords } from '../steered/variant-records.ts'
-import { isServiceBinding, serviceTarget, steeredTargets } from './service-binding.ts'
 
 /** Whether the RRset that was found gets address hints. This was determined when its body was composed. */
 export function isHinted({ bodies, found }: Runtime, qtype: number): boolean {

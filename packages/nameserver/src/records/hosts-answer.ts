@@ -5,8 +5,8 @@ import type { Runtime } from '../runtime.ts'
 import { BodyHalf, bodyHalf } from '../static/body-image.ts'
 import { rrsetAnswer } from '../static/static-answer.ts'
 import { steer } from '../steered/steer.ts'
+import { pointsAtHosts, steeredHosts } from '../steered/steered-hosts.ts'
 import { addressRecords } from './hinted-records.ts'
-import { pointsAtHosts, steeredHosts } from './steered-hosts.ts'
 
 /**
  * Whether the RRset that was found has steered hosts whose addresses this client gets. The hosts were looked up when the body was

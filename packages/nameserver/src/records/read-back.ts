@@ -3,12 +3,12 @@ import { APEX, Found, lookup, nodeName } from '@windrose/zone'
 import { countZone } from '../count-question.ts'
 import type { Exchange } from '../exchange.ts'
 import type { TsigKey } from '../protection/tsig.ts'
+import { writeAnswer, writeEmpty } from '../response/write-response.ts'
 import type { Runtime } from '../runtime.ts'
 import { updatedRrsetKey } from '../snapshot.ts'
 import { answered, negativeAnswer } from '../static/static-answer.ts'
 import { addExtendedError, InfoCode } from '../wire/extended-error.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
-import { writeAnswer, writeEmpty } from '../wire/write-response.ts'
 import { addressRecords, findSiteKey, listOfName } from './key-records.ts'
 
 /**

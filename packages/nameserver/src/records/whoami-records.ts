@@ -6,7 +6,7 @@ import type { Runtime } from '../runtime.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { classFor } from '../steered/steer.ts'
 import type { Query } from '../wire/query.ts'
-import { asciiOctets, textRdata } from './text-record.ts'
+import { asciiOctets, textRdata } from '../wire/text-record.ts'
 
 /**
  * The answers of the built-in service `whoami`: A and AAAA with the resolver's address if it has that family, TXT with everything

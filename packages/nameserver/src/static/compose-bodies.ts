@@ -34,9 +34,9 @@ import {
   type ZoneSet,
 } from '@windrose/zone'
 import { isServed } from '../is-served.ts'
-import { hasHints } from '../records/service-binding.ts'
-import { steeredHosts } from '../records/steered-hosts.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
+import { hasHints } from '../steered/service-binding.ts'
+import { steeredHosts } from '../steered/steered-hosts.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
 import { BODY_WORDS, Body, BodyHalf, type BodyImage, negativeBody, setBodyHalf } from './body-image.ts'
 import { BodyStore, COMPOSED_MAX } from './body-store.ts'

@@ -14,7 +14,7 @@ import {
   zoneSoa,
 } from '@windrose/zone'
 import type { Answer } from '../answer.ts'
-import { asciiOctets, textRdata } from '../records/text-record.ts'
+import { asciiOctets, textRdata } from '../wire/text-record.ts'
 
 /** The answer of an RRset to a question for this owner. Used to compose bodies and to follow chains. */
 export function rrsetAnswer(zones: ZoneSet, image: ZoneImage, rrset: number, owner: Name): Answer {

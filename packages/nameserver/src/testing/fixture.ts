@@ -32,13 +32,13 @@ import type { ZoneSigner } from '../dnssec/signing.ts'
 import { Exchange } from '../exchange.ts'
 import { createGains } from '../protection/gain-limit.ts'
 import type { ProtectionMemory } from '../protection/protection.ts'
-import { ACME_SERVICE, WHOAMI_SERVICE } from '../records/built-in-services.ts'
-import { asciiOctets, textRdata } from '../records/text-record.ts'
 import { respond, SILENCE } from '../respond.ts'
 import { ambientFrom, Runtime } from '../runtime.ts'
 import { type ResponseSettings, UDP_PAYLOAD } from '../settings.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { composeBodies } from '../static/compose-bodies.ts'
+import { ACME_SERVICE, WHOAMI_SERVICE } from '../steered/built-in-services.ts'
+import { asciiOctets, textRdata } from '../wire/text-record.ts'
 import {
   type ClientsSource,
   endpointsOf,

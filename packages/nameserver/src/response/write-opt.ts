@@ -2,9 +2,9 @@ import { EdnsOption, Rtype } from '@windrose/dns'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import type { ResponseSettings } from '../settings.ts'
-import { EXTENDED_ERROR } from './extended-error.ts'
-import { COOKIE } from './query.ts'
-import { copyOctets } from './slice.ts'
+import { EXTENDED_ERROR } from '../wire/extended-error.ts'
+import { COOKIE } from '../wire/query.ts'
+import { copyOctets } from '../wire/slice.ts'
 
 /** Octets of the root owner, type, payload size, extended rcode, version, flags and length. */
 const OPT_FIXED = 11

@@ -9,9 +9,9 @@ import { composeAnswer } from '../static/compose-answer.ts'
 import { countSigned } from '../steered/answer-shape.ts'
 import { Variant } from '../steered/cache-words.ts'
 import { countLoad } from '../steered/count-load.ts'
-import type { AnswerPart } from './answer-part.ts'
-import { HEADER_LENGTH } from './parse-query.ts'
-import { copySlice } from './slice.ts'
+import type { AnswerPart } from '../wire/answer-part.ts'
+import { HEADER_LENGTH } from '../wire/parse-query.ts'
+import { copySlice } from '../wire/slice.ts'
 import { writeOpt } from './write-opt.ts'
 
 /**

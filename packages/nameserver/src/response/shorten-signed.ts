@@ -1,11 +1,11 @@
 import { type Name, Rtype } from '@windrose/dns'
 import type { Answer } from '../answer.ts'
+import { dnssecRecordsFor } from '../dnssec/dnssec-records.ts'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import { countSigned } from '../steered/answer-shape.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
-import { excessOctets } from '../wire/write-response.ts'
-import { dnssecRecordsFor } from './dnssec-records.ts'
+import { excessOctets } from './write-response.ts'
 
 /**
  * Leaves out the addresses at the end of a chain that do not fit, and signs the others. `last` is what the name that was just
