@@ -15,7 +15,7 @@ import {
 } from './agent-file.ts'
 import { readAuthority } from './authorities.ts'
 import { certificateFiles } from './authority.ts'
-import { type Change, changeKeys, changeStores, changeUsers } from './edits/change-machine.ts'
+import { type Change, changeKeys, changeStores, changeUsers } from './changes/change-machine.ts'
 import { removeItem, removeKey, replaceValue } from './edits/edit-yaml.ts'
 import { parseSettings, storesOf } from './edits/edits.ts'
 import { INSTALLED, KEY_FILE, OWN_FILE } from './layout.ts'

@@ -1,7 +1,7 @@
 import { readWriterKey, writerKey } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { printList } from '@windrose/text'
-import { listZoneFiles } from '../folder/edits/change-settings.ts'
+import { listZoneFiles } from '../folder/changes/change-settings.ts'
 import { findAddresses } from '../folder/edits/edit-zone.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
 import { KEY_FILE, OWN_FILE, SHARED_FOLDER } from '../folder/layout.ts'

@@ -1,7 +1,7 @@
 import { FALLBACKS_MAX } from '@windrose/api'
 import { printFirst, printList } from '@windrose/text'
 import { apiOf } from '../folder/addresses.ts'
-import type { PublishedMove } from '../folder/edits/change-settings.ts'
+import type { PublishedMove } from '../folder/changes/change-settings.ts'
 import { FLEET_FOLDER, TOKEN_FILE } from '../folder/layout.ts'
 import { machineOf } from '../folder/member.ts'
 import { parentRecords } from '../folder/parent-records.ts'

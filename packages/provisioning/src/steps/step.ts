@@ -1,5 +1,5 @@
 import { printList } from '@windrose/text'
-import type { Move } from '../folder/edits/change-settings.ts'
+import type { Move } from '../folder/changes/change-settings.ts'
 import { type Member, machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
 import type { Telling, TokenUpdate, Update } from './work.ts'

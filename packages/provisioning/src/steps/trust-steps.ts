@@ -1,6 +1,6 @@
 import { printPublicKey, withoutPassword, writerKey } from '@windrose/system'
 import { printList } from '@windrose/text'
-import type { Change } from '../folder/edits/change-machine.ts'
+import type { Change } from '../folder/changes/change-machine.ts'
 import { machineOf } from '../folder/member.ts'
 import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
 import { namesOf, onEach, type Step, step, stepFor } from './step.ts'

@@ -1,6 +1,6 @@
 import type { AddressChange } from '../folder/address-change.ts'
-import type { Change } from '../folder/edits/change-machine.ts'
-import type { PublishedMove } from '../folder/edits/change-settings.ts'
+import type { Change } from '../folder/changes/change-machine.ts'
+import type { PublishedMove } from '../folder/changes/change-settings.ts'
 import type { Member } from '../folder/member.ts'
 import type { FolderMember, FolderServer } from '../folder/read-folder.ts'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { readWriterKey, secretOf, writerKey } from '@windrose/system'
 import { readTextFile } from '@windrose/terminal'
-import { findUser } from '../folder/edits/change-machine.ts'
+import { findUser } from '../folder/changes/change-machine.ts'
 import { hashPassword, type Member, machineOf, userOf } from '../folder/member.ts'
 import { identitiesOf, keysIn, REMOVED_FILE, readRemoved } from '../folder/removed-keys.ts'
 import { STORE_FILE } from '../folder/store-files.ts'

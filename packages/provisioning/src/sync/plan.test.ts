@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { changeMachine } from '../folder/edits/change-machine.ts'
+import { changeMachine } from '../folder/changes/change-machine.ts'
 import { Edits } from '../folder/edits/edits.ts'
 import { readMachineFolder } from '../folder/machine-folder.ts'
 import { hashPassword, makeSecrets } from '../folder/member.ts'

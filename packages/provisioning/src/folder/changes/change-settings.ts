@@ -1,10 +1,10 @@
 import { join } from 'node:path'
+import { addItem, removeItem, scalar } from '../edits/edit-yaml.ts'
+import { editZone, hasServer } from '../edits/edit-zone.ts'
+import { type Edits, parseSettings, type WrittenSettings } from '../edits/edits.ts'
 import type { Member } from '../member.ts'
 import type { FolderMember } from '../read-folder.ts'
 import { FLEET_FILE } from '../revision/pulled-header.ts'
-import { addItem, removeItem, scalar } from './edit-yaml.ts'
-import { editZone, hasServer } from './edit-zone.ts'
-import { type Edits, parseSettings, type WrittenSettings } from './edits.ts'
 
 /** A member that joins or leaves. */
 export interface Move {

@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { type FleetKeys, readFleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { AGENT_FILE } from '../agent-file.ts'
+import { addItem, removeItem } from '../edits/edit-yaml.ts'
+import { type Edits, parseSettings, storesOf } from '../edits/edits.ts'
 import { KEY_FILE, OWN_FILE } from '../layout.ts'
 import { type Member, machineOf, printKeyFile, randomSecret, userOf } from '../member.ts'
 import { printStore } from '../own-values.ts'
 import { ADMINISTRATOR, ADMINISTRATOR_FILE, printAdministrator, printUser, STORE_FILE } from '../store-files.ts'
-import { addItem, removeItem } from './edit-yaml.ts'
-import { type Edits, parseSettings, storesOf } from './edits.ts'
 
 /** A member that joins or leaves the fleet. All of it is public. */
 export interface Change {

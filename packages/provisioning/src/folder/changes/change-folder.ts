@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure } from '@windrose/terminal'
+import { Edits } from '../edits/edits.ts'
 import { digestOf } from '../file-content.ts'
 import { FLEET_FOLDER } from '../layout.ts'
 import { sourceOf } from '../machine-folder.ts'
@@ -11,7 +12,6 @@ import { type Fleet, type FolderMember, membersOf, printRecord } from '../read-f
 import { type Change, changeMachine } from './change-machine.ts'
 import type { PublishedMove } from './change-settings.ts'
 import { changeSettings } from './change-settings.ts'
-import { Edits } from './edits.ts'
 
 export interface FolderChange {
   readonly move: PublishedMove
