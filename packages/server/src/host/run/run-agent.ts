@@ -12,9 +12,9 @@ import { startAgent } from '../../agent/start-agent.ts'
 import { BUILD } from '../../version.ts'
 import { openMetricsEndpoint } from '../http/metrics-endpoint.ts'
 import { openStore } from '../open-store.ts'
+import { THIS_PROCESS } from '../process/process-identity.ts'
 import { openAgentState } from '../state-dir/agent-state.ts'
 import { obtainServerName } from '../state-dir/server-name.ts'
-import { THIS_PROCESS } from './process-identity.ts'
 
 export interface AgentOptions {
   /** The place that its results speak for. */

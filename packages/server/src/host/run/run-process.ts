@@ -11,9 +11,9 @@ import { offerHandOver } from '../hand-over/offer.ts'
 import type { Predecessor } from '../hand-over/take-over.ts'
 import type { DashboardOption } from '../http/add-dashboard.ts'
 import type { Control } from '../http/open-control.ts'
+import { findSupervisor } from '../process/supervisor.ts'
 import { keepOwnProgram } from '../state-dir/own-program.ts'
 import { passLock, takePassedLock } from '../state-dir/state-lock.ts'
-import { findSupervisor } from './supervisor.ts'
 
 /** Options for the start of a server. */
 export interface StartOptions {
