@@ -1,8 +1,8 @@
 import { countFalseVerdicts } from './false-verdicts.ts'
 import { beginHistory, faultStep, WARM_MS } from './history.ts'
+import { addressAt, layoutOf } from './layout.ts'
 import { play } from './play.ts'
-import { INIT_CHECK } from './subjects/health/services.ts'
-import { addressAt, layoutOf } from './world/layout.ts'
+import { INIT_CHECK } from './subjects/services/static-services.ts'
 import { ask } from './world/user.ts'
 
 /** Seconds from a fault until ns2 no longer answers with Amsterdam; undefined if it always does. */

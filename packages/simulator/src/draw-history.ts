@@ -1,8 +1,8 @@
 import { Draw } from './draw.ts'
 import { beginHistory, faultStep, type History, type Subject, WARM_MS } from './history.ts'
+import { drawLayout } from './layout.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 import { COMMON_FAULTS, drawFault, type FaultKind } from './world/faults.ts'
-import { drawLayout } from './world/layout.ts'
 
 /**
  * The history of a seed. Each has only some subjects and a few kinds of fault: a history with everything seldom gets far in

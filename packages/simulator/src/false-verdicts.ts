@@ -1,7 +1,7 @@
 import { beginHistory, WARM_MS } from './history.ts'
+import { addressAt, layoutOf } from './layout.ts'
 import { play } from './play.ts'
-import { INIT_CHECK } from './subjects/health/services.ts'
-import { addressAt, layoutOf } from './world/layout.ts'
+import { INIT_CHECK } from './subjects/services/static-services.ts'
 
 export interface LossyTrial {
   /** The share of packets that is lost. */

@@ -1,8 +1,8 @@
 import { beginHistory, WARM_MS } from './history.ts'
+import { addressAt, layoutOf } from './layout.ts'
 import { play } from './play.ts'
-import { spellStep } from './subjects/clients/routine.ts'
-import { INIT_CHECK } from './subjects/health/services.ts'
-import { addressAt, layoutOf } from './world/layout.ts'
+import { spellStep } from './subjects/services/routine.ts'
+import { INIT_CHECK } from './subjects/services/static-services.ts'
 import { ask } from './world/user.ts'
 
 /** Each size of pool has a service of its own. */

@@ -1,7 +1,7 @@
 import type { Draw } from './draw.ts'
+import type { Layout } from './layout.ts'
 import { baseSettings, type Settings } from './world/configuration.ts'
 import { type Fault, type FaultKind, printFault } from './world/faults.ts'
-import type { Layout } from './world/layout.ts'
 import type { World } from './world/world.ts'
 
 /** A fleet, all that happens to it, and its judges. They remember what they have seen, so a history is played only once. */

@@ -5,6 +5,7 @@ import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
 import { GRAY_FIGURES } from './figures/gray.ts'
 import { printMoves } from './flapping-moves.ts'
 import { type History, printTime } from './history.ts'
+import { printLayout } from './layout.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
@@ -12,7 +13,6 @@ import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
 import { printFailoverTimes } from './subjects/blinks/failover-times.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 import { TRIGGERS } from './triggers.ts'
-import { printLayout } from './world/layout.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
 

@@ -1,9 +1,9 @@
 import { drawHistory } from './draw-history.ts'
 import { beginHistory, faultStep } from './history.ts'
+import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { printFailure, shrink } from './shrink.ts'
 import { judgeHealth } from './subjects/health/health.ts'
-import { layoutOf } from './world/layout.ts'
 import { call, read } from './world/user.ts'
 
 async function traceOf(seed: number) {

@@ -1,6 +1,6 @@
 import { type History, printTime } from './history.ts'
+import { printLayout } from './layout.ts'
 import { play } from './play.ts'
-import { printLayout } from './world/layout.ts'
 import type { Breach } from './world/world.ts'
 
 /** A history that breaks a promise. `kept` are the numbers of the steps that it needs. */

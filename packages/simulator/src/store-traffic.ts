@@ -1,6 +1,6 @@
 import { beginHistory, WARM_MS } from './history.ts'
+import { addressAt, layoutOf } from './layout.ts'
 import { play } from './play.ts'
-import { addressAt, layoutOf } from './world/layout.ts'
 import { call, read } from './world/user.ts'
 import type { World } from './world/world.ts'
 

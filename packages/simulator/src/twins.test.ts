@@ -1,8 +1,8 @@
 /* The timing of a check changes on one server after the other, so for a while the servers know the same endpoint under two ids. */
 import { beginHistory, faultStep, WARM_MS } from './history.ts'
+import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { revisionOf } from './world/configuration.ts'
-import { layoutOf } from './world/layout.ts'
 import { ask, call, printAnswer, read } from './world/user.ts'
 
 const [AMS, ORD] = ['10.1.0.1', '10.2.0.1']

@@ -1,7 +1,7 @@
 import { beginHistory, faultStep, WARM_MS } from './history.ts'
+import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { revisionOf } from './world/configuration.ts'
-import { layoutOf } from './world/layout.ts'
 import { quota } from './world/origin-limits.ts'
 import { ask, call, printAnswer, read } from './world/user.ts'
 

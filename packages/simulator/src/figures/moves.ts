@@ -1,6 +1,6 @@
 import { type History, WARM_MS } from '../history.ts'
+import { siteOf } from '../layout.ts'
 import { play } from '../play.ts'
-import { siteOf } from '../world/layout.ts'
 import { ask } from '../world/user.ts'
 
 /**

@@ -1,10 +1,10 @@
+import { type Notice, namesService, noticesOf } from '../evidence/notice.ts'
 import type { History } from '../history.ts'
 import { play } from '../play.ts'
 import { badNight, EVENTS } from '../subjects/night/bad-night.ts'
 import { AT_ONCE, isPage, nightFleet, WAITING } from '../subjects/night/night-fleet.ts'
 import { OUTAGES } from '../subjects/night/outages.ts'
 import { ORIGINS, RHYTHMS, wobbleHistory } from '../subjects/night/wobbles.ts'
-import { type Notice, namesService, noticesOf } from '../subjects/notices/notice.ts'
 import { FAILS_AT } from '../subjects/shares/scene.ts'
 
 type Figures = (seed: number) => AsyncGenerator<string>

@@ -1,6 +1,6 @@
 import { Draw } from '../draw.ts'
+import { type Notice, namesService, noticesOf } from '../evidence/notice.ts'
 import { play } from '../play.ts'
-import { type Notice, namesService, noticesOf } from '../subjects/notices/notice.ts'
 import { drawQuiet, drawTrouble, QUIET_PLOTS } from '../subjects/shares/draw-scene.ts'
 import { observe, shareFleet } from '../subjects/shares/histories.ts'
 import { type Observed, printShare } from '../subjects/shares/judge-shares.ts'

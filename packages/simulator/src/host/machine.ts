@@ -1,6 +1,6 @@
 import type { Logger } from 'pino'
 import type { Draw } from '../draw.ts'
-import type { Layout, Member } from '../world/layout.ts'
+import type { Layout, Member } from '../layout.ts'
 import type { Network } from '../world/network.ts'
 import type { Outside } from '../world/outside.ts'
 import { Files } from './disk.ts'

@@ -1,9 +1,9 @@
 import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
 import type { ProberOptions } from '@windrose/core'
 import { asksApplication, hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
-import { OUTSIDE } from '../world/layout.ts'
-import { lossyProbe } from '../world/lossy-probe.ts'
+import { OUTSIDE } from '../layout.ts'
 import type { OriginLimit } from '../world/origin-limits.ts'
+import { lossyProbe } from './lossy-probe.ts'
 import type { SimulatedProcess } from './process.ts'
 
 /** The real prober, with its schedule and its rules. Only the packets are simulated. */

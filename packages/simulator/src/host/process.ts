@@ -1,6 +1,6 @@
 import type { Cancel, Clock } from '@windrose/system'
 import type { Draw } from '../draw.ts'
-import type { Member } from '../world/layout.ts'
+import type { Member } from '../layout.ts'
 import type { Network } from '../world/network.ts'
 import type { Timeline } from './timeline.ts'
 

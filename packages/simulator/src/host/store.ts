@@ -8,7 +8,7 @@ import {
   serverAcl,
   WRITTEN_BY_AGENTS,
 } from '@windrose/store'
-import type { Member } from '../world/layout.ts'
+import type { Member } from '../layout.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Timeline } from './timeline.ts'
 

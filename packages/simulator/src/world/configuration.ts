@@ -4,7 +4,7 @@ import type { Grant } from '@windrose/config'
 import { hashToken, printFleetKeys, writerKey } from '@windrose/system'
 import { STATE_DIR } from '../host/machine.ts'
 import { urlOf } from '../host/store.ts'
-import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress } from './layout.ts'
+import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress } from '../layout.ts'
 
 /** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
 const DATABASE = resolve('geo-data/test.mmdb')

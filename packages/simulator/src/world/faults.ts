@@ -1,6 +1,6 @@
 import { printSpan } from '@windrose/text'
 import type { Draw } from '../draw.ts'
-import type { Layout } from './layout.ts'
+import type { Layout } from '../layout.ts'
 
 export interface Fault {
   readonly kind: FaultKind

@@ -1,9 +1,9 @@
 import type { ProbeResult } from '@windrose/health'
 import { Draw } from '../draw.ts'
 import type { Timeline } from '../host/timeline.ts'
+import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from '../layout.ts'
 import { type Fault, type FaultKind, FLEET } from './faults.ts'
 import { type GrayFailure, isSeenFrom } from './gray-failure.ts'
-import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from './layout.ts'
 import { Origins } from './origins.ts'
 
 /** A fault with its times on the timeline. `to` is Infinity while it lasts. */

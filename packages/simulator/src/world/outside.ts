@@ -2,8 +2,8 @@ import { type Message, printName, queryMessage, Rcode, type Rr } from '@windrose
 import { type DnsClient, NoResponse } from '@windrose/dns-client'
 import type { SimulatedProcess } from '../host/process.ts'
 import type { Timeline } from '../host/timeline.ts'
+import { type Member, OUTSIDE } from '../layout.ts'
 import { FLEET } from './faults.ts'
-import { type Member, OUTSIDE } from './layout.ts'
 
 /** What a resolver says about a name. `silent`: nothing. */
 export type Resolution = readonly Rr[] | 'nxdomain' | 'servfail' | 'silent'

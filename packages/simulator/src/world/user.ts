@@ -11,8 +11,8 @@ import {
 } from '@windrose/dns'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
+import { addressAt, type Member, OUTSIDE } from '../layout.ts'
 import { tokenOf, ZONE } from './configuration.ts'
-import { addressAt, type Member, OUTSIDE } from './layout.ts'
 import { resolve } from './resolver.ts'
 import type { World } from './world.ts'
 

@@ -1,9 +1,9 @@
 import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { COMMON_FAULTS, drawFault, FLEET } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
-import { drawService } from '../clients/services.ts'
-import { addWeb } from '../health/services.ts'
+import { drawService } from '../services/services.ts'
+import { addWeb } from '../services/static-services.ts'
 import { addOutage, type Mistake, type Outage } from './mistakes.ts'
 
 /** A5, A7 and A8: outages that an ordinary mistake hides from the verdicts or from the incidents. */

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { Draw } from '../../draw.ts'
+import { noticesOf } from '../../evidence/notice.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { addressAt, layoutOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
-import { addressAt, layoutOf } from '../../world/layout.ts'
-import { Owner } from '../clients/owner.ts'
-import { Pusher } from '../clients/pusher.ts'
-import { spellStep } from '../clients/routine.ts'
-import { familyOf, type Pool } from '../clients/services.ts'
-import { noticesOf } from '../notices/notice.ts'
+import { Owner } from '../services/owner.ts'
+import { Pusher } from '../services/pusher.ts'
+import { spellStep } from '../services/routine.ts'
+import { familyOf, type Pool } from '../services/services.ts'
 
 /**
  * A busy hour of examples/company, in which every client keeps a working address. So no message may be one of the alarm. Each turn

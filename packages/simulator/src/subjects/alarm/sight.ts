@@ -1,11 +1,11 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
+import type { Contacts } from '../../evidence/contacts.ts'
 import type { Machine } from '../../host/machine.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
-import type { Contacts } from '../clients/contacts.ts'
-import { CONTROL_MS } from '../clients/votes.ts'
-import { webAddresses } from '../health/services.ts'
+import { webAddresses } from '../services/static-services.ts'
+import { CONTROL_MS } from '../services/votes.ts'
 
 /** When a probe of one address by one machine could last have passed, and failed. */
 interface Probes {

@@ -1,8 +1,8 @@
 import { Draw } from '../../draw.ts'
 import { faultStep, type History, type Step } from '../../history.ts'
 import { FLEET } from '../../world/faults.ts'
-import { spellStep } from '../clients/routine.ts'
 import { addInitService, initFleet } from '../gray/init-fleet.ts'
+import { spellStep } from '../services/routine.ts'
 import { judgeAvailability } from './judge-availability.ts'
 
 const FAILS_AT = 60_000

@@ -1,6 +1,6 @@
 import { Draw } from '../../draw.ts'
 import { beginHistory, type History, printTime, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../world/layout.ts'
+import { type Layout, layoutOf } from '../../layout.ts'
 import type { Condition } from '../../world/origins.ts'
 import { addInitService } from '../gray/init-fleet.ts'
 import { failoverJudge } from './judge-failovers.ts'

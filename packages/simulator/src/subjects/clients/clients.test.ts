@@ -3,8 +3,8 @@ import { countMoves } from '../../flapping-moves.ts'
 import { faultStep, WARM_MS } from '../../history.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
+import { rollingDeploys, spellStep } from '../services/routine.ts'
 import { addService } from './clients.ts'
-import { rollingDeploys, spellStep } from './routine.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './shop.ts'
 
 /** Plays a service with a pool at each of two sites. The promise must hold, and must really have been judged. */

@@ -1,8 +1,8 @@
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
-import { addressesOf, type Client, familyOf, type Pool, type Service } from './services.ts'
+import { addressesOf, type Client, familyOf, type Pool, type Service } from '../services/services.ts'
 import { type Facts, hasEnough, isHealthy } from './truth.ts'
 
 /** One time that a pool has failed, or that a client has lost its last healthy address. Times are on the timeline. */

@@ -1,9 +1,9 @@
+import { OUTSIDE } from '../../layout.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { addressesOf, familyOf, type Pool, preferenceOf } from '../services/services.ts'
+import type { Votes } from '../services/votes.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
-import { addressesOf, familyOf, type Pool, preferenceOf } from './services.ts'
 import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
-import type { Votes } from './votes.ts'
 
 /** C1, and C6 for a disk that hangs. */
 export function livingJudge(): SampleJudge {

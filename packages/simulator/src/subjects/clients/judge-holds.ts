@@ -3,10 +3,10 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy, KEPT } from '../../ruling.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
+import { DRAIN_REASON } from '../services/owner.ts'
+import { addressesOf, type Pool, type Service } from '../services/services.ts'
 import { STATUS_MS } from './judge-status.ts'
-import { DRAIN_REASON } from './owner.ts'
 import type { Sample } from './sample.ts'
-import { addressesOf, type Pool, type Service } from './services.ts'
 import { type Facts, isHealthy, isOut, isServing, isSound } from './truth.ts'
 
 /** C4: a pool awaits failback only if it was down while a later tier was up and served. Else it keeps its clients. */

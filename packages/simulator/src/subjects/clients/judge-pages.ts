@@ -1,9 +1,9 @@
 import { BEAT_MS } from '@windrose/system'
+import { type Notice, noticesOf, openPages, RANK_MS, unreachedIn } from '../../evidence/notice.ts'
 import { printTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
-import { type Notice, noticesOf, openPages, RANK_MS, unreachedIn } from '../notices/notice.ts'
 import type { Harm } from './harms.ts'
 
 /** A2: each harm is paged in time, whatever else is open. */

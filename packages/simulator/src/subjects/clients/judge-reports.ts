@@ -1,18 +1,18 @@
 import type { IncidentReportBody, Output } from '@windrose/api'
+import type { Hearing } from '../../evidence/hearing.ts'
+import { hadSeveralFaults } from '../../evidence/truth.ts'
 import { printTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { JUDGE_MS } from '../../play.ts'
 import { brokenBy, type Exception, type Line } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
-import { OUTSIDE } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { hadSeveralFaults } from '../health/truth.ts'
-import type { Hearing } from '../sources/hearing.ts'
+import type { Pool } from '../services/services.ts'
 import type { Harm, Harms } from './harms.ts'
 import type { Sample } from './sample.ts'
-import type { Pool } from './services.ts'
 
 type Period = Pick<IncidentReportBody['services'][number]['outages'][number], 'began' | 'ended'> &
   Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left'>>

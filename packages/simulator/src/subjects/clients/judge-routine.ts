@@ -3,8 +3,8 @@ import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
+import { addressesOf, type Pool, preferenceOf, type Service } from '../services/services.ts'
 import type { Sample } from './sample.ts'
-import { addressesOf, type Pool, preferenceOf, type Service } from './services.ts'
 import { type Facts, isHealthy, isServing, isSound } from './truth.ts'
 
 /** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */

@@ -1,8 +1,8 @@
 import type { StatusBody } from '@windrose/api'
+import { OUTSIDE } from '../../layout.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { addressesOf } from '../services/services.ts'
 import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
-import { addressesOf } from './services.ts'
 import { isDead, isOut, isUnconfirmed } from './truth.ts'
 
 /** A1, and its converse: no error names a client that has a healthy address. */

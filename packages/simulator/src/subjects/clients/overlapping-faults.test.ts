@@ -1,9 +1,9 @@
 import { Coverage } from '../../coverage.ts'
+import { noticesOf } from '../../evidence/notice.ts'
 import { faultStep, WARM_MS } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './shop.ts'
 
 const THREE = layoutOf(['ams', 'ord', 'sin'])

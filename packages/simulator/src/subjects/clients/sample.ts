@@ -1,7 +1,7 @@
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
-import type { Client } from './services.ts'
+import type { Client } from '../services/services.ts'
 import { type Facts, isWell } from './truth.ts'
 
 /** What one client gets from one server at one moment, and what that server must know by then. */

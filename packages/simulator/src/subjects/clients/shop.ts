@@ -1,10 +1,10 @@
 import { beginHistory, type History, type Step, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../world/layout.ts'
+import { type Layout, layoutOf } from '../../layout.ts'
 import type { Condition } from '../../world/origins.ts'
+import type { Owner } from '../services/owner.ts'
+import { spellStep } from '../services/routine.ts'
+import type { Pool, Service } from '../services/services.ts'
 import { addService } from './clients.ts'
-import type { Owner } from './owner.ts'
-import { spellStep } from './routine.ts'
-import type { Pool, Service } from './services.ts'
 
 /*
  * For written histories: the service `shop`, with a pool at each of two sites.

@@ -1,8 +1,8 @@
 import { RENEWALS_PER_SECOND } from '@windrose/health'
 import { beginHistory, type History, type Step } from '../../history.ts'
+import { addressAt, layoutOf } from '../../layout.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { type GrayFailure, printGrayFailure } from '../../world/gray-failure.ts'
-import { addressAt, layoutOf } from '../../world/layout.ts'
 
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {

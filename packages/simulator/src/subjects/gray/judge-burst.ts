@@ -1,8 +1,8 @@
+import { namesService, noticesOf } from '../../evidence/notice.ts'
 import { WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { namesService, noticesOf } from '../notices/notice.ts'
 import type { InitService } from './init-fleet.ts'
 
 /** C8, for a service whose first pool has only a burst of errors. Several failures in a row are a fall, which is judged elsewhere. */

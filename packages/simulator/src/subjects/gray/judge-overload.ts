@@ -1,7 +1,7 @@
+import { namesService, noticesOf } from '../../evidence/notice.ts'
 import { brokenBy } from '../../ruling.ts'
 import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { namesService, noticesOf } from '../notices/notice.ts'
 import { type Crowd, SURGE_AT } from './crowd.ts'
 import type { InitService } from './init-fleet.ts'
 

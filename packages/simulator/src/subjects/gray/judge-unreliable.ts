@@ -1,12 +1,12 @@
 import type { StatusBody } from '@windrose/api'
 import { statusHeadline } from '@windrose/messages'
+import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../../evidence/notice.ts'
+import { HEARD_MS, RETURN_MS, returnMs, statusOf } from '../../evidence/truth.ts'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
 import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { HEARD_MS, RETURN_MS, returnMs, statusOf } from '../health/truth.ts'
-import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
 import type { InitService } from './init-fleet.ts'
 
 /** A service whose pools have only gray failures and rolling deploys, and at most one stretch of the former each. */

@@ -1,7 +1,7 @@
+import { quietMs, SETTLE_ALL_MS, statusOf } from '../../evidence/truth.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { quietMs, SETTLE_ALL_MS, statusOf } from '../health/truth.ts'
 import type { InitService } from './init-fleet.ts'
 
 /**

@@ -1,12 +1,12 @@
 import { Draw } from '../../draw.ts'
+import { noticesOf } from '../../evidence/notice.ts'
+import { returnMs } from '../../evidence/truth.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { returnMs } from '../health/truth.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { addInitService, grayStep, type InitService, initFleet } from './init-fleet.ts'
 
 /** What happens to two sites with a server each, and how many of their pools it hits. */

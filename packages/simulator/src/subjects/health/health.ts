@@ -1,12 +1,12 @@
 import type { Draw } from '../../draw.ts'
+import { membersOf, placesOf } from '../../evidence/truth.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
 import { NoticeJudge } from '../notices/judge-notices.ts'
+import { addApp, addHeld, addLeased, addWeb, type Steered } from '../services/static-services.ts'
 import { AnswerJudge } from './judge-answers.ts'
 import { judgeHolds } from './judge-holds.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
-import { addApp, addHeld, addLeased, addWeb, type Steered } from './services.ts'
 import { crashStep, registerStep, restartAllStep } from './steps.ts'
-import { membersOf, placesOf } from './truth.ts'
 
 /** Verdicts, manual failback, "survives the loss of" and notices. It uses subnet 0 of each site. */
 export const HEALTH: Subject = {

@@ -1,11 +1,11 @@
 import { Draw } from '../../draw.ts'
+import { SETTLE_ALL_MS } from '../../evidence/truth.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { type Layout, layoutOf } from '../../layout.ts'
 import { FAULTS, type Fault, type FaultKind, FLEET } from '../../world/faults.ts'
-import { type Layout, layoutOf } from '../../world/layout.ts'
 import { endedMs } from '../notices/judge-notices.ts'
 import { HEALTH, judgeHealth } from './health.ts'
 import { crashStep, restartAllStep } from './steps.ts'
-import { SETTLE_ALL_MS } from './truth.ts'
 
 /*
  * Histories of health alone, with long faults: every single fault in turn, and several that overlap.

@@ -1,14 +1,4 @@
 import type { StatusBody } from '@windrose/api'
-import type { History } from '../../history.ts'
-import type { SimulatedProcess } from '../../host/process.ts'
-import type { ServerMachine } from '../../host/server-machine.ts'
-import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
-import type { FaultKind } from '../../world/faults.ts'
-import { siteOf } from '../../world/layout.ts'
-import type { Network } from '../../world/network.ts'
-import { ask } from '../../world/user.ts'
-import type { World } from '../../world/world.ts'
-import { type Steered, webAddresses } from './services.ts'
 import {
   episodesWithin,
   INTERMITTENT,
@@ -26,7 +16,17 @@ import {
   storesOf,
   tally,
   votersIn,
-} from './truth.ts'
+} from '../../evidence/truth.ts'
+import type { History } from '../../history.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { siteOf } from '../../layout.ts'
+import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
+import type { FaultKind } from '../../world/faults.ts'
+import type { Network } from '../../world/network.ts'
+import { ask } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { type Steered, webAddresses } from '../services/static-services.ts'
 
 /** What the judge remembers of one server. All addresses are those of `web`. */
 interface Past {

@@ -1,9 +1,9 @@
+import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from '../../evidence/truth.ts'
+import type { Member } from '../../layout.ts'
 import { brokenBy, type Ruling } from '../../ruling.ts'
-import type { Member } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { webAddresses } from './services.ts'
-import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from './truth.ts'
+import { webAddresses } from '../services/static-services.ts'
 
 /** H14: after the repair of one fault, `held` waits for an operator at its first site if that was down, and at no other. */
 export async function judgeHolds(world: World): Promise<void> {

@@ -1,6 +1,6 @@
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
 
 test('a loss is not blamed for a dead address that some answers had before it', async () => {

@@ -1,10 +1,10 @@
+import { isAsked, quietMs, SETTLE_ALL_MS, statusOf } from '../../evidence/truth.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import { ask, printAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { isAsked, quietMs, SETTLE_ALL_MS, statusOf } from './truth.ts'
 
 export const ALL_STORES = 'all stores'
 

@@ -1,6 +1,6 @@
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { ask } from '../../world/user.ts'
 
 const [AMS, ORD] = ['10.1.0.1', '10.2.0.1']

@@ -1,5 +1,5 @@
 import type { Step } from '../../history.ts'
-import { siteOf, somebodyAt } from '../../world/layout.ts'
+import { siteOf, somebodyAt } from '../../layout.ts'
 import { call } from '../../world/user.ts'
 
 /** All servers and agents stop in good order, and start again. */

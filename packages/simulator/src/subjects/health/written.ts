@@ -1,13 +1,13 @@
+import { ROUND_MS } from '../../evidence/truth.ts'
 import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { type Layout, layoutOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
-import { type Layout, layoutOf } from '../../world/layout.ts'
 import { ask } from '../../world/user.ts'
+import { addLeased } from '../services/static-services.ts'
 import { healthHistory, lasting, MIDDLE_MS } from './histories.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
-import { addLeased } from './services.ts'
 import { crashStep, registerStep, restartAllStep } from './steps.ts'
-import { ROUND_MS } from './truth.ts'
 
 const TWO = layoutOf(['ams', 'ord'])
 const THREE = layoutOf(['ams', 'ord', 'sin'])

@@ -1,7 +1,7 @@
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
 import { alert, challenge, drain, drill } from './callers.ts'
 import { addService } from './instructions.ts'

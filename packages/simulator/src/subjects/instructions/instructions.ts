@@ -1,7 +1,7 @@
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { addressAt } from '../../layout.ts'
 import { drawFault } from '../../world/faults.ts'
-import { addressAt } from '../../world/layout.ts'
 import { call } from '../../world/user.ts'
 import { passDays } from '../sources/days.ts'
 import { drain, drawInstruction, drill, type Instruction, SITE } from './callers.ts'

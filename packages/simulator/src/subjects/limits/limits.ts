@@ -1,12 +1,12 @@
 import { Draw } from '../../draw.ts'
+import { namesService, noticesOf } from '../../evidence/notice.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { spellStep } from '../clients/routine.ts'
 import { addInitService, initFleet } from '../gray/init-fleet.ts'
 import { isPage } from '../night/night-fleet.ts'
-import { namesService, noticesOf } from '../notices/notice.ts'
+import { spellStep } from '../services/routine.ts'
 import { LIMIT_SCENES, type LimitScene } from './scenes.ts'
 
 /** What the clients of a scene have gone through. Times count from the start of its fault. */

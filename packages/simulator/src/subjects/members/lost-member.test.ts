@@ -1,9 +1,9 @@
 import { join } from 'node:path'
+import { noticesOf } from '../../evidence/notice.ts'
 import { faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
 import { filesOf } from '../../world/configuration.ts'
 import { call, read } from '../../world/user.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { FORGOTTEN_MS, lostMember } from './lost-member.ts'
 
 const at = (atMs, run) => ({ atMs, text: '', run })

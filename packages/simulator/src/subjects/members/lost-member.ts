@@ -1,9 +1,9 @@
+import { noticesOf } from '../../evidence/notice.ts'
 import { beginHistory, faultStep, type History, WARM_MS } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import type { Fault } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { passDays } from '../sources/days.ts'
 
 /** By then, the servers have dropped the entry that the stores have lost. */

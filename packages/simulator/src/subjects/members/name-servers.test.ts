@@ -1,9 +1,9 @@
 import { readName } from '@windrose/dns'
+import { noticesOf } from '../../evidence/notice.ts'
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { ZONE } from '../../world/configuration.ts'
-import { layoutOf } from '../../world/layout.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { checkNameServers } from '../pipelines/name-servers.ts'
 
 const QUERY = { resolver: Uint8Array.of(203, 0, 113, 1), qname: readName(`www.${ZONE}.`), weight: 1, tookMs: 0 }

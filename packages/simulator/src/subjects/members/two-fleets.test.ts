@@ -1,6 +1,6 @@
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { ask, call, read } from '../../world/user.ts'
 
 const at = (atMs, run) => ({ atMs, text: '', run })

@@ -1,7 +1,7 @@
 import { Draw } from '../../draw.ts'
 import { faultStep, type History, type Step } from '../../history.ts'
-import { spellStep } from '../clients/routine.ts'
 import { addInitService, grayStep, type InitService } from '../gray/init-fleet.ts'
+import { spellStep } from '../services/routine.ts'
 import { callStep } from '../shares/scene.ts'
 import { electStep, nightFleet, REPLICATED } from './night-fleet.ts'
 

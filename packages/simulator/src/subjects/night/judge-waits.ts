@@ -1,10 +1,10 @@
+import { type Notice, noticesOf, openPages } from '../../evidence/notice.ts'
+import { quietMs } from '../../evidence/truth.ts'
 import type { History } from '../../history.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
-import { OUTSIDE } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { quietMs } from '../health/truth.ts'
-import { type Notice, noticesOf, openPages } from '../notices/notice.ts'
 import { PAGE_AFTER_MS, pagesOf } from './night-fleet.ts'
 
 /** A pool of one machine. */

@@ -1,8 +1,8 @@
 import { RENEWALS_PER_SECOND } from '@windrose/health'
+import { type Notice, noticesOf } from '../../evidence/notice.ts'
 import { beginHistory, type History, type Step } from '../../history.ts'
-import { layoutOf } from '../../world/layout.ts'
+import { layoutOf } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
-import { type Notice, noticesOf } from '../notices/notice.ts'
 
 /** The default `page_after` of email, chat and PagerDuty. */
 export const PAGE_AFTER_MS = 15_000

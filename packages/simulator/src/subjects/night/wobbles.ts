@@ -1,7 +1,7 @@
 import { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
-import { spellStep } from '../clients/routine.ts'
 import { addInitService, type InitKeys } from '../gray/init-fleet.ts'
+import { spellStep } from '../services/routine.ts'
 import { FAILS_AT } from '../shares/scene.ts'
 import { nightFleet } from './night-fleet.ts'
 

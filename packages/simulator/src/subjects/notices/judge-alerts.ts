@@ -1,8 +1,8 @@
+import { quietMs } from '../../evidence/truth.ts'
 import type { History } from '../../history.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
-import { OUTSIDE } from '../../world/layout.ts'
 import type { World } from '../../world/world.ts'
-import { quietMs } from '../health/truth.ts'
 import { endedMs } from './judge-notices.ts'
 
 /** One event for PagerDuty, or one alert for Alertmanager. */

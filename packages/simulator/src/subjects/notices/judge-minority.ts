@@ -1,7 +1,7 @@
+import type { Contact, Contacts } from '../../evidence/contacts.ts'
+import type { NoticeSample } from '../../evidence/notice.ts'
+import { placesOf } from '../../evidence/truth.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
-import type { Contact, Contacts } from '../clients/contacts.ts'
-import { placesOf } from '../health/truth.ts'
-import type { NoticeSample } from './notice.ts'
 
 /** A6: a server that hears fewer than half of the vantages calls no site down, and only such a server calls itself isolated. */
 export function judgeMinority({ world, notice, sender, breaks }: NoticeSample, contacts: Contacts): Ruling {

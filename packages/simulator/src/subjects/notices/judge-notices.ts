@@ -1,15 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { type History, observerOf } from '../../history.ts'
-import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
-import { type FaultKind, FLEET } from '../../world/faults.ts'
-import type { Layout } from '../../world/layout.ts'
-import { read } from '../../world/user.ts'
-import type { World } from '../../world/world.ts'
-import { Contacts } from '../clients/contacts.ts'
-import { onlyEpisode, quietMs, SETTLE_MS, statusOf } from '../health/truth.ts'
-import { judgeMinority } from './judge-minority.ts'
-import { judgeCutOff, judgeOnce, mayBeCutOff } from './judge-once.ts'
-import { judgeTruth } from './judge-truth.ts'
+import { Contacts } from '../../evidence/contacts.ts'
 import {
   hasRoutineCause,
   type Notice,
@@ -19,7 +9,17 @@ import {
   RANK_MS,
   topicOf,
   unreachedIn,
-} from './notice.ts'
+} from '../../evidence/notice.ts'
+import { onlyEpisode, quietMs, SETTLE_MS, statusOf } from '../../evidence/truth.ts'
+import { type History, observerOf } from '../../history.ts'
+import type { Layout } from '../../layout.ts'
+import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
+import { type FaultKind, FLEET } from '../../world/faults.ts'
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { judgeMinority } from './judge-minority.ts'
+import { judgeCutOff, judgeOnce, mayBeCutOff } from './judge-once.ts'
+import { judgeTruth } from './judge-truth.ts'
 
 /** S8, H17 and A7, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
 export class NoticeJudge {

@@ -1,9 +1,5 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import { KEPT, type Ruling } from '../../ruling.ts'
-import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
-import type { Network } from '../../world/network.ts'
-import { hadSeveralFaults, membersOf, SETTLE_MS } from '../health/truth.ts'
-import { BAD_STORE } from '../sources/hearing.ts'
+import { BAD_STORE } from '../../evidence/hearing.ts'
 import {
   hasAlias,
   type Notice,
@@ -13,7 +9,11 @@ import {
   ranksBefore,
   topicOf,
   unreachedIn,
-} from './notice.ts'
+} from '../../evidence/notice.ts'
+import { hadSeveralFaults, membersOf, SETTLE_MS } from '../../evidence/truth.ts'
+import { KEPT, type Ruling } from '../../ruling.ts'
+import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
+import type { Network } from '../../world/network.ts'
 
 /** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {

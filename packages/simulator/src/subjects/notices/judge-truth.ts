@@ -1,12 +1,6 @@
 import { isIP } from 'node:net'
 import type { StatusBody } from '@windrose/api'
 import { readDuration } from '@windrose/text'
-import { KEPT, type Ruling } from '../../ruling.ts'
-import { type Member, siteOf } from '../../world/layout.ts'
-import type { Network } from '../../world/network.ts'
-import type { World } from '../../world/world.ts'
-import { webAddresses } from '../health/services.ts'
-import { membersOf, onlyEpisode, placesOf, returnMs, SETTLE_ALL_MS, SETTLE_MS } from '../health/truth.ts'
 import {
   hasAlias,
   hasRoutineCause,
@@ -15,7 +9,13 @@ import {
   OF_ANSWERS,
   ownerOf,
   PAGED_MS,
-} from './notice.ts'
+} from '../../evidence/notice.ts'
+import { membersOf, onlyEpisode, placesOf, returnMs, SETTLE_ALL_MS, SETTLE_MS } from '../../evidence/truth.ts'
+import { type Member, siteOf } from '../../layout.ts'
+import { KEPT, type Ruling } from '../../ruling.ts'
+import type { Network } from '../../world/network.ts'
+import type { World } from '../../world/world.ts'
+import { webAddresses } from '../services/static-services.ts'
 
 /** S8: what a notice says has happened in the world. */
 export function judgeTruth(sample: NoticeSample): Ruling {

@@ -1,6 +1,6 @@
 import { beginHistory, faultStep, WARM_MS } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
-import { layoutOf } from '../../world/layout.ts'
 
 const MAILBOX = { format: 'email', url: 'smtp://mail.invalid', from: 'dns@example.org', to: 'oncall@example.net' }
 

@@ -1,8 +1,8 @@
 import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, WARM_MS } from '../../history.ts'
+import { addressAt, layoutOf } from '../../layout.ts'
 import { COMMON_FAULTS, drawFault } from '../../world/faults.ts'
-import { addressAt, layoutOf } from '../../world/layout.ts'
-import { spellStep } from '../clients/routine.ts'
+import { spellStep } from '../services/routine.ts'
 import { judgeAlerts } from './judge-alerts.ts'
 
 /** A7: one pool of a site stays down, as a standby does. Others fail there and recover, while up to two faults hit the fleet. */

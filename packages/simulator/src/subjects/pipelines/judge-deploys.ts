@@ -1,7 +1,7 @@
+import { noticesOf } from '../../evidence/notice.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { addressOf, LINGER_MS, TEAM, TTL_MS } from './team.ts'
 
 /** Judges T7 and T12 for a service with one address at each of two sites. */

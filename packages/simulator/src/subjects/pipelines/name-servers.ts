@@ -1,5 +1,5 @@
 import type { History } from '../../history.ts'
-import { nameServerAddress } from '../../world/layout.ts'
+import { nameServerAddress } from '../../layout.ts'
 
 /** Gives each server an address and an NS record of its own, and has all vantages query them, as they do by default. */
 export function checkNameServers({ layout, settings, preparations }: History): void {

@@ -1,5 +1,5 @@
+import { addressAt, type Layout } from '../../layout.ts'
 import { ZONE } from '../../world/configuration.ts'
-import { addressAt, type Layout } from '../../world/layout.ts'
 
 /** The name of the team, of its token, and of the service that it deploys. */
 export const TEAM = 'cart'

@@ -1,10 +1,10 @@
+import { type Notice, namesService, noticesOf } from '../../evidence/notice.ts'
+import { siteOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
-import { siteOf } from '../../world/layout.ts'
 import { askNetworks } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { type Crowd, SURGE_AT } from '../gray/crowd.ts'
 import type { InitService } from '../gray/init-fleet.ts'
-import { type Notice, namesService, noticesOf } from '../notices/notice.ts'
 
 /** C13, by what fails for the users of one service and what people are told. It knows nothing of scores or comparisons. */
 export class RegretJudge {

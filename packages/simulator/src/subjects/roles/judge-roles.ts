@@ -1,10 +1,10 @@
 import type { StatusBody } from '@windrose/api'
 import { countAlive } from '@windrose/messages'
+import { namesService, noticesOf, openPages, PAGED_MS } from '../../evidence/notice.ts'
+import { quietMs, SETTLE_MS, statusOf } from '../../evidence/truth.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { quietMs, SETTLE_MS, statusOf } from '../health/truth.ts'
-import { namesService, noticesOf, openPages, PAGED_MS } from '../notices/notice.ts'
 import type { Cluster } from './cluster.ts'
 
 /** C12: clients get the active machine, and only the lack of one is harm. */

@@ -1,7 +1,7 @@
 import { Draw } from '../../draw.ts'
 import { beginHistory, type History } from '../../history.ts'
+import { addressAt, layoutOf } from '../../layout.ts'
 import { GRAY_KEYS } from '../../world/configuration.ts'
-import { addressAt, layoutOf } from '../../world/layout.ts'
 import { ACT_MS, ACTS, send } from './acts.ts'
 import { Cluster } from './cluster.ts'
 import { judgeRoles } from './judge-roles.ts'

@@ -1,8 +1,8 @@
+import { BAD_STORE, type Hearing, REJOIN_MS } from '../../evidence/hearing.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { type Member, OUTSIDE } from '../../world/layout.ts'
+import { type Member, OUTSIDE } from '../../layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
-import { BAD_STORE, type Hearing, REJOIN_MS } from '../sources/hearing.ts'
 import { fallMs } from './editions.ts'
 import type { Attempt } from './operators.ts'
 

@@ -1,11 +1,11 @@
 import { Rtype } from '@windrose/dns'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { addressAt, type Layout, OUTSIDE } from '../../layout.ts'
 import type { Settings } from '../../world/configuration.ts'
-import { addressAt, type Layout, OUTSIDE } from '../../world/layout.ts'
 import { CLOSED_PORT, FIRST_SITE_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
-import { INIT_CHECK } from '../health/services.ts'
+import { INIT_CHECK } from '../services/static-services.ts'
 
 /** A configuration that somebody writes. Its TXT record `edition` shows which one a server answers with; the own files have 0. */
 export interface Edition {

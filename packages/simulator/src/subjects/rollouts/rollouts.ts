@@ -1,6 +1,6 @@
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
-import { addressAt } from '../../world/layout.ts'
+import { addressAt } from '../../layout.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import {

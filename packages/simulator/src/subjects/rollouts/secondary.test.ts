@@ -1,7 +1,7 @@
 import { beginHistory, faultStep, type Step } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { transferWithSerial } from '../../world/resolver.ts'
 import { addFirstEdition } from './editions.ts'
 import { Operators } from './operators.ts'

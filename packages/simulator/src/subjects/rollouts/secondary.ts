@@ -1,11 +1,11 @@
 import type { Draw } from '../../draw.ts'
+import { BAD_STORE, type Hearing, hearingOf, REJOIN_MS } from '../../evidence/hearing.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
-import { OUTSIDE } from '../../world/layout.ts'
 import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
 import type { World } from '../../world/world.ts'
-import { BAD_STORE, type Hearing, hearingOf, REJOIN_MS } from '../sources/hearing.ts'
 import type { Operators } from './operators.ts'
 
 /** Gives the zone a secondary that has all servers as primaries, and judges R7. */

@@ -1,6 +1,6 @@
 import { Draw } from '../../draw.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
-import type { Member } from '../../world/layout.ts'
+import type { Member } from '../../layout.ts'
 import { initFleet } from '../gray/init-fleet.ts'
 import { crashStep } from '../health/steps.ts'
 import { drawQuiet, drawTrouble, QUIET_PLOTS } from './draw-scene.ts'

@@ -2,8 +2,8 @@ import { type History, type Step, WARM_MS } from '../../history.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
 import type { Condition } from '../../world/origins.ts'
 import { call, type Request } from '../../world/user.ts'
-import { spellStep } from '../clients/routine.ts'
 import { addInitService, grayStep } from '../gray/init-fleet.ts'
+import { spellStep } from '../services/routine.ts'
 
 /** A service, and what happens to its machines from FAILS_AT until the repair. */
 export interface Scene {

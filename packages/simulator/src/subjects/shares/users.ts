@@ -1,6 +1,6 @@
 import type { Draw } from '../../draw.ts'
 import { WARM_MS } from '../../history.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { askWithTtl } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Staged } from './scene.ts'

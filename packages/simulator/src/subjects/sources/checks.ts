@@ -1,4 +1,4 @@
-import type { Moment } from './hearing.ts'
+import type { Moment } from '../../evidence/hearing.ts'
 import type { Pool } from './pool.ts'
 
 type Checked = Pick<Pool, 'isChecked' | 'living' | 'dead' | 'fixed'>

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import type { Draw } from '../../draw.ts'
+import type { Moment } from '../../evidence/hearing.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Exception } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
-import type { Moment } from './hearing.ts'
 import { addJudge } from './judge.ts'
 import {
   addPool,

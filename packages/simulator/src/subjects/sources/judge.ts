@@ -1,10 +1,10 @@
+import { hasHad, hearingOf, type Moment } from '../../evidence/hearing.ts'
 import { type History, printTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, isException, KEPT, type Ruling } from '../../ruling.ts'
 import { type Answer, ask, printAnswer, read } from '../../world/user.ts'
 import { Checks } from './checks.ts'
-import { hasHad, hearingOf, type Moment } from './hearing.ts'
 import { type Claim, GRACE_MS, type Owner, type Pool } from './pool.ts'
 
 /** Adds the judge of an owner's pool. `ownerOf` may ask the checks too. */

@@ -1,10 +1,10 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
+import { type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Exception } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { Checks } from './checks.ts'
-import { type Moment, REJOIN_MS } from './hearing.ts'
 import { type Ledger, SPREAD_MS, type Write } from './ledger.ts'
 import type { Claim } from './pool.ts'
 

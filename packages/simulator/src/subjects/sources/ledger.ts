@@ -1,9 +1,9 @@
+import { hasHad, type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { type Member, OUTSIDE } from '../../layout.ts'
 import { brokenBy, type Exception } from '../../ruling.ts'
-import { type Member, OUTSIDE } from '../../world/layout.ts'
 import { CALL_MS, call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { hasHad, type Moment, REJOIN_MS } from './hearing.ts'
 import type { Claim } from './pool.ts'
 
 /** What a caller wants a list, or a single endpoint, to be. */

@@ -1,10 +1,10 @@
 import type { Draw } from '../../draw.ts'
+import { type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { type Moment, REJOIN_MS } from './hearing.ts'
 import { addJudge } from './judge.ts'
 import { Ledger, SPREAD_MS, send, type Write } from './ledger.ts'
 import {

@@ -1,9 +1,9 @@
 import type { Draw } from '../../draw.ts'
+import type { Moment } from '../../evidence/hearing.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { addressAt, OUTSIDE } from '../../layout.ts'
 import type { Exception } from '../../ruling.ts'
-import { addressAt, OUTSIDE } from '../../world/layout.ts'
-import type { Moment } from './hearing.ts'
 
 export const GRACE_MS = 20_000
 

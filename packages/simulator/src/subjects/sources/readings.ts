@@ -1,5 +1,5 @@
+import { hasHad, type Moment } from '../../evidence/hearing.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { hasHad, type Moment } from './hearing.ts'
 
 /** The addresses that a server would read in a file or at an SRV name; undefined if it cannot read them. */
 export type Reading = readonly string[] | undefined

@@ -1,13 +1,13 @@
 import { type Name, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import type { Draw } from '../../draw.ts'
+import type { Moment } from '../../evidence/hearing.ts'
 import { faultStep, type History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { Member } from '../../layout.ts'
 import type { Exception } from '../../ruling.ts'
-import type { Member } from '../../world/layout.ts'
 import type { Resolution } from '../../world/outside.ts'
 import type { World } from '../../world/world.ts'
-import type { Moment } from './hearing.ts'
 import { addJudge } from './judge.ts'
 import {
   addPool,

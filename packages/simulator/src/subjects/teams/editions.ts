@@ -1,8 +1,8 @@
 import { Rtype } from '@windrose/dns'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import { addressAt, type Layout } from '../../layout.ts'
 import { revisionOf, ZONE } from '../../world/configuration.ts'
-import { addressAt, type Layout } from '../../world/layout.ts'
 import { CLOSED_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
 

@@ -1,7 +1,7 @@
 import { beginHistory, faultStep } from '../../history.ts'
+import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
-import { layoutOf } from '../../world/layout.ts'
 import { read } from '../../world/user.ts'
 import { EXCESSES, editionAt, OWNERS, PLATFORM, SLOW, TEAMS } from './editions.ts'
 import { addTeams } from './teams.ts'

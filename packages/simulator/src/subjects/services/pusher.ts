@@ -1,10 +1,10 @@
 import { BEAT_MS } from '@windrose/system'
+import type { Contacts } from '../../evidence/contacts.ts'
 import type { History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { OUTSIDE, siteOf, somebodyAt } from '../../world/layout.ts'
+import { OUTSIDE, siteOf, somebodyAt } from '../../layout.ts'
 import { CALL_MS, call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Contacts } from './contacts.ts'
 import { CHECKS, PUSH_TTL_MS } from './services.ts'
 import { HEARD_MS, type Result } from './votes.ts'
 

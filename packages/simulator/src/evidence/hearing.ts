@@ -1,8 +1,8 @@
-import { type History, observerOf } from '../../history.ts'
-import type { ServerMachine } from '../../host/server-machine.ts'
-import type { FaultKind } from '../../world/faults.ts'
-import { OUTSIDE } from '../../world/layout.ts'
-import type { World } from '../../world/world.ts'
+import { type History, observerOf } from '../history.ts'
+import type { ServerMachine } from '../host/server-machine.ts'
+import { OUTSIDE } from '../layout.ts'
+import type { FaultKind } from '../world/faults.ts'
+import type { World } from '../world/world.ts'
 
 /** A moment of a history, as the judges of sources see it. */
 export interface Moment {

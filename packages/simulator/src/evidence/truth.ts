@@ -1,11 +1,11 @@
 import type { StatusBody } from '@windrose/api'
 import { AGENT_SAVE_MS } from '@windrose/server'
-import type { ServerMachine } from '../../host/server-machine.ts'
-import type { FaultKind } from '../../world/faults.ts'
-import { type Member, OUTSIDE } from '../../world/layout.ts'
-import type { Episode, Network } from '../../world/network.ts'
-import { read } from '../../world/user.ts'
-import type { World } from '../../world/world.ts'
+import type { ServerMachine } from '../host/server-machine.ts'
+import { type Member, OUTSIDE } from '../layout.ts'
+import type { FaultKind } from '../world/faults.ts'
+import type { Episode, Network } from '../world/network.ts'
+import { read } from '../world/user.ts'
+import type { World } from '../world/world.ts'
 
 /*
  * What the judges of health know from the world: when it last changed, and what each place could see.

@@ -1,11 +1,11 @@
 import { BEAT_MS } from '@windrose/system'
 import type { Draw } from '../../draw.ts'
+import { hasHad, type Moment } from '../../evidence/hearing.ts'
 import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import type { Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { hasHad, type Moment } from '../sources/hearing.ts'
 import { Ledger, send } from '../sources/ledger.ts'
 import type { Pool } from './services.ts'
 

@@ -1,4 +1,4 @@
-import type { Draw } from '../draw.ts'
+import type { Draw } from './draw.ts'
 
 /** Something that sends or receives packets. Callers, clients and endpoints are `other`. */
 export interface Member {

@@ -1,7 +1,7 @@
 import type { Draw } from '../../draw.ts'
+import { SETTLE_ALL_MS, SETTLE_MS } from '../../evidence/truth.ts'
 import type { History } from '../../history.ts'
-import { addressAt } from '../../world/layout.ts'
-import { SETTLE_ALL_MS, SETTLE_MS } from './truth.ts'
+import { addressAt } from '../../layout.ts'
 
 /** A service with static pools. It is steered under its own name. */
 export interface Steered {

@@ -1,9 +1,9 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import type { History } from '../../history.ts'
-import type { Ruling } from '../../ruling.ts'
-import { type Member, siteOf } from '../../world/layout.ts'
-import type { ReceivedNotice } from '../../world/outside.ts'
-import type { World } from '../../world/world.ts'
+import type { History } from '../history.ts'
+import { type Member, siteOf } from '../layout.ts'
+import type { Ruling } from '../ruling.ts'
+import type { ReceivedNotice } from '../world/outside.ts'
+import type { World } from '../world/world.ts'
 
 /** As docs/how-to/get-notified.md describes it, with its arrival. */
 export interface Notice extends Omit<ReceivedNotice, 'body'> {

@@ -1,7 +1,7 @@
 import type { Draw } from '../../draw.ts'
 import type { History } from '../../history.ts'
+import { addressAt, type Layout } from '../../layout.ts'
 import { GRAY_KEYS } from '../../world/configuration.ts'
-import { addressAt, type Layout } from '../../world/layout.ts'
 import type { Family } from '../../world/user.ts'
 
 /** A service as the judges know it. It is steered under its own name. */

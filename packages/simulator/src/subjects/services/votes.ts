@@ -1,9 +1,9 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
+import type { Contacts } from '../../evidence/contacts.ts'
 import type { Machine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
-import { OUTSIDE } from '../../world/layout.ts'
+import { OUTSIDE } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
-import type { Contacts } from './contacts.ts'
 import type { Timing } from './services.ts'
 
 /**

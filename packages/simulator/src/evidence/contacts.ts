@@ -1,9 +1,9 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import type { Machine } from '../../host/machine.ts'
-import type { SimulatedProcess } from '../../host/process.ts'
-import type { Member } from '../../world/layout.ts'
-import type { World } from '../../world/world.ts'
-import { BAD_STORE, REJOIN_MS } from '../sources/hearing.ts'
+import type { Machine } from '../host/machine.ts'
+import type { SimulatedProcess } from '../host/process.ts'
+import type { Member } from '../layout.ts'
+import type { World } from '../world/world.ts'
+import { BAD_STORE, REJOIN_MS } from './hearing.ts'
 
 /** How a server hears another server or an agent. */
 export interface Contact {
