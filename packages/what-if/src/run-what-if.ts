@@ -3,11 +3,11 @@ import { CLOCK } from './clock.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
 import { explainPast } from './explain-past.ts'
 import { runPlan } from './plan/run-plan.ts'
-import type { ReadSource } from './plan/try-sources.ts'
 import { proveServed } from './prove-served.ts'
 import { runReplay } from './replay/run-replay.ts'
 import { runClients } from './simulate/run-clients.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
+import type { ReadSource } from './trials/try-sources.ts'
 import type { WhatIfResult, WhatIfTask } from './what-if-task.ts'
 
 /** Answers one question in the calling thread. Without `readSource`, a plan reads no sources. */

@@ -13,9 +13,9 @@ import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 import type { PastState } from './explain-past.ts'
 import type { ComputedPlan } from './plan/run-plan.ts'
-import type { CheckTrial } from './plan/try-checks.ts'
 import type { ProofTask, proveServed } from './prove-served.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
+import type { CheckTrial } from './trials/try-checks.ts'
 
 /** A task for the what-if thread: a question about another state, or one about very many clients or large files. */
 export type WhatIfTask =

@@ -25,6 +25,8 @@ import {
 import { noteMovedOverrides } from '../moved-overrides.ts'
 import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
 import { openCensus, orRefusal } from '../simulate/open-census.ts'
+import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from '../trials/try-checks.ts'
+import { type ReadSource, type TriedSources, trySources } from '../trials/try-sources.ts'
 import { doubtMoves } from './plan-doubts.ts'
 import { planLoads } from './plan-loads.ts'
 import { Fallbacks, joinLosses } from './plan-losses.ts'
@@ -35,8 +37,6 @@ import { planRemovals } from './plan-removals.ts'
 import { comparesMachine, planSettings } from './plan-settings.ts'
 import { planShifts } from './plan-shifts.ts'
 import { planUndone } from './plan-undone.ts'
-import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './try-checks.ts'
-import { type ReadSource, type TriedSources, trySources } from './try-sources.ts'
 
 /** A plan before the parents of zones are asked. Its warnings still have their text, which not every caller may see. */
 export type ComputedPlan = Omit<PlanBody, 'warnings' | 'chains'> & {
