@@ -7,12 +7,11 @@
 
 export { BuildCache, type KeptBuilds } from './build/build-cache.ts'
 export { type BuiltZone, buildZone, ZoneBuilder, type ZoneSource } from './build/build-zone.ts'
-export { CanonicalKey } from './build/canonical-key.ts'
 export { dropHints } from './build/drop-hints.ts'
 export { rebuildZone, withSerial, zoneRecords } from './build/edit-zone.ts'
 export { grown } from './build/grow.ts'
 export { RrsetHash } from './build/rrset-hash.ts'
-export { checkZones } from './checks/check-zones.ts'
+export { checkZones } from './check-zones.ts'
 export { type Block, type BlockList, Blocks, createBlock, listBlocks } from './image/block.ts'
 export {
   apexLength,
@@ -42,10 +41,11 @@ export {
 export type { ZoneImage } from './image/layout.ts'
 export { APEX } from './image/layout.ts'
 export { nodeName, ownerName, rdataOf, rrsetRecords } from './image/records.ts'
+export { CanonicalKey } from './lookup/canonical-key.ts'
 export { findNsec } from './lookup/find-nsec.ts'
 export { hashName } from './lookup/hash-name.ts'
 export { createLookup, Found, findName, type Lookup, lookup, lookupName, recordsAt } from './lookup/lookup.ts'
 export { likelySlot, likelyZone, NO_NODE, prefetchNodes } from './lookup/prefetch.ts'
 export { QnameScan, scanName, scanQname } from './lookup/qname-scan.ts'
+export { childApexes, linkZones, openZones, type ZoneSet, type Zones, zoneCount } from './lookup/zone-set.ts'
 export { type CompiledZone, isChallenge, type SteeredName, type Zone } from './zone.ts'
-export { childApexes, linkZones, openZones, type ZoneSet, type Zones, zoneCount } from './zone-set.ts'

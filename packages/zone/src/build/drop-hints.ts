@@ -1,7 +1,7 @@
 import { type Name, nameKey, Rtype } from '@windrose/dns'
 import { Found, lookupName } from '../lookup/lookup.ts'
+import { linkZones } from '../lookup/zone-set.ts'
 import { isChallenge, type Zone } from '../zone.ts'
-import { linkZones } from '../zone-set.ts'
 import { BuildCache } from './build-cache.ts'
 import { rebuildZone, zoneRecords } from './edit-zone.ts'
 import { withoutHintsTo } from './hints.ts'

@@ -2,8 +2,8 @@ import { composeTypeBitmap, type FileRr, NAME_OCTETS_MAX, Rtype, Writer } from '
 import type { CheckedZone } from '../checks/occlusion.ts'
 import { APEX } from '../image/layout.ts'
 import { negativeTtlOf } from '../image/negative-ttl.ts'
+import { CanonicalKey, compareKeys } from '../lookup/canonical-key.ts'
 import { QnameScan, scanQname } from '../lookup/qname-scan.ts'
-import { CanonicalKey, compareKeys } from './canonical-key.ts'
 import { grown } from './grow.ts'
 
 /** The NSEC chain of a signed zone. */

@@ -19,8 +19,8 @@ import {
 import { APEX } from '../image/layout.ts'
 import { nodeName, rdataOf, rrsetRecords } from '../image/records.ts'
 import { findName, recordsAt } from '../lookup/lookup.ts'
+import { linkZones } from '../lookup/zone-set.ts'
 import { nameOf, zoneOf } from '../testing/zones.ts'
-import { linkZones } from '../zone-set.ts'
 import { buildZone } from './build-zone.ts'
 import { rebuildZone, withSerial, zoneRecords } from './edit-zone.ts'
 

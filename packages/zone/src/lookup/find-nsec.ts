@@ -1,5 +1,4 @@
 import { Rtype } from '@windrose/dns'
-import { type CanonicalKey, compareKeys } from '../build/canonical-key.ts'
 import { nodeRrset } from '../image/image.ts'
 import {
   CHAIN_KEY,
@@ -10,6 +9,7 @@ import {
   HEADER_CHAIN_TABLE,
   type ZoneImage,
 } from '../image/layout.ts'
+import { type CanonicalKey, compareKeys } from './canonical-key.ts'
 
 /** The NSEC RRset of the last name in the chain that does not sort after the key: it matches the name or covers it. */
 export function findNsec(image: ZoneImage, key: CanonicalKey): number {

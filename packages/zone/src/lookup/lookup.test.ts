@@ -1,5 +1,5 @@
 import { ask, serveZones, zoneOf } from '../testing/zones.ts'
-import type { ZoneSet } from '../zone-set.ts'
+import type { ZoneSet } from './zone-set.ts'
 
 describe('the zone of RFC 4592 section 2.2.1', () => {
   const served = serveZones([

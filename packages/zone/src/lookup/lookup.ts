@@ -37,9 +37,9 @@ import {
   type ZoneImage,
 } from '../image/layout.ts'
 import { rrsetRecords } from '../image/records.ts'
-import { openZones, type ZoneSet, type Zones } from '../zone-set.ts'
 import { findNode } from './find-node.ts'
 import { QnameScan, scanName } from './qname-scan.ts'
+import { openZones, type ZoneSet, type Zones } from './zone-set.ts'
 
 /** The kinds of result. Numbers, so that a result object can be reused without changing its shape. */
 export const Found = {

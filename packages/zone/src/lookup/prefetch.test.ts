@@ -1,9 +1,9 @@
 import { nodeFirstRrset, nodeService } from '../image/image.ts'
 import { nameOf, zoneOf } from '../testing/zones.ts'
-import { linkZones, openZones } from '../zone-set.ts'
 import { findName } from './lookup.ts'
 import { likelySlot, likelyZone, NO_NODE, prefetchNodes } from './prefetch.ts'
 import { QnameScan, scanName } from './qname-scan.ts'
+import { linkZones, openZones } from './zone-set.ts'
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `n${i}.a.example.`)
 const set = linkZones([zoneOf('other.', ''), zoneOf('example.', NAMES.map((name) => `${name} A 192.0.2.1`).join('\n'))])

@@ -5,9 +5,9 @@
 
 import { apexLength, nodeFirstRrset, nodeService } from '../image/image.ts'
 import { HEADER_DEEPEST, HEADER_INDEX, HEADER_SLOT_MASK, SLOT_NODE, SLOT_WORDS } from '../image/layout.ts'
-import type { Zones } from '../zone-set.ts'
 import { hashName, homeSlot } from './hash-name.ts'
 import type { QnameScan } from './qname-scan.ts'
+import type { Zones } from './zone-set.ts'
 
 /** The zone in which a name is likely to be looked up, or -1. With a single zone, the name is not even read. */
 export function likelyZone(zones: Zones, scan: QnameScan): number {

@@ -7,7 +7,7 @@ import { RecordTable } from '../build/record-table.ts'
 import { writeImage } from '../build/write-image.ts'
 import { ZoneTree } from '../build/zone-tree.ts'
 import { findOcclusion } from '../checks/occlusion.ts'
-import { childApexes, linkZones, type ZoneSet } from '../zone-set.ts'
+import { childApexes, linkZones, type ZoneSet } from '../lookup/zone-set.ts'
 import { nameOf } from './zones.ts'
 
 /** Labels from the left; the root has none. */

@@ -8,8 +8,8 @@ import { rrsetType } from '../image/image.ts'
 import { APEX } from '../image/layout.ts'
 import { nodeName, ownerName } from '../image/records.ts'
 import { Found, lookupName } from '../lookup/lookup.ts'
+import { childApexes, linkZones, type ZoneSet } from '../lookup/zone-set.ts'
 import type { Zone } from '../zone.ts'
-import { childApexes, linkZones, type ZoneSet } from '../zone-set.ts'
 
 export function nameOf(text: string, origin?: Name): Name {
   const name = readName(text, origin)

@@ -1,13 +1,13 @@
 import { isWithin, type Name, nameKey, printName } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
-import { zoneRecords } from '../build/edit-zone.ts'
-import { nodeCut } from '../image/image.ts'
-import { findNode } from '../lookup/find-node.ts'
-import { findName } from '../lookup/lookup.ts'
-import { QnameScan, scanName } from '../lookup/qname-scan.ts'
-import type { Zone } from '../zone.ts'
-import { childApexes, linkZones } from '../zone-set.ts'
-import { printPosition, refuse, sortProblems, warn } from './zone-problem.ts'
+import { zoneRecords } from './build/edit-zone.ts'
+import { printPosition, refuse, sortProblems, warn } from './checks/zone-problem.ts'
+import { nodeCut } from './image/image.ts'
+import { findNode } from './lookup/find-node.ts'
+import { findName } from './lookup/lookup.ts'
+import { QnameScan, scanName } from './lookup/qname-scan.ts'
+import { childApexes, linkZones } from './lookup/zone-set.ts'
+import type { Zone } from './zone.ts'
 
 /**
  * Checks zones against each other; each was built without errors and has an apex of its own. A zone inside another one must be

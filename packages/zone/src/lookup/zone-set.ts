@@ -1,11 +1,11 @@
 import { labelCount, type Name, nameKey, parentName } from '@windrose/dns'
-import { type BlockList, Blocks, blockCount, listBlocks } from './image/block.ts'
-import { apexLength } from './image/image.ts'
-import type { ZoneImage } from './image/layout.ts'
-import { hasOctets } from './lookup/find-node.ts'
-import { hashName, homeSlot, slotsFor } from './lookup/hash-name.ts'
-import type { QnameScan } from './lookup/qname-scan.ts'
-import type { Zone } from './zone.ts'
+import { type BlockList, Blocks, blockCount, listBlocks } from '../image/block.ts'
+import { apexLength } from '../image/image.ts'
+import type { ZoneImage } from '../image/layout.ts'
+import type { Zone } from '../zone.ts'
+import { hasOctets } from './find-node.ts'
+import { hashName, homeSlot, slotsFor } from './hash-name.ts'
+import type { QnameScan } from './qname-scan.ts'
 
 /** All served zones, as they are sent to a thread. A zone's number is its position in the list. */
 export interface ZoneSet {

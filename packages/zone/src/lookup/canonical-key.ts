@@ -1,5 +1,5 @@
 import { LOWER_CASE } from '@windrose/dns'
-import type { QnameScan } from '../lookup/qname-scan.ts'
+import type { QnameScan } from './qname-scan.ts'
 
 /**
  * A name of a zone as octets that sort in canonical order (RFC 4034 section 6.1): its labels in lower case, from the one below

@@ -1,5 +1,5 @@
-import { printProblem, zoneOf } from '../testing/zones.ts'
 import { checkZones } from './check-zones.ts'
+import { printProblem, zoneOf } from './testing/zones.ts'
 
 const parent = zoneOf('example.org.', 'child NS ns.test.\nown A 192.0.2.1', [['www', 1]])
 
