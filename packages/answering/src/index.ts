@@ -1,8 +1,8 @@
 /**
  * The sockets and threads that answer queries, their supervision, and zone transfers.
  *
- * Read `answering.ts` first. `threads/` runs and replaces the threads, `transport/` moves the packets of UDP and `tcp/` those
- * of TCP, `sockets/` has the system calls for both, and `relay/` passes NOTIFY and UPDATE to the main thread.
+ * Read `answering.ts` first. `supervisor/` starts and replaces the threads, and `threads/` has what runs in each. `transport/` moves the
+ * packets of UDP and `tcp/` those of TCP, `sockets/` has the system calls for both, and `relay/` passes NOTIFY and UPDATE to the main thread.
  * `transfer/` fetches zones from primaries and sends them to secondaries, with TSIG. `query-log/` and `traffic/` take queries
  * out of the threads, for the log and for statistics.
  */

@@ -1,8 +1,8 @@
 /**
  * Compiles geo databases, areas, networks and measured round trips into client maps: tables from a prefix to a class of clients.
  *
- * Read `client-maps/compile-client-maps.ts` first. `mmdb/` reads and writes databases, `places/` finds where a network is, and `distance/`
- * orders the sites for a place.
+ * Read `client-maps/compile-client-maps.ts` first. `databases/` opens databases, `mmdb/` reads and writes their format, `places/` finds
+ * where a network is, and `distance/` orders the sites for a place.
  */
 
 export { AreaIndex } from './areas/area-index.ts'

@@ -1,8 +1,8 @@
 /**
  * Turns the octets of a query into the octets of a response. No I/O, and no allocation for a static or cached answer.
  *
- * Read `respond.ts` first, then `walk.ts`, which follows a name to its answer. `static/` has the prepared responses, and
- * `steered/` the cache of decisions.
+ * Read `respond.ts` first, then `walk.ts`, which follows a name to its answer. `static/` has the prepared responses,
+ * `steered/` the cache of decisions, and `response/` writes a response from either.
  */
 
 export type { Answer } from './answer.ts'

@@ -8,7 +8,7 @@ import { read } from '../world/user.ts'
 import type { World } from '../world/world.ts'
 
 /*
- * What the judges of health know from the world: when it last changed, and what each place could see.
+ * What the judges know from the world: when it last changed, and what each place could see.
  */
 
 /** With the check `tcp` all servers have followed a change by then: its fall or rise, a control query, the silence, and two beats. */
