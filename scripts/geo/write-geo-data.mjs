@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { openDatabase } from '../../packages/geo/dist/databases/open-database.js'
 import { reduceDatabases } from '../../packages/geo/dist/databases/reduce-databases.js'
-import { openDatabase } from '../../packages/geo/dist/mmdb/database.js'
 import { composeGazetteer } from '../../packages/geo/dist/places/compose-gazetteer.js'
 
 /**
