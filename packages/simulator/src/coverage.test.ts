@@ -24,9 +24,9 @@ const sections = promises.split(/^(?=#+ )/m).flatMap((text) => {
   const [promise] = text.match(PROMISE) ?? []
   return promise === undefined ? [] : [{ promise, exceptions: text.match(EXCEPTION) ?? [] }]
 })
-const judges = readdirSync(join(__dirname, 'subjects'), { recursive: true })
-  .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
-  .map((file) => readFileSync(join(__dirname, 'subjects', file), 'utf8'))
+const judges = readdirSync(__dirname, { recursive: true })
+  .filter((file) => /^(subjects|evidence)\/.*(?<!\.test)\.ts$/.test(file))
+  .map((file) => readFileSync(join(__dirname, file), 'utf8'))
   .join('\n')
 const ID = /\bE?[HCSRAT]\d+\b/g
 
