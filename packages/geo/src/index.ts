@@ -1,8 +1,8 @@
 /**
  * Compiles geo databases, areas, networks and measured round trips into client maps: tables from a prefix to a class of clients.
  *
- * Read `client-maps/compile-client-maps.ts` first. `mmdb/` reads and writes databases, `places/` finds where a network is, and `distance/`
- * orders the sites for a place.
+ * Read `client-maps/compile-client-maps.ts` first. `databases/` opens databases, `mmdb/` reads and writes their format, `places/` finds
+ * where a network is, and `distance/` orders the sites for a place.
  */
 
 export { AreaIndex } from './areas/area-index.ts'
@@ -19,14 +19,18 @@ export { matchArea, matchRule, namesPrefixOf } from './areas/match-area.ts'
 export { nameAreas, namedAreas } from './areas/named-areas.ts'
 export { countryHint, readAreaKey } from './areas/read-area-key.ts'
 export { compileClientMaps } from './client-maps/compile-client-maps.ts'
+export { explainOrder } from './client-maps/explain-order.ts'
 export { mayBeTooLarge } from './client-maps/may-be-too-large.ts'
+export { CONTINENT_CODES, CONTINENTS, type Continent, continentOf } from './countries/continents.ts'
+export { countryCodes, countryCoordinates } from './countries/country-coordinates.ts'
+export { CountryFinder } from './databases/country-finder.ts'
+export { openDatabase, placeInIncluded } from './databases/open-database.ts'
+export { reduceDatabases } from './databases/reduce-databases.ts'
 export { Distances } from './distance/distances.ts'
-export { explainOrder } from './distance/explain-order.ts'
 export { type Coordinates, greatCircleKm } from './distance/great-circle.ts'
 export type { PlacedSite } from './distance/site-distances.ts'
 export type { ViewSpec } from './distance/view-order.ts'
 export { placeRows } from './geofeed/compose-geofeed.ts'
-export { countryAt } from './geofeed/gazetteer.ts'
 export {
   hasOnlySites,
   type NetworkRow,
@@ -51,16 +55,13 @@ export { composeFromTrie, composeMmdb, type MmdbContent } from './mmdb/compose-m
 export { missingFamilies } from './mmdb/coverage.ts'
 export type { MmdbRecord } from './mmdb/data.ts'
 export { MmdbData } from './mmdb/data.ts'
-export { type Database, openDatabase, openDatabaseOctets, placeInIncluded } from './mmdb/database.ts'
+export { type Database, openDatabaseOctets } from './mmdb/database.ts'
 export { defaultDatabase, isDefaultDatabase } from './mmdb/default-database.ts'
-export { reduceDatabases } from './mmdb/reduce-databases.ts'
 export { CELL_KM, type Schema } from './mmdb/schema.ts'
 export { type NumberedSpace, walkTogether } from './mmdb/walk-together.ts'
 export { type AllNetworks, mapAllNetworks, type Network } from './places/all-networks.ts'
-export { CONTINENT_CODES, CONTINENTS, type Continent, continentOf } from './places/continents.ts'
-export { countryCodes, countryCoordinates } from './places/country-coordinates.ts'
-export { CountryFinder } from './places/country-finder.ts'
 export { findAirportOfSite, findPlace, findPlaceOfSite, type NamedPlace } from './places/find-place.ts'
+export { countryAt } from './places/gazetteer.ts'
 export { type KnownNames, knownNames } from './places/known-names.ts'
 export { type Located, locate, unwrapAddress } from './places/locate.ts'
 export type { Place } from './places/place.ts'

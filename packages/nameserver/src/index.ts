@@ -1,8 +1,8 @@
 /**
  * Turns the octets of a query into the octets of a response. No I/O, and no allocation for a static or cached answer.
  *
- * Read `respond.ts` first, then `walk.ts`, which follows a name to its answer. `static/` has the prepared responses, and
- * `steered/` the cache of decisions.
+ * Read `respond.ts` first, then `walk.ts`, which follows a name to its answer. `static/` has the prepared responses,
+ * `steered/` the cache of decisions, and `response/` writes a response from either.
  */
 
 export type { Answer } from './answer.ts'
@@ -29,18 +29,18 @@ export { BATCH_MAX, type PacketBatch } from './prefetch-state.ts'
 export { createGains, GainLimit } from './protection/gain-limit.ts'
 export type { ProtectionMemory } from './protection/protection.ts'
 export { type CheckTsig, isSameKey, type TsigKey } from './protection/tsig.ts'
-export { ACME_SERVICE, WHOAMI_SERVICE } from './records/built-in-services.ts'
 export { findSiteKey, grantedHost, hostNameOf, keyRecords } from './records/key-records.ts'
 export { templateOf } from './records/template-of.ts'
-export { textRdata } from './records/text-record.ts'
 export { RELAYED, readQuery, respond, respondAfterException, SILENCE } from './respond.ts'
 export { type Ambient, ambientFrom, type Relay, Runtime } from './runtime.ts'
 export { type ResponseSettings, type SiteKey, UDP_PAYLOAD } from './settings.ts'
 export { type AliasAddresses, poolAliasKey, type Snapshot, type UpdatedRrset, updatedRrsetKey } from './snapshot.ts'
 export { composeBodies } from './static/compose-bodies.ts'
+export { ACME_SERVICE, WHOAMI_SERVICE } from './steered/built-in-services.ts'
 export { Client, placeClient } from './steered/identify-client.ts'
 export { cellsByEndpoint, countLoadCells, countPools } from './steered/load-cells.ts'
 export { decideFor } from './steered/steer.ts'
 export { InfoCode } from './wire/extended-error.ts'
 export { copyOctets } from './wire/slice.ts'
+export { textRdata } from './wire/text-record.ts'
 export type { ZoneCopy } from './zone-copy.ts'

@@ -4,12 +4,12 @@ import { type Name, printName, printRtype, readMasterFile, readName, rtypeOf } f
 import type { Problem } from '@windrose/text'
 import { type BuiltZone, buildZone } from '../build/build-zone.ts'
 import { rebuildZone, zoneRecords } from '../build/edit-zone.ts'
-import { APEX } from '../build/name-table.ts'
 import { rrsetType } from '../image/image.ts'
+import { APEX } from '../image/layout.ts'
 import { nodeName, ownerName } from '../image/records.ts'
 import { Found, lookupName } from '../lookup/lookup.ts'
+import { childApexes, linkZones, type ZoneSet } from '../lookup/zone-set.ts'
 import type { Zone } from '../zone.ts'
-import { childApexes, linkZones, type ZoneSet } from '../zone-set.ts'
 
 export function nameOf(text: string, origin?: Name): Name {
   const name = readName(text, origin)

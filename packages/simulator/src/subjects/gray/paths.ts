@@ -1,13 +1,13 @@
 import { Draw } from '../../draw.ts'
+import { noticesOf } from '../../evidence/notice.ts'
+import { returnMs } from '../../evidence/truth.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { noticesOf } from '../notices/notice.ts'
 import { addInitService, grayStep, type InitService, initFleet } from './init-fleet.ts'
-import { returnMs } from './judge-unreliable.ts'
 
 /** What happens to two sites with a server each, and how many of their pools it hits. */
 const SCENES: Readonly<Record<SceneName, { failure: GrayFailure; pools: number; forMs: number }>> = {

@@ -1,0 +1,234 @@
+import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
+import {
+  clock,
+  departuresOf,
+  drainedWords,
+  extentWords,
+  incidentEnd,
+  outagesOf,
+  reroutedWords,
+  stagesOf,
+  targetName,
+} from '@windrose/messages'
+import { printCount, printList } from '@windrose/text'
+import { mergeLoads } from './merge-loads.ts'
+
+/** One line in the list of events. */
+export interface Change {
+  /** Epoch milliseconds. */
+  readonly at: number
+  readonly kind: 'health' | 'override' | 'configuration' | 'source' | 'problem'
+  readonly isHarm: boolean
+  /** The site, endpoint or target of the event. */
+  readonly subject: string
+  readonly text: string
+  /** The effect of the event. */
+  readonly detail?: string
+  /** The services or endpoints, for the filter: the text may only count them. */
+  readonly names?: readonly string[]
+  /** Equal for events that are alike. An event without it always has its own line. */
+  readonly series?: string
+}
+
+export interface Happened {
+  readonly transitions: readonly TransitionBody[]
+  readonly actions: AuditBody['actions']
+  readonly sources?: AuditBody['sources']
+  readonly incidents: readonly IncidentBody[]
+}
+
+/** Verdicts that change within this time are taken to have one cause. */
+const TOGETHER_MS = 15_000
+
+/** The author of the drain that keeps a pool with manual failback out of service. */
+const FAILBACK_AUTHOR = 'windrose'
+
+/**
+ * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
+ * event. `now` is the time of the server, in epoch milliseconds.
+ */
+export function listChanges(
+  { transitions, actions, sources = [], incidents }: Happened,
+  now: number,
+): readonly Change[] {
+  const isOutage = ({ site, to, at }: Group): boolean =>
+    to === 'down' &&
+    incidents.some((one) => one.site === site && outagesOf(one).some(({ from }) => Math.abs(at - from) <= TOGETHER_MS))
+  const groups = groupTransitions(transitions.filter((one) => !confirmsOutage(one, incidents))).filter(
+    (group) => !isOutage(group),
+  )
+  const changes = [
+    ...groups.map(describeGroup),
+    ...mergeLoads(actions).map(describeAction),
+    ...sources.map(describeSourceChange),
+    ...incidents.flatMap((one) => describeIncident(one, actions, now)),
+  ]
+  return changes.sort((a, b) => b.at - a.at)
+}
+
+/** An endpoint that fails for the second time is flapping, and is called down only later. Its incident has told of that failure. */
+function confirmsOutage({ endpoint, from, to, at }: TransitionBody, incidents: readonly IncidentBody[]): boolean {
+  if (from !== 'flapping' || to !== 'down') return false
+  const [[name, site], time] = [endpoint.split('/'), Date.parse(at)]
+  return incidents.some(
+    (one) =>
+      one.site === site &&
+      one.services.some(({ service }) => service === name) &&
+      outagesOf(one).some((outage) => outage.from <= time && time <= outage.to),
+  )
+}
+
+interface Group {
+  readonly site: string
+  readonly to: TransitionBody['to'] | 'passive'
+  readonly at: number
+  readonly endpoints: Set<string>
+  readonly reason: string
+}
+
+function groupTransitions(transitions: readonly TransitionBody[]): readonly Group[] {
+  const groups: Group[] = []
+  for (const { endpoint, from, at, reason, ...turn } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
+    const to = turn.isPassive ? 'passive' : turn.to
+    if (from === 'unknown' && (to === 'up' || to === 'passive')) continue
+    const site = endpoint.split('/')[1] ?? ''
+    const time = Date.parse(at)
+    const group = groups.findLast((one) => one.site === site && one.to === to && time - one.at < TOGETHER_MS)
+    if (group === undefined) groups.push({ site, to, at: time, endpoints: new Set([endpoint]), reason })
+    else group.endpoints.add(endpoint)
+  }
+  return groups
+}
+
+function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
+  const [first = ''] = endpoints
+  const subject = endpoints.size === 1 ? first : `${printCount(endpoints.size, 'endpoint')} at ${site}`
+  // A flapping endpoint may be dead, and the event that says so comes up to ten minutes later.
+  const state = to === 'flapping' ? 'failed repeatedly' : `${endpoints.size === 1 ? 'is' : 'are'} ${to}`
+  const text = `${state}${reason === '' ? '' : `: ${reason}`}`
+  return { at, kind: 'health', isHarm: to === 'down', subject, text, names: [...endpoints], series: `${site} ${to}` }
+}
+
+/** The events of one outage: its start, its effects and its end. */
+function describeIncident(incident: IncidentBody, actions: Happened['actions'], now: number): readonly Change[] {
+  const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved, rerouted } = incident
+  const names = incident.services.map(({ service }) => service)
+  const change = (at: string | number, subject: string, text: string, isHarm = false, detail?: string): Change => ({
+    ...{ at: new Date(at).getTime(), kind: 'health', isHarm, subject, text, names },
+    ...(detail === undefined ? {} : { detail }),
+  })
+  // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
+  const drained = actions.flatMap((action) => {
+    if (action.kind !== 'override' || action.action !== 'made' || action.by !== FAILBACK_AUTHOR) return []
+    const [service = '', where] = action.override.target.split('/')
+    return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
+  })
+  const [first, ...later] = stagesOf(incident)
+  const down = [...new Set([...first.down, ...drained.filter((service) => !first.partial.includes(service))])]
+  const moves = (rerouted?.periods ?? []).map((one) => ({
+    at: Date.parse(one.from),
+    text: reroutedWords(rerouted!.service, one),
+  }))
+  const firstMove = moves.slice(0, 1).find(({ at }) => at - Date.parse(downAt) < TOGETHER_MS)
+  const outages = outagesOf(incident)
+  const extent = outages.length === 0 ? { down: [], partial: [], flapping: names } : { ...first, down }
+  const endedAt = upAt === null ? Infinity : Date.parse(upAt)
+  const expiry = Date.parse(cachesExpireAt)
+  // After a recovery, cached answers do no harm.
+  const mattered = outages.some(({ from, to }) => from < expiry && expiry < to)
+  return [
+    change(firstFailureAt, site, 'first failed a check'),
+    change(downAt, site, `${extentWords(extent)}: ${reason}`, true, firstMove?.text),
+    ...moves
+      .filter((one) => one !== firstMove)
+      .map(({ at, text }) => ({ ...change(at, `Clients of ${site}:`, text), series: `${incident.id} moves` })),
+    ...outages.flatMap(({ from, to }) => [
+      ...(from > Date.parse(downAt)
+        ? [{ ...change(from, site, 'failed again', true), series: `${incident.id} down` }]
+        : []),
+      ...(to < endedAt - TOGETHER_MS
+        ? [{ ...change(to, site, 'passes its checks again'), series: `${incident.id} up` }]
+        : []),
+    ]),
+    ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
+    ...departuresOf(incident).map(({ at, services }) => ({
+      ...change(at, site, `left the answers of ${printList(services)}`),
+      names: services,
+      series: incident.id,
+    })),
+    ...(expiry < now && mattered && incident.services.some(({ leftAt }) => leftAt !== null)
+      ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
+      : []),
+    // A site at its limit may be full many times in a minute.
+    ...full
+      .filter(({ site: name }, i) => full.findIndex((one) => one.site === name) === i)
+      .map((one) => change(one.since, one.site, 'is over capacity', true)),
+    ...(upAt === null
+      ? []
+      : [change(upAt, site, isRemoved ? 'was removed from the configuration' : recovery(incident))]),
+  ]
+}
+
+/** `recovered`, or what has happened instead. */
+export function recovery(incident: IncidentBody): string {
+  if (incident.isEndUnknown) return incidentEnd(incident)
+  return incident.services.some(({ endedAs }) => endedAs !== undefined) ? incidentEnd(incident) : 'recovered'
+}
+
+function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): Change {
+  const text = message.replace(`source ${source} of ${service}/${site} `, `source ${source} `)
+  return { at: Date.parse(at), kind: 'source', isHarm: false, subject: `${service}/${site}:`, text, series: 'source' }
+}
+
+function describeAction(action: AuditBody['actions'][number]): Change {
+  const at = Date.parse(action.at)
+  if (action.kind === 'configuration') {
+    const { reason, team, server, by, changes, error } = action
+    const text =
+      error === null
+        ? `loaded by ${server}${by === 'start' ? ' at startup' : by === '' ? '' : ` (${by})`}`
+        : `rejected by ${server}: ${error}`
+    const detail = changes.length === 0 ? {} : { detail: changes.slice(0, 3).join('; ') }
+    return {
+      at,
+      kind: 'configuration',
+      isHarm: false,
+      subject: `Configuration${team === undefined ? '' : ` of team ${team}`}${reason === undefined ? '' : ` "${reason}"`}`,
+      text,
+      ...detail,
+    }
+  }
+  if (action.kind === 'problem') {
+    const isOver = action.action === 'ended'
+    const subject = isOver ? 'Resolved:' : action.level === 'error' ? 'Critical:' : 'Warning:'
+    const series = `${subject} ${action.problem ?? action.message}`
+    return {
+      at,
+      series,
+      names: [action.subject],
+      kind: 'problem',
+      isHarm: !isOver && action.level === 'error',
+      subject,
+      text: action.message,
+    }
+  }
+  const { action: kind, reason, target, startsAt } = action.override
+  const what = kind === 'drain' ? 'drain' : `override "${kind}"`
+  const made = isScheduled(action)
+    ? `${what} scheduled for ${clock(startsAt, at)}`
+    : kind === 'drain'
+      ? drainedWords(action.override)
+      : `forced ${kind}`
+  const text =
+    action.action === 'made'
+      ? `${made} by ${action.by}: ${reason}`
+      : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
+  // An override of a whole site must not hide among those of pools.
+  const series = [action.action, kind, action.by, target.includes('/') ? 'part' : target].join()
+  return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series, names: [targetName(target)] }
+}
+
+/** Whether the action made an override that begins later. */
+export function isScheduled({ action, at, override }: AuditBody['actions'][number] & { kind: 'override' }): boolean {
+  return action === 'made' && override.startsAt > at
+}

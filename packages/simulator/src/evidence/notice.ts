@@ -1,0 +1,118 @@
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import type { History } from '../history.ts'
+import { type Member, siteOf } from '../layout.ts'
+import type { Ruling } from '../ruling.ts'
+import type { ReceivedNotice } from '../world/outside.ts'
+import type { World } from '../world/world.ts'
+
+/** As docs/how-to/get-notified.md describes it, with its arrival. */
+export interface Notice extends Omit<ReceivedNotice, 'body'> {
+  readonly status: 'down' | 'up'
+  readonly kind:
+    | 'site_down'
+    | 'endpoints_unconfirmed'
+    | 'cut_off'
+    | 'isolated'
+    | 'answers_failing'
+    | 'requests_failing'
+    | 'pool_unreliable'
+    | 'path_unreliable'
+    | 'dropped_endpoints_answered'
+    | 'lapsed_endpoints_answered'
+  readonly subject: string
+  readonly severity: 'page' | 'ticket'
+  readonly seenFrom: readonly string[]
+  readonly text: string
+  readonly harms: readonly NoticedHarm[]
+  readonly incident: IncidentBody
+}
+
+export interface NoticedHarm {
+  readonly kind: 'no_address' | 'down' | 'partial'
+  readonly service: string
+  readonly clients: string
+  readonly isNew: boolean
+}
+
+/** One notice, just after its arrival. */
+export interface NoticeSample {
+  readonly world: World
+  readonly history: History
+  readonly notice: Notice
+  /** The earlier notices of its topic, the oldest first. */
+  readonly before: readonly Notice[]
+  /** The status of its sender. It is read as the notice leaves, since the sender may be paused or dead a moment later. */
+  readonly sender: StatusBody
+  readonly breaks: (why: string) => Ruling
+}
+
+/** Origins and callers cause these problems, so they can outlast all faults. */
+export const OF_ANSWERS: readonly Notice['kind'][] = [
+  'answers_failing',
+  'requests_failing',
+  'pool_unreliable',
+  'dropped_endpoints_answered',
+  'lapsed_endpoints_answered',
+]
+
+/** All that the receiver has got, the oldest first. */
+export function noticesOf({ outside }: World): readonly Notice[] {
+  return outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
+}
+
+/** The sites that a notice of `isolated` names. */
+export function unreachedIn({ text }: Notice): readonly string[] {
+  return /cannot reach (.+?)(, and has| \()/.exec(text)?.[1]?.split(/, | and /) ?? []
+}
+
+/** Some kinds name their services only in the text. */
+export function namesService({ text, harms }: Notice, name: string): boolean {
+  return harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
+}
+
+export function topicOf({ kind, subject }: Notice): string {
+  return `${kind} ${subject}`
+}
+
+/** The notices that no end of their topic has followed. */
+export function openPages(world: World): readonly Notice[] {
+  const notices = noticesOf(world)
+  const ends = new Map(notices.flatMap((one, i) => (one.status === 'up' ? [[topicOf(one), i]] : [])))
+  return notices.filter((one, i) => i > (ends.get(topicOf(one)) ?? -1))
+}
+
+/** The fault of a whole site has been paged by then. */
+export const PAGED_MS = 42_000
+/** Each server waits so long for the one before it. */
+export const RANK_MS = 30_000
+
+/** EA1: servers take their turns in the order of `vantage/name`. */
+export function ranksBefore(one: Member, other: Member): boolean {
+  return `${one.site}/${one.name}` < `${other.site}/${other.name}`
+}
+
+/** The service that has the endpoints of a pool, which may be a nested one. */
+export function ownerOf({ settings }: History, service: string, site: string): string {
+  const { pools } = (settings.services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
+  return pools?.[site]?.service ?? service
+}
+
+export function hasAlias({ settings }: History, service: string): boolean {
+  return JSON.stringify(settings.services[service] ?? '').includes('"alias"')
+}
+
+/** Whether origins or callers may have done some of the harm of a topic. That need not end with the repair of a fault. */
+export function hasRoutineCause(
+  { network, layout, outside }: World,
+  { addresses }: History,
+  notices: readonly Notice[],
+): boolean {
+  const { subject } = notices[0]!
+  const isReported = ({ service }: { service: string }): boolean =>
+    outside.pools.get(`${service}/${subject}`)?.hasCallers === true
+  return (
+    notices.some(
+      ({ text, incident }) => text.includes('endpoints were removed') || incident.services.some(isReported),
+    ) || addresses.some((one) => siteOf(layout, one) === subject && network.origins.mayHaveFailed(one, 0))
+  )
+}

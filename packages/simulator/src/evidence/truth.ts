@@ -1,0 +1,210 @@
+import type { StatusBody } from '@windrose/api'
+import { AGENT_SAVE_MS } from '@windrose/server'
+import type { ServerMachine } from '../host/server-machine.ts'
+import { type Member, OUTSIDE } from '../layout.ts'
+import type { FaultKind } from '../world/faults.ts'
+import type { Episode, Network } from '../world/network.ts'
+import { read } from '../world/user.ts'
+import type { World } from '../world/world.ts'
+
+/*
+ * What the judges know from the world: when it last changed, and what each place could see.
+ */
+
+/** With the check `tcp` all servers have followed a change by then: its fall or rise, a control query, the silence, and two beats. */
+export const SETTLE_MS = 24_000
+/** The same for all checks of the simulator. */
+export const SETTLE_ALL_MS = 36_000
+
+/** One interval of the check `tcp`, and the way of its result. After a repair, endpoints return one by one in this time (EH1). */
+export const ROUND_MS = 3000
+
+/** For how long no fault has begun or ended, and no process has started. */
+export function quietMs({ network, machines, timeline: { now } }: World): number {
+  let changedAt = 0
+  for (const { from, to } of network.episodes) changedAt = Math.max(changedAt, to <= now ? to : from)
+  for (const { process } of machines) changedAt = Math.max(changedAt, process?.startedAt ?? 0)
+  // EH2: a starved process and a slow store make everything late.
+  const isSlow = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'starved')
+  const isLate = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'slow')
+  return (now - changedAt) / (isSlow ? STARVED_SLOWER : isLate ? 2 : 1)
+}
+
+/** Of 12 seconds it runs for two, and its pause counts as one beat. */
+const STARVED_SLOWER = 3
+
+/**
+ * The faults that have lasted in the last `ms`, or so shortly before one of these that it may have kept a server from learning
+ * of their end.
+ *
+ * A condition that has always been so, such as a firewall, is no fault by itself, nor
+ * when the site behind the firewall fails.
+ */
+export function episodesWithin({ network, timeline }: World, ms: number): readonly Episode[] {
+  const endedSince = (at: number): readonly Episode[] => network.episodes.filter(({ to }) => to >= at - ms)
+  const recent = endedSince(
+    endedSince(timeline.now).reduce((first, { from }) => Math.min(first, from || first), timeline.now),
+  )
+  const faults = recent.filter(({ from }) => from > 0)
+  const isBehind = ({ fault }: Episode): boolean =>
+    LOSSES.includes(fault.kind) && recent.every((one) => one.from > 0 || one.fault.at === fault.at)
+  return faults.every(isBehind) ? faults : recent
+}
+
+const LOSSES: readonly FaultKind[] = ['burn', 'cut', 'dead']
+
+/** The fault of a history that has had exactly one so far. */
+export function onlyEpisode(world: World): Episode | undefined {
+  const all = episodesWithin(world, Number.POSITIVE_INFINITY)
+  return all.length === 1 ? all[0] : undefined
+}
+
+/** EH4: whether two faults overlapped, or one came before the fleet had got over another, between two times. Routine is no fault. */
+export function hadSeveralFaults({ network }: World, since: number, until: number): boolean {
+  const near = network.episodes.filter(({ from, to }) => from <= until && to + SETTLE_MS >= since)
+  return near.some((one, i) => near.slice(i + 1).some((later) => later.from <= one.to + SETTLE_MS))
+}
+
+/** Faults under which votes come and go. */
+export const INTERMITTENT: readonly FaultKind[] = ['starved', 'emptied']
+
+/**
+ * Whether an address can have fallen so often that it is still flapping (EH5). One fault makes nothing flap. With several, each
+ * change of the world can turn the votes once while some place sees the address fail, and a fall with its recovery takes two turns.
+ */
+export function mayFlap(world: World, address: string): boolean {
+  const { network, timeline, machines } = world
+  const faults = episodesWithin(world, Number.POSITIVE_INFINITY)
+  if (faults.length <= 1) return false
+  const starts = machines.map(({ process }) => process!.startedAt)
+  const turns = [...new Set([...faults.flatMap(({ from, to }) => [from, to]), ...starts])].filter((at) => {
+    if (at === 0 || at > timeline.now) return false
+    const states = network.statesSince(at - SETTLE_MS, at)
+    return states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'failure'))
+  })
+  if (turns.length < 2) return false
+  if (faults.some(({ fault }) => INTERMITTENT.includes(fault.kind))) return true
+  // A process counts only the time in which it runs.
+  const lastAt = [...turns, ...starts].reduce((latest, at) => Math.max(latest, at))
+  return timeline.now < lastAt + SETTLE_MS + FIRST_FLAP_MS * 2 ** Math.floor(turns.length / 2 - 1)
+}
+
+const FIRST_FLAP_MS = 15_000
+
+/** Whether users outside reach a server. */
+export function isAsked({ network }: World, { member }: ServerMachine): boolean {
+  return network.reaches(OUTSIDE, member)
+}
+
+/** The stores that a machine reaches, as a text to compare; empty if there are none. */
+export function storesOf({ network, layout }: World, member: Member): string {
+  return layout.stores.flatMap((store) => (network.reachesStore(member, store) ? store.name : [])).join()
+}
+
+export async function statusOf(world: World, server: ServerMachine): Promise<StatusBody | undefined> {
+  const response = await read(world, server, 'GET /api/v1/status')
+  return response?.status === 200 ? response.body : undefined
+}
+
+/** The servers and agents whose votes a server counts. One that hears nobody uses its own checks. */
+export function votersIn(world: World, { servers, agents }: StatusBody): readonly Member[] {
+  const names = [...servers, ...agents].flatMap(({ name, state }) => (state === 'voting' ? name : []))
+  return membersOf(world).filter(({ name }) => (names.length > 0 ? names.includes(name) : name === servers[0]!.name))
+}
+
+export function membersOf({ layout }: Pick<World, 'layout'>): readonly Member[] {
+  return [...layout.servers, ...layout.agents]
+}
+
+export function placesOf(members: readonly Member[]): readonly string[] {
+  return [...new Set(members.map(({ site }) => site))]
+}
+
+const FIRST_PROBES_MS = 12_000
+
+/** `disputed`: down, although some place sees it up. */
+export type Tally = 'up' | 'unseen' | 'disputed' | 'down'
+
+/** What the majority of the places of some voters sees of an address. Who has never seen it up does not vote. */
+export function tally(
+  world: World,
+  voters: readonly Member[],
+  address: string,
+  network: Network = world.network,
+): Tally {
+  const votes = placesOf(voters).flatMap((place) => {
+    const seen = voters
+      .filter((voter) => voter.site === place && hasSeenUp(world, voter, address))
+      .map((voter) => network.probe(voter, address))
+      .filter((outcome) => outcome !== 'inconclusive')
+    return seen.length === 0 ? [] : isMost(seen.map((outcome) => outcome === 'success'))
+  })
+  if (votes.length === 0) return 'unseen'
+  return isMost(votes) ? 'up' : votes.includes(true) ? 'disputed' : 'down'
+}
+
+/** Whether most places have never reached an address. A tie is not enough (C9). */
+export function isUnreached(world: World, address: string): boolean {
+  const members = membersOf(world)
+  const reached = placesOf(members.filter((one) => hasSeenUp(world, one, address)))
+  return 2 * reached.length < placesOf(members).length
+}
+
+function isMost(votes: readonly boolean[]): boolean {
+  return 2 * votes.filter(Boolean).length > votes.length
+}
+
+/** `afterMs`: so long after it last lost its disk. */
+function hasSeenUp({ network, timeline }: World, voter: Member, address: string, afterMs = 0): boolean {
+  const forgotten = network.episodes.filter(
+    ({ fault: { kind, at }, to }) =>
+      at === voter.name && (kind === 'wiped' || kind === 'restored') && to <= timeline.now,
+  )
+  const since = forgotten.reduce((latest, { to }) => Math.max(latest, to + afterMs), 0)
+  return network.statesSince(since).some((state) => state.probe(voter, address) === 'success')
+}
+
+/** Whether an agent has seen an address up only before a crash that came before its first save. */
+function mayHaveForgotten({ network, machines }: World, voter: Member, address: string): boolean {
+  const crash = network.episodes.find(
+    ({ fault: { kind, at } }) => (kind === 'burn' && at === voter.site) || (kind === 'killed' && at === voter.name),
+  )
+  if (voter.role !== 'agent' || crash === undefined || crash.from > AGENT_SAVE_MS) return false
+  const { startedAt } = machines.find(({ member }) => member === voter)!.process!
+  return network.statesSince(startedAt).every((state) => state.probe(voter, address) !== 'success')
+}
+
+/**
+ * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, EH4 applies.
+ */
+export function knowsBetter(
+  world: World,
+  status: StatusBody,
+  dead: readonly string[],
+  living: readonly string[],
+): boolean {
+  const voters = votersIn(world, status)
+  // It depends on the time of its probes whether a new server has seen an endpoint that was up only briefly.
+  const isUnsure = (address: string): boolean =>
+    voters.some(
+      (voter) =>
+        hasSeenUp(world, voter, address) &&
+        (!hasSeenUp(world, voter, address, FIRST_PROBES_MS) || mayHaveForgotten(world, voter, address)),
+    )
+  if (dead.some(isUnsure)) return false
+  const [bad, good] = [dead, living].map((addresses) => addresses.map((address) => tally(world, voters, address)))
+  return (
+    (good!.includes('up') && bad!.some((one) => one !== 'up')) || (good!.includes('disputed') && bad!.includes('down'))
+  )
+}
+
+/** C8: a repaired pool counts as unreliable for so long at most. */
+export function returnMs(intervalMs: number): number {
+  return RETURN_PROBES * intervalMs + HEARD_MS
+}
+
+/** What a vantage has found reaches all servers in this time. */
+export const HEARD_MS = 15_000
+export const RETURN_MS = 300_000
+/** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
+const RETURN_PROBES = 57
