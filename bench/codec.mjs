@@ -19,7 +19,7 @@ import {
 } from '../packages/dns/dist/index.js'
 import { readPrefix } from '../packages/ip/dist/index.js'
 import { ambientFrom, composeBodies, Exchange, Runtime, respond } from '../packages/nameserver/dist/index.js'
-import { createSiteShares, healthCell, STABILITY_MAX, Verdict } from '../packages/steering/dist/index.js'
+import { createHealthTable, createSiteShares, fillHealth, UP } from '../packages/steering/dist/index.js'
 import { buildZone, linkZones } from '../packages/zone/dist/index.js'
 
 const { Packet } = createRequire(import.meta.url)('dns2')
@@ -139,13 +139,7 @@ function createSnapshot() {
     bodies: composeBodies(zones),
     services: [service],
     maps: [],
-    health: {
-      cells: Uint32Array.from(endpoints, () => healthCell(Verdict.up, 0, STABILITY_MAX)),
-      endpoints: endpoints.length,
-      changesAt: new Float64Array(endpoints.length).fill(Number.POSITIVE_INFINITY),
-      roundTrips: new Uint32Array(endpoints.length),
-      vantages: [],
-    },
+    health: fillHealth(createHealthTable(endpoints.length), UP),
     shares: createSiteShares(1),
     epochs: new Int32Array(1),
     aliases: new Map(),

@@ -1,6 +1,14 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { codeOf, packagesInOrder, ROOT, type SourceFile, sourcesOf } from './source-files.ts'
+import { existsSync, readFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import {
+  codeOf,
+  FEATURE_PACKAGES,
+  packagesInOrder,
+  ROOT,
+  SERVER_PACKAGES,
+  type SourceFile,
+  sourcesOf,
+} from './source-files.ts'
 
 const PACKAGES = packagesInOrder()
 const PATH_PACKAGES = ['text', 'ip', 'dns', 'zone', 'steering', 'nameserver']
@@ -124,7 +132,8 @@ describe('the path packages', () => {
 describe('the host', () => {
   const REAL_HOST = 'packages/server/src/host/'
   const hosted = SOURCES.filter(
-    ({ package: name, path }) => ['server', 'fleet', 'store', 'snapshot'].includes(name) && !path.startsWith(REAL_HOST),
+    ({ package: name, path }) =>
+      [...SERVER_PACKAGES, 'fleet', 'store', 'snapshot'].includes(name) && !path.startsWith(REAL_HOST),
   )
 
   test.each([
@@ -169,52 +178,94 @@ describe('the host', () => {
 })
 
 describe('the features', () => {
-  const FEATURES = 'packages/server/src/features/'
-  const featureOf = (path: string) => (path.startsWith(FEATURES) ? path.split('/')[4] : undefined)
-  const names = readdirSync(join(ROOT, FEATURES))
+  const inFeatures = SOURCES.filter(({ package: name, path }) => FEATURE_PACKAGES.includes(name) && folderOf(path))
 
-  test('features.ts starts each folder of features/, from the file with its name', () => {
-    const { imports } = SOURCES.find(({ path }) => path === 'packages/server/src/features.ts')!
-    expect(names.filter((name) => !imports.includes(`${FEATURES}${name}/${name}.ts`))).toEqual([])
+  test('features.ts starts each folder of the packages of features, from the file with its name', () => {
+    const { text } = SOURCES.find(({ path }) => path === 'packages/server/src/features.ts')!
+    const mains = new Set(inFeatures.map(({ path }) => `${folderOf(path)}/${basename(folderOf(path))}.ts`))
+    const starts = [...mains].map(
+      (main) => /^export function (start\w+)/m.exec(readFileSync(join(ROOT, main), 'utf8'))[1],
+    )
+    expect([starts.length > 30, starts.filter((start) => !text.includes(` ${start}(`))]).toEqual([true, []])
   })
 
-  test('the core, the guard and the agent import no feature', () => {
-    const below = SOURCES.filter(({ path }) => /^packages\/server\/src\/(core|control|agent)\//.test(path))
-    expect(below.filter(({ imports }) => imports.some(featureOf)).map(({ path }) => path)).toEqual([])
+  test('the agent imports no feature', () => {
+    const imported = SOURCES.filter(({ path }) => folderOf(path) === 'packages/server/src/agent').flatMap(
+      ({ imports }) => imports,
+    )
+    expect(FEATURE_PACKAGES.filter((name) => imported.includes(`@windrose/${name}`))).toEqual([])
   })
 
   test('the alarm uses neither verdicts nor incidents, so that their faults cannot silence it', () => {
-    const alarm = SOURCES.filter(({ path }) => featureOf(path) === 'alarm')
-    expect([...new Set(alarm.flatMap(({ imports }) => imports.flatMap((one) => featureOf(one) ?? [])))]).toEqual([
-      'alarm',
-    ])
+    const ALARM = 'packages/monitoring/src/alarm'
+    const alarm = SOURCES.filter(({ path }) => folderOf(path) === ALARM)
+    const imported = alarm.flatMap(({ imports }) => imports)
+    expect([...new Set(imported.filter(isOwnFile).map(folderOf))]).toEqual([ALARM])
+    expect(FEATURE_PACKAGES.filter((name) => imported.includes(`@windrose/${name}`))).toEqual([])
     const conclusions =
-      /verdict|incident|unserved|transitions|\bvotes\b|\bcell|poolHealth|createReporter|problems\.all/i
+      /verdict|incident|unserved|transitions|\bvotes\b|\bcell|healthOf|poolHealth|createReporter|problems\.all/i
     expect(linesWith(conclusions, alarm)).toEqual([])
   })
 
-  test('features do not import each other in a circle', () => {
-    const folders = names.map((name) => {
-      const imported = SOURCES.filter(({ path }) => featureOf(path) === name).flatMap(({ imports }) =>
-        imports.map(featureOf),
-      )
-      const others = [...new Set(imported)].filter((other) => other !== undefined && other !== name)
-      return { path: FEATURES + name, imports: others.map((other) => FEATURES + other) }
-    })
-    expect(circles(folders)).toEqual([])
+  test('features do not import each other in a circle, including type imports', () => {
+    const folders = Map.groupBy(inFeatures, ({ path }) => folderOf(path))
+    const nodes = [...folders].map(([path, files]) => ({
+      path,
+      imports: files.flatMap(({ imports }) => imports.map(folderOf)).filter((other) => other !== path),
+    }))
+    expect(circles(nodes)).toEqual([])
   })
 })
 
-test('the folders of provisioning do not import each other in a circle', () => {
-  const folderOf = (path: string) => /^packages\/provisioning\/src\/[^/]+(?=\/)/.exec(path)?.[0] ?? []
-  const folders = [...new Set(SOURCES.flatMap(({ path }) => folderOf(path)))].map((folder) => {
-    const imports = SOURCES.filter(({ path }) => folderOf(path) === folder).flatMap((one) =>
-      one.imports.flatMap(folderOf),
-    )
-    return { path: folder, imports: imports.filter((other) => other !== folder) }
+describe('the folders', () => {
+  test('the folders of a package do not import each other in a circle, types aside', () => {
+    expect(circles(linkSiblings(SOURCES))).toEqual([])
   })
-  expect([folders.length > 5, circles(folders)]).toEqual([true, []])
+
+  test('a circle is found below the top of a package, and through a file beside the folders', () => {
+    const file = (path, ...valueImports) => ({
+      path: `packages/p/src/${path}`,
+      valueImports: valueImports.map((other) => `packages/p/src/${other}`),
+    })
+    expect(circles(linkSiblings([file('a/b/1.ts', 'a/c/1.ts'), file('a/c/2.ts', 'a/b/2.ts')]))).toHaveLength(1)
+    expect(circles(linkSiblings([file('a/1.ts', 'top.ts'), file('top.ts', 'a/2.ts')]))).toHaveLength(1)
+  })
+
+  test('each layer of the fleet imports only earlier ones, including type imports', () => {
+    const LAYERS = ['table', 'replication', 'votes', 'verdicts', 'problems', 'state', '']
+    const layerOf = (path: string) => LAYERS.indexOf(basename(folderOf(path)))
+    const upward = sourcesOf('fleet').flatMap(({ path, imports }) =>
+      imports
+        .filter((target) => isOwnFile(target) && layerOf(target) > layerOf(path))
+        .map((target) => `${path} -> ${target}`),
+    )
+    expect(upward).toEqual([])
+  })
 })
+
+test('one file knows how the health table lies in memory', () => {
+  const layout =
+    /([hH]ealth|checked)(\(\))?\.(cells|roundTrips)(\[|\.(?!slice\(\))\w+)|\bview \* \w*\.?endpoints|unpackHealth/
+  const knowing = SOURCES.filter(({ text }) => layout.test(codeOf(text))).map(({ path }) => path)
+  expect(knowing).toEqual(['packages/steering/src/health/health-table.ts'])
+})
+
+/** The folder at the top of its package that has a file; empty for other files and for names of packages. */
+function folderOf(path: string): string {
+  return /^packages\/[^/]+\/src\/[^/]+(?=\/)/.exec(path)?.[0] ?? ''
+}
+
+/** What the entries of each folder import of each other. A subfolder is one entry, with all that is below it. */
+function linkSiblings(sources: readonly Pick<SourceFile, 'path' | 'valueImports'>[]) {
+  const links = sources.flatMap(({ path, valueImports }) =>
+    valueImports.filter(isOwnFile).map((target) => {
+      const [from, to] = [path.split('/'), target.split('/')]
+      const depth = 1 + from.findIndex((name, i) => name !== to[i])
+      return { from: from.slice(0, depth).join('/'), to: to.slice(0, depth).join('/') }
+    }),
+  )
+  return [...Map.groupBy(links, ({ from }) => from)].map(([path, own]) => ({ path, imports: own.map(({ to }) => to) }))
+}
 
 /** Files that a script generates from data may be longer. */
 const GENERATED = ['packages/geo/src/countries/country-coordinates.ts']

@@ -13,6 +13,8 @@ export interface SourceFile {
   readonly package: string
   readonly text: string
   readonly imports: readonly string[]
+  /** Those that are not only for types. */
+  readonly valueImports: readonly string[]
 }
 
 /** The packages in reading order, as in the workspace file. */
@@ -34,11 +36,13 @@ const IMPORTS = /^(?:import|export)\s(?:[^'"]*?\sfrom\s)?['"]([^'"]+)['"]|\bimpo
 
 function readSource(name: string, file: string): SourceFile {
   const text = readFileSync(file, 'utf8')
-  const specifiers = [...text.matchAll(IMPORTS)].map((match) => (match[1] ?? match[2])!)
-  const imports = specifiers.map((specifier) =>
-    specifier.startsWith('.') ? relative(ROOT, resolve(dirname(file), specifier)) : specifier,
-  )
-  return { path: relative(ROOT, file), package: name, text, imports }
+  const statements = [...text.matchAll(IMPORTS)]
+  const targetOf = (match: RegExpExecArray): string => {
+    const specifier = (match[1] ?? match[2])!
+    return specifier.startsWith('.') ? relative(ROOT, resolve(dirname(file), specifier)) : specifier
+  }
+  const valueImports = statements.filter(([statement]) => !/^\w+ type /.test(statement)).map(targetOf)
+  return { path: relative(ROOT, file), package: name, text, imports: statements.map(targetOf), valueImports }
 }
 
 /** The source text without comments and strings, for rules about code. */

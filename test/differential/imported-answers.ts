@@ -7,7 +7,7 @@ import type { ImportResult } from '@windrose/importers'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { explain, type Snapshot } from '@windrose/nameserver'
 import { buildSnapshot, compileEverything, Geographies } from '@windrose/snapshot'
-import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { plainHealth, setHealth, Verdict } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 
 /** Complete answers with their shares: addresses and names, sorted and joined. Empty for an empty answer. */
@@ -48,7 +48,7 @@ export class ImportedAnswers {
       const table = createTable(compiled.configuration)
       for (const { endpoint, targets } of compiled.configuration.endpoints) {
         const verdict = targets.length > 0 && isDown(targetOf(endpoint.id)) ? Verdict.down : Verdict.up
-        table.health.cells[endpoint.index] = healthCell(verdict, 0, STABILITY_MAX)
+        setHealth(table.health, endpoint.index, plainHealth(verdict))
       }
       return new ImportedAnswers(
         buildSnapshot(compiled, table),

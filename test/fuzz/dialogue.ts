@@ -1,7 +1,7 @@
 import { composeMessage, type Message, parseMessage, queryMessage, Rtype } from '@windrose/dns'
 import { type Address, maskAddress, type Prefix, printAddress, printPrefix } from '@windrose/ip'
 import { ambientFrom, Exchange, type ExplainedQuestion, Runtime, respond, SILENCE } from '@windrose/nameserver'
-import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { plainHealth, setHealth, Verdict } from '@windrose/steering'
 import { nameOf, type World } from './worlds.ts'
 
 /** A question with its answer. */
@@ -72,7 +72,7 @@ export class Dialogue {
   #changeVerdict(): void {
     const { health, epochs } = this.#world.snapshot
     const verdict = this.#pick([Verdict.up, Verdict.up, Verdict.down, Verdict.unknown])
-    if (health.cells.length > 0) health.cells[this.#below(health.cells.length)] = healthCell(verdict, 0, STABILITY_MAX)
+    if (health.cells.length > 0) setHealth(health, this.#below(health.cells.length), plainHealth(verdict))
     // The change may also affect services that contain this one.
     for (let service = 0; service < epochs.length; service++) epochs[service]!++
   }

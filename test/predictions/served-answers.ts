@@ -6,7 +6,7 @@ import { readAddress, readPrefix } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
 import { buildSnapshot, compileEverything, withAliases } from '@windrose/snapshot'
 import { aliasNames } from '@windrose/snapshot/alias/alias-names'
-import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { changeRow, DOWN, UP } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { addressAt, SITE_NAMES, siteOf, ZONE } from './world.ts'
 
@@ -59,9 +59,7 @@ export function stateUnder({ compiled, aliases, added }, isLost) {
   const { health } = table
   for (const { endpoint, rule } of endpoints) {
     const isDown = evaluateRule(rule, ({ target }) => states.get(target)) === TargetState.down
-    for (let at = endpoint.index; at < health.cells.length; at += health.endpoints) {
-      health.cells[at] = healthCell(isDown ? Verdict.down : Verdict.up, 0, STABILITY_MAX)
-    }
+    changeRow(health, endpoint.index, () => (isDown ? DOWN : UP))
   }
   const present = { compiled, aliases, added, health, overrides: [], nowMs: NOW }
   return { present, states, dryRun: new DryRun(buildSnapshot(compiled, table, aliases)) }

@@ -1,12 +1,13 @@
 import type { CapacityState, SiteFlow } from '@windrose/fleet'
 import {
+  createHealthTable,
   createSiteShares,
+  DOWN,
   decide,
   type HealthTable,
-  healthCell,
   type Service,
-  STABILITY_MAX,
-  Verdict,
+  setHealth,
+  UP,
   WHOLE,
 } from '@windrose/steering'
 import { INTERVAL_S } from './day-demand.ts'
@@ -27,13 +28,7 @@ export class DayAnswers {
     this.#world = world
     const sites = world.sites.length
     this.#service = serviceAt(world.sites.map(({ name }) => name))
-    this.#health = {
-      cells: new Uint32Array(sites),
-      endpoints: sites,
-      changesAt: new Float64Array(sites).fill(Number.POSITIVE_INFINITY),
-      roundTrips: new Uint32Array(sites),
-      vantages: [],
-    }
+    this.#health = createHealthTable(sites)
   }
 
   /** Computes the share of answers by country and site, and the resulting flow of each site. `down` is a site, or -1. */
@@ -78,7 +73,7 @@ export class DayAnswers {
     this.#situation = situation
     const shares = createSiteShares(sites.length)
     sites.forEach(({ name }, site) => {
-      this.#health.cells[site] = healthCell(site === down ? Verdict.down : Verdict.up, 0, STABILITY_MAX)
+      setHealth(this.#health, site, site === down ? DOWN : UP)
       shares.keeps[site] = Math.round((state.sites[name]?.keeps ?? 1) * WHOLE)
       shares.takes[site] = Math.round((state.sites[name]?.takes ?? 1) * WHOLE)
     })

@@ -1,12 +1,12 @@
 import {
   type ClientClass,
+  createHealthTable,
   decide,
   type Endpoint,
+  fillHealth,
   type HealthTable,
-  healthCell,
   type Service,
-  STABILITY_MAX,
-  Verdict,
+  UP,
 } from '@windrose/steering'
 import { median } from '../measure/statistics.ts'
 import type { Goal } from '../report/section.ts'
@@ -105,11 +105,5 @@ function serviceOf(sites: number, each: number): Service {
 }
 
 function allUp(endpoints: number): HealthTable {
-  return {
-    cells: new Uint32Array(endpoints).fill(healthCell(Verdict.up, 0, STABILITY_MAX)),
-    endpoints,
-    changesAt: new Float64Array(endpoints).fill(Number.POSITIVE_INFINITY),
-    roundTrips: new Uint32Array(endpoints),
-    vantages: [],
-  }
+  return fillHealth(createHealthTable(endpoints), UP)
 }

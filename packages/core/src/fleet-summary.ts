@@ -1,7 +1,8 @@
 import type { KnownAgentBody, SiteBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
-import { cellResult, cellVerdict, DRAINED, isAbsentCell, isDeadCell, isPassiveCell, Verdict } from '@windrose/steering'
+import type { HealthTable } from '@windrose/steering'
+import { cellVerdict, createHealthTable, healthOf, isDrained, isNeverUp, setHealth } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import { VERDICT_WORDS } from './transition-log.ts'
 
@@ -23,22 +24,23 @@ export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
 
 type EndpointCounts = SiteBody['endpoints']
 
-/** Counts the endpoints of each service or site. `cells` are those of the health table. */
+/** Counts the endpoints of each service or site. */
 export function countEndpoints(
   configuration: Configuration,
-  cells: Uint32Array,
+  health: HealthTable,
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
-  return COUNTS[by].of(configuration, [cells], () => countCells(configuration, cells, by))
+  return COUNTS[by].of(configuration, [health.cells], () => countCells(configuration, health, by))
 }
 
 /** Counts some of the endpoints by site. */
 export function countEndpointsBySite(
   configuration: Configuration,
-  cells: Uint32Array,
+  health: HealthTable,
   endpoints: Configuration['endpoints'],
 ): readonly EndpointCounts[] {
-  const own = Uint32Array.from(endpoints, ({ endpoint }) => cells[endpoint.index]!)
+  const own = createHealthTable(endpoints.length)
+  for (const [row, { endpoint }] of endpoints.entries()) setHealth(own, row, healthOf(health, endpoint.index))
   return countCells({ ...configuration, endpoints }, own, 'site')
 }
 
@@ -49,7 +51,7 @@ const COUNTS = {
 
 function countCells(
   { endpoints, ...configuration }: Configuration,
-  cells: Uint32Array,
+  health: HealthTable,
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
   const none = { total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0, failing: 0 }
@@ -58,15 +60,14 @@ function countCells(
   }))
   const groups = groupsOf(endpoints, by)
   for (let row = 0; row < groups.length; row++) {
-    const cell = cells[row]!
+    const cell = healthOf(health, row)
     const count = counts[groups[row]!]!
     count.total++
-    if (isPassiveCell(cell)) count.passive = (count.passive ?? 0) + 1
+    if (cell.state === 'passive') count.passive = (count.passive ?? 0) + 1
     else count[VERDICT_WORDS[cellVerdict(cell)]!]++
-    if ((cell & DRAINED) !== 0) count.drained++
-    if (isDeadCell(cell) || isAbsentCell(cell)) count.failing++
-    if (cellVerdict(cell) === Verdict.flapping && cellResult(cell) === Verdict.down)
-      count.flappingDown = (count.flappingDown ?? 0) + 1
+    if (isDrained(cell)) count.drained++
+    if (cell.state === 'down' || isNeverUp(cell)) count.failing++
+    if (cell.state === 'down' && cell.isFlapping) count.flappingDown = (count.flappingDown ?? 0) + 1
   }
   return counts
 }

@@ -1,4 +1,5 @@
 import type { Override } from '@windrose/overrides'
+import { healthOf, RAMP_PERCENTS } from '@windrose/steering'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
 import { lossesOfSites, lossOfStores } from './testing/losses.ts'
@@ -147,7 +148,8 @@ describe('a server by itself', () => {
 
   test('lets clients return in steps where a ramp is set', async () => {
     const server = new TestServer('ns1', [], { rampMs: 60_000 })
-    const ramp = (): number => (server.fleet.endpointIndex.table.health.cells[0]! >>> 6) & 3
+    const ramp = (): number =>
+      RAMP_PERCENTS.indexOf(healthOf(server.fleet.endpointIndex.table.health, 0).limit?.percent) + 1
     server.see('up', 'up')
     await server.pass(10)
     expect(ramp()).toBe(0)

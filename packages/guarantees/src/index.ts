@@ -8,7 +8,7 @@ export { classesOf, type Dependants, FAMILIES, kindsAt, kindsOf, listDependants 
 export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
 export { listUnserved, type UnservedGroup } from './loss/list-unserved.ts'
-export { isHealthy, type Loss, NO_LOSS, takesLoad } from './loss/loss.ts'
+export { type Loss, NO_LOSS } from './loss/loss.ts'
 export {
   LossPredictor,
   type PredictedState,

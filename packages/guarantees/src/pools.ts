@@ -72,7 +72,7 @@ export function withFilledPools(service: Service, firstRow: number): Service {
  * Equal for services that send the same clients to the same sites, so that a thousand alike take one proof. Where ties between
  * endpoints can matter, the name is part of it, because it breaks them.
  */
-export function shapeOf(service: Service, cells: Uint32Array): string {
+export function shapeOf(service: Service, stateOf: (row: number) => number): string {
   const { name, index: _, pools, ...settings } = service
   const endpoints = pools.flatMap((pool) => pool.endpoints)
   const hasTies =
@@ -87,7 +87,7 @@ export function shapeOf(service: Service, cells: Uint32Array): string {
     allWhileAnyUp,
     minHealthy,
     own.map(({ index, kind, weight, standby, group, resolved }) => [
-      cells[index],
+      stateOf(index),
       kind,
       weight,
       standby,

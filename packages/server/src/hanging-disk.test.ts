@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { printTokens } from '@windrose/config'
 import { followGrants } from '@windrose/core/control/access/follow-grants'
 import { readSavedEndpoints } from '@windrose/sources/endpoints/lists/source-journal'
-import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import { guardDisk, hashToken, realDisk, realMachine } from '@windrose/system'
 import { until } from '../../store/src/testing/until.ts'
 import { TestClock } from '../../system/src/testing/test-clock.ts'
@@ -59,8 +59,11 @@ test('while the disk hangs, verdicts, endpoints, drains and tokens work, and sta
   await server.report('198.51.100.2', Verdict.up)
   const { table, configuration } = fleet.endpointIndex
   const cellOf = (address) =>
-    table.health.cells[configuration.endpoints.findIndex((one) => one.endpoint.label === address)]
-  expect([cellVerdict(cellOf('198.51.100.2')), cellOf('192.0.2.2') & DRAINED]).toEqual([Verdict.up, DRAINED])
+    healthOf(
+      table.health,
+      configuration.endpoints.findIndex((one) => one.endpoint.label === address),
+    )
+  expect([cellVerdict(cellOf('198.51.100.2')), isDrained(cellOf('192.0.2.2'))]).toEqual([Verdict.up, true])
 
   await diskClock.advance(5000)
   await Promise.all(responses)

@@ -1,7 +1,8 @@
 import { type Configuration, servicesWithin } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { listUnserved } from '@windrose/guarantees'
-import { DRAINED, type Family, FORCED, healthCell, type Service, STABILITY_MAX, Verdict } from '@windrose/steering'
+import type { Family, Service } from '@windrose/steering'
+import { FORCED_DOWN, withoutFullDrain } from '@windrose/steering'
 import { indexServices } from './open-pool.ts'
 
 /** An endpoint that its source or its name no longer has, and that may be kept as a last resort. */
@@ -53,8 +54,8 @@ export class PoolNeeds {
       assume: (cell, row, { isLastResort }) => {
         const one = configuration.endpoints[row]!
         // The service of `on_all_down` is worse than a spare. A resolved alias counts only through its addresses.
-        if (isLastResort || one.endpoint.resolved !== undefined || this.#isHeld(one)) return LEFT_OUT
-        return ignoresDrains ? cell & ~DRAINED : cell
+        if (isLastResort || one.endpoint.resolved !== undefined || this.#isHeld(one)) return FORCED_DOWN
+        return ignoresDrains ? withoutFullDrain(cell) : cell
       },
     })
     const reached = new Set(unserved.flatMap(({ dependants }) => dependants.pools.map(({ pool }) => pool)))
@@ -65,8 +66,6 @@ export class PoolNeeds {
     )
   }
 }
-
-const LEFT_OUT = healthCell(Verdict.down, FORCED, STABILITY_MAX)
 
 /** An endpoint that nobody renews goes when it has failed for so long. It outlasts a short failure, because nothing would bring it back. */
 export const FAILING_MS = 300_000

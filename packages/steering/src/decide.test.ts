@@ -1,7 +1,7 @@
 import { UNPLACED } from './client-map.ts'
 import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
-import { healthCell, STABILITY_MAX, Verdict } from './health/health-table.ts'
+import { DOWN, UP } from './health/endpoint-health.ts'
 import type { Family, Service, Step } from './service.ts'
 import { type Fixture, fixture, placedAt, probabilities, served, table } from './testing/fixtures.ts'
 
@@ -295,7 +295,7 @@ describe('dependence on the client', () => {
   })
 
   const twoViews = table(
-    [0, 1].map(() => healthCell(Verdict.up, 0, STABILITY_MAX)),
+    [0, 1].map(() => UP),
     1,
   )
 
@@ -313,8 +313,8 @@ describe('dependence on the client', () => {
 describe('views', () => {
   test("the verdict of the client's vantage steers", () => {
     const { service } = fixture({ p: ['U'], q: ['U'] })
-    const up = healthCell(Verdict.up, 0, 60)
-    const health = table([up, up, healthCell(Verdict.down, 0, 40), up], 2)
+    const up = { ...UP, stability: 60 }
+    const health = table([up, up, { ...DOWN, stability: 40 }, up], 2)
     expect(served(decide(service, 'ipv4', { rule: -1, view: 0, sites: [], areas: [] }, health))).toEqual(['p1'])
     const seen = decide(service, 'ipv4', { rule: -1, view: 1, sites: [], areas: [] }, health)
     expect([served(seen), seen.ttl]).toEqual([['q1'], 40])

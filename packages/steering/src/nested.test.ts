@@ -1,14 +1,12 @@
 import { decide } from './decide.ts'
-import { healthCell, STABILITY_MAX, Verdict } from './health/health-table.ts'
+import { DOWN, UNKNOWN, UP } from './health/endpoint-health.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
 import { fixture, placedAt, probabilities, SMALL_DECISION_MAX, served, table } from './testing/fixtures.ts'
 
 /** `eu` and `us` are services of two endpoints each; `web` has a pool for each of them and one endpoint of its own, `w1`. */
 function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partial<Service> } = {}) {
   const letters = [...verdicts]
-  const cells = letters.map((letter) =>
-    healthCell({ U: Verdict.up, D: Verdict.down, '?': Verdict.unknown }[letter] ?? Verdict.unknown, 0, STABILITY_MAX),
-  )
+  const cells = letters.map((letter) => ({ U: UP, D: DOWN })[letter] ?? UNKNOWN)
   const child = (name: string, first: number, more: Partial<Service>): Service => {
     const { service } = fixture({ [name]: ['U', 'U'] }, more)
     const endpoints = service.pools[0]!.endpoints.map(

@@ -1,7 +1,7 @@
 import { type AreaExplanationBody, ExplainRequest, type ExplanationBody, readRequest } from '@windrose/api'
 import { createTable } from '@windrose/fleet'
 import { buildSnapshot, compileEverything, Geographies } from '@windrose/snapshot'
-import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { fillHealth, UP } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { CLOCK } from './clock.ts'
 import { presentFromFile, type WhatIfRefusal } from './compare-states.ts'
@@ -24,7 +24,7 @@ export async function explainCompiled(
   const compiled = await compileEverything(realMachine, { file })
   if ('refusal' in compiled) return compiled
   const table = createTable(compiled.configuration)
-  table.health.cells.fill(healthCell(Verdict.up, 0, STABILITY_MAX))
+  fillHealth(table.health, UP)
   const explanation = explainQuestion(
     question,
     { snapshot: buildSnapshot(compiled, table), ...compiled },

@@ -1,19 +1,17 @@
 import type { ExplainedDecisionBody } from '@windrose/api'
 import type { ExplainedDecision, Snapshot } from '@windrose/nameserver'
 import {
-  cellAt,
-  cellResult,
+  copyHealth,
   createSiteShares,
   decide,
   type Family,
-  FORCED,
+  fillHealth,
   type HealthTable,
-  isPassiveCell,
+  healthOf,
   UNPLACED,
-  Verdict,
+  UP,
   wholeAnswer,
 } from '@windrose/steering'
-import { UP } from './verdict-tables.ts'
 
 /**
  * What a decision does not tell by itself. If all endpoints are down, it answers them like healthy ones. And a site that it leaves out
@@ -27,8 +25,8 @@ export function explainHealth(
     variant.turn === undefined || i === 0 ? wholeAnswer(variant) : [],
   )
   const down = [...new Set([...answered, ...decision.leftOut.map(({ endpoint }) => endpoint)])].filter(({ index }) => {
-    const cell = cellAt(health, classOf.view, index)
-    return cellResult(cell) === Verdict.down && (cell & FORCED) === 0 && !isPassiveCell(cell)
+    const cell = healthOf(health, index, classOf.view)
+    return cell.state === 'down' && !cell.isForced
   })
   const usual = decide(service, family, classOf, allUpLike(health), createSiteShares(shares.keeps.length))
   const usualSites = new Set(usual.variants.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!)))
@@ -39,6 +37,6 @@ export function explainHealth(
 const ALL_UP = new WeakMap<HealthTable, HealthTable>()
 
 function allUpLike(health: HealthTable): HealthTable {
-  if (!ALL_UP.has(health)) ALL_UP.set(health, { ...health, cells: health.cells.slice().fill(UP) })
+  if (!ALL_UP.has(health)) ALL_UP.set(health, fillHealth(copyHealth(health), UP))
   return ALL_UP.get(health)!
 }

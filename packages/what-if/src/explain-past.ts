@@ -14,13 +14,14 @@ import {
   withAliases,
 } from '@windrose/snapshot'
 import {
-  cellVerdict,
   createSiteShares,
   type HealthTable,
+  healthOf,
+  isShownFlapping,
   type Service,
   type SiteShares,
   type Step,
-  Verdict,
+  type Verdict,
   WHOLE,
 } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
@@ -114,7 +115,7 @@ function sharesOf(sites: readonly { readonly name: string }[], known: PastState[
 function notKept(
   { names }: Pick<ExplanationBody, 'names'>,
   { configuration, zones, geography }: Pick<PresentState['compiled'], 'configuration' | 'zones' | 'geography'>,
-  { cells }: HealthTable,
+  health: HealthTable,
   nowMs: number,
 ): readonly string[] {
   const decided = names.flatMap((name) => [name, ...(name.hints ?? [])])
@@ -128,8 +129,7 @@ function notKept(
   )
   const flapping = configuration.endpoints.filter(
     ({ endpoint, servedBy }) =>
-      cellVerdict(cells[endpoint.index]!) === Verdict.flapping &&
-      services.some(({ index }) => servedBy.includes(index)),
+      isShownFlapping(healthOf(health, endpoint.index)) && services.some(({ index }) => servedBy.includes(index)),
   )
   const isByClient = decided.some(({ decision }) => decision?.dependsOnClient)
   const replaced = isByClient ? geography.databases.filter((database) => changedAt(database) > nowMs) : []

@@ -16,8 +16,8 @@ export interface ProofTask {
 export function proveServed({ configuration, maps, overrides }: ProofTask): {
   readonly proofs: readonly GuaranteeProof[]
 } {
-  const { cells } = underOverrides(allUp(configuration), overrides.map(inFull), Date.now())
-  return { proofs: proveGuarantees(configuration, maps, { cells }) }
+  const health = underOverrides(allUp(configuration), overrides.map(inFull), Date.now())
+  return { proofs: proveGuarantees(configuration, maps, { health }) }
 }
 
 /** A guarantee is about every client at every time, so each override counts in full and now. */

@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/overrides'
-import { cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import {
   allUp,
   assume,
@@ -33,9 +33,9 @@ function words({ configuration, health }: CheckedEndpoints): string[] {
   return Array.from({ length: health.cells.length / endpoints.length }, (_, view) =>
     endpoints
       .map(({ endpoint }) => {
-        const cell = health.cells[view * endpoints.length + endpoint.index]!
+        const cell = healthOf(health, endpoint.index, view)
         const verdict = ['unknown', 'up', 'down'][cellVerdict(cell)]!
-        return `${verdict}${(cell & DRAINED) === 0 ? '' : ' drained'}${(cell & FORCED) === 0 ? '' : ' forced'}`
+        return `${verdict}${isDrained(cell) ? ' drained' : ''}${cell.isForced ? ' forced' : ''}`
       })
       .join(', '),
   )

@@ -1,15 +1,17 @@
 import { type Configuration, teamsIn } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
 import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/overrides'
+import type { EndpointHealth } from '@windrose/steering'
 import {
-  cellStability,
-  FORCED,
+  copyRows,
+  fillHealth,
   type HealthTable,
-  healthCell,
-  isPassiveCell,
+  healthOf,
+  mapHealth,
   PASSIVE,
-  STABILITY_MAX,
-  Verdict,
+  plainHealth,
+  UP,
+  type Verdict,
 } from '@windrose/steering'
 
 /** The parts of a configuration that tables of verdicts depend on. */
@@ -24,20 +26,14 @@ export interface CheckedEndpoints {
   readonly health: HealthTable
 }
 
-export const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
-
 /** All endpoints are up. */
 export function allUp(configuration: VerdictTable): CheckedEndpoints {
-  const { health } = createTable(configuration)
-  health.cells.fill(UP)
-  return { configuration, health }
+  return { configuration, health: fillHealth(createTable(configuration).health, UP) }
 }
 
 /** All endpoints are up, but for those that are passive now. */
 export function allAlive(configuration: VerdictTable, health: HealthTable): HealthTable {
-  return mapCells(configuration, health, (cell) =>
-    isPassiveCell(cell) ? healthCell(Verdict.down, PASSIVE, STABILITY_MAX) : UP,
-  )
+  return mapCells(configuration, health, (cell) => (cell.state === 'passive' ? PASSIVE : UP))
 }
 
 /**
@@ -58,12 +54,8 @@ export function carryOver(
       unknown.push(endpoint.id)
       continue
     }
-    for (const [view, known] of views.entries()) {
-      const at = view * health.endpoints + endpoint.index
-      const source = known * from.health.endpoints + row
-      health.cells[at] = from.health.cells[source]!
-      health.roundTrips[at] = from.health.roundTrips[source]!
-    }
+    for (const [view, known] of views.entries())
+      copyRows({ table: from.health, view: known, row }, { table: health, view, row: endpoint.index })
   }
   return { configuration, health, unknown }
 }
@@ -80,9 +72,10 @@ export function withVerdicts(
   verdicts: ReadonlyMap<string, Verdict>,
   passive?: ReadonlySet<string>,
 ): CheckedEndpoints {
-  const cellOf = (cell: number, id: string): number => {
+  const cellOf = (cell: EndpointHealth, id: string): EndpointHealth => {
     const verdict = verdicts.get(id)
-    return verdict === undefined ? cell : healthCell(verdict, passive?.has(id) ? PASSIVE : 0, cellStability(cell))
+    if (verdict === undefined) return cell
+    return { ...(passive?.has(id) ? PASSIVE : plainHealth(verdict)), stability: cell.stability }
   }
   return { configuration, health: mapCells(configuration, health, cellOf) }
 }
@@ -99,9 +92,9 @@ export function assume(
   assumed: readonly AssumedVerdict[],
 ): CheckedEndpoints {
   const teamOf = teamsIn(configuration)
-  const cellOf = (cell: number, id: string): number => {
+  const cellOf = (cell: EndpointHealth, id: string): EndpointHealth => {
     const last = assumed.findLast(({ target }) => matchesOverride(target, id, teamOf))
-    return last === undefined ? cell : healthCell(last.verdict, 0, STABILITY_MAX)
+    return last === undefined ? cell : plainHealth(last.verdict)
   }
   return { configuration, health: mapCells(configuration, health, cellOf) }
 }
@@ -133,7 +126,7 @@ export function forcedAmong(
 ): string[] {
   const teamOf = teamsIn(configuration)
   return configuration.endpoints.flatMap(({ endpoint }) => {
-    const isForced = (health.cells[endpoint.index]! & FORCED) !== 0
+    const isForced = healthOf(health, endpoint.index).isForced
     return isForced && targets.some((target) => matchesOverride(target, endpoint.id, teamOf)) ? endpoint.id : []
   })
 }
@@ -141,11 +134,7 @@ export function forcedAmong(
 function mapCells(
   { endpoints }: VerdictTable,
   health: HealthTable,
-  map: (cell: number, id: string) => number,
+  map: (cell: EndpointHealth, id: string) => EndpointHealth,
 ): HealthTable {
-  const cells = health.cells.slice()
-  for (const { endpoint } of endpoints) {
-    for (let at = endpoint.index; at < cells.length; at += health.endpoints) cells[at] = map(cells[at]!, endpoint.id)
-  }
-  return { ...health, cells }
+  return mapHealth(health, (cell, row) => map(cell, endpoints[row]!.endpoint.id))
 }

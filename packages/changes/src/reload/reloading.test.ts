@@ -4,7 +4,7 @@ import { type Name, nameKey, readName } from '@windrose/dns'
 import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/dnssec'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '@windrose/server/testing/server'
 import { compileRequest } from '@windrose/snapshot'
-import { cellVerdict, Verdict } from '@windrose/steering'
+import { cellVerdict, healthOf, Verdict } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -136,7 +136,7 @@ describe('a reload', () => {
     const { compiled, snapshot } = server.served.current
     const verdicts = compiled.configuration.endpoints.map(({ endpoint }) => [
       endpoint.id,
-      cellVerdict(snapshot.health.cells[endpoint.index]!),
+      cellVerdict(healthOf(snapshot.health, endpoint.index)),
     ])
     expect(Object.fromEntries(verdicts)).toEqual({
       'web/fra/192.0.2.1': Verdict.down,

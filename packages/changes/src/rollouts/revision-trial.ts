@@ -1,6 +1,6 @@
 import { aliveStateOn, type Fleet, type IndexedEndpoint, isPassiveOn, stateOn } from '@windrose/fleet'
 import { findPredecessors, isUnready, isUpState, type ProbeTarget, TargetState } from '@windrose/health'
-import { cellVerdict, FORCED, Verdict } from '@windrose/steering'
+import { healthOf, isForcedDown } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { ClientTrial, type SteeredNames, type TrialResult } from './client-trial.ts'
 import type { Rollout } from './ledger.ts'
@@ -151,8 +151,7 @@ export class RevisionTrial {
 
   /** No override stands in the way of a rollback. A drain never counts, because a drained endpoint is still a last resort. */
   #isForcedDown({ index }: IndexedEndpoint): boolean {
-    const cell = this.#fleet.endpointIndex.table.health.cells[index]!
-    return !this.#isRollback && (cell & FORCED) !== 0 && cellVerdict(cell) === Verdict.down
+    return !this.#isRollback && isForcedDown(healthOf(this.#fleet.endpointIndex.table.health, index))
   }
 }
 

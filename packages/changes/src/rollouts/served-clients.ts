@@ -1,6 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, type Dependants, FAMILIES, listDependants, listUnserved } from '@windrose/guarantees'
-import { type Family, healthCell, type Service, Verdict } from '@windrose/steering'
+import type { Family, Service } from '@windrose/steering'
+import { DOWN, UP } from '@windrose/steering'
 
 /** The clients of a service behind one fence, or behind none, that ask for one family. */
 export interface ClientGroup {
@@ -35,9 +36,6 @@ export function listClients(
     }),
   )
 }
-
-const UP = healthCell(Verdict.up, 0, 0)
-const DOWN = healthCell(Verdict.down, 0, 0)
 
 /**
  * The groups of a name that had a healthy address under another revision, and have none now. Each revision numbers its classes of

@@ -1,14 +1,6 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import {
-  cellVerdict,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  isPassiveCell,
-  PASSIVE,
-  RESULT_MASK,
-  Verdict,
-} from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import type { Metric } from './metric.ts'
@@ -28,25 +20,25 @@ export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
         : `windrose_endpoint_up{${labels}} ${cellVerdict(cell) === Verdict.up ? 1 : 0}\n`,
   ),
   perEndpoint('windrose_endpoint_passive', '1 for an endpoint that is alive, but passive.', (labels, cell) =>
-    isPassiveCell(cell) ? `windrose_endpoint_passive{${labels}} 1\n` : '',
+    cell.state === 'passive' ? `windrose_endpoint_passive{${labels}} 1\n` : '',
   ),
   perEndpoint(
     'windrose_endpoint_override',
     '1 for an endpoint under an override, by action: drain, down or up.',
     (labels, cell) => {
-      if ((cell & (DRAINED | FORCED)) === 0) return ''
-      const action = (cell & DRAINED) !== 0 ? 'drain' : VERDICT_WORDS[cellVerdict(cell)]
+      if (!isDrained(cell) && !cell.isForced) return ''
+      const action = isDrained(cell) ? 'drain' : VERDICT_WORDS[cellVerdict(cell)]
       return `windrose_endpoint_override{${labels},action="${action}"} 1\n`
     },
     ['action'],
   ),
 ]
 
-/** `print` returns the lines of an endpoint from its labels and its cell. Only the bits in SHOWN may matter. */
+/** `print` returns the lines of an endpoint from its labels and its cell. Only what `shownKey` covers may matter. */
 function perEndpoint(
   name: string,
   help: string,
-  print: (labels: string, cell: number) => string,
+  print: (labels: string, cell: EndpointHealth) => string,
   moreLabels: readonly string[] = [],
 ): Metric<Server> {
   const kept = new WeakMap<EndpointIndex, Block[]>()
@@ -61,11 +53,14 @@ function perEndpoint(
       const blocks = kept.get(endpointIndex) ?? []
       kept.set(endpointIndex, blocks)
       for (let start = 0, i = 0; start < endpoints.length; start += BLOCK, i++) {
-        const present = table.health.cells.subarray(start, Math.min(start + BLOCK, endpoints.length))
-        if (blocks[i] === undefined || !printsSame(blocks[i]!.cells, present)) {
-          const cells = present.slice()
-          const lines = Array.from(cells, (cell, at) => print(labelsOf(configuration, start + at), cell))
-          blocks[i] = { cells, lines: Buffer.from(lines.join('')) }
+        const length = Math.min(BLOCK, endpoints.length - start)
+        const keyAt = (at: number): number => shownKey(healthOf(table.health, start + at))
+        if (!blocks[i]?.keys.every((key, at) => key === keyAt(at))) {
+          const keys = Uint8Array.from({ length }, (_, at) => keyAt(at))
+          const lines = Array.from(keys, (_, at) =>
+            print(labelsOf(configuration, start + at), healthOf(table.health, start + at)),
+          )
+          blocks[i] = { keys, lines: Buffer.from(lines.join('')) }
         }
         yield blocks[i]!.lines
       }
@@ -74,17 +69,15 @@ function perEndpoint(
 }
 
 interface Block {
-  readonly cells: Uint32Array
+  readonly keys: Uint8Array
   readonly lines: Uint8Array
 }
 
 const BLOCK = 512
 
-const SHOWN = RESULT_MASK | FLAPPING | DRAINED | FORCED | PASSIVE
-
-function printsSame(before: Uint32Array, present: Uint32Array): boolean {
-  for (let i = 0; i < before.length; i++) if (((before[i]! ^ present[i]!) & SHOWN) !== 0) return false
-  return true
+/** A number that is equal for cells with the same lines. */
+function shownKey(cell: EndpointHealth): number {
+  return cellVerdict(cell) + (cell.state === 'passive' ? 4 : 0) + (isDrained(cell) ? 8 : 0) + (cell.isForced ? 16 : 0)
 }
 
 function labelsOf({ services, sites, endpoints }: EndpointIndex['configuration'], index: number): string {

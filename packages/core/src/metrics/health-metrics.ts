@@ -48,7 +48,7 @@ export const HEALTH_METRICS: readonly Metric<Server>[] = [
 
 function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'service' | 'site'): readonly MetricSample[] {
   const { configuration } = served.current.compiled
-  const counts = countEndpoints(configuration, endpointIndex.table.health.cells, by)
+  const counts = countEndpoints(configuration, endpointIndex.table.health, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>
     [...VERDICT_WORDS, 'passive' as const].flatMap((verdict) => {
       const value = counts[i]![verdict]

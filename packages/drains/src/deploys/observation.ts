@@ -2,7 +2,8 @@ import type { DeployCheckBody } from '@windrose/api'
 import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
 import { type Check, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import type { Override } from '@windrose/overrides'
-import { cellResult, DRAINED, type Endpoint, FLAPPING, isKeptOutCell, Verdict } from '@windrose/steering'
+import type { Endpoint } from '@windrose/steering'
+import { healthOf, isHealthy, isShownFlapping, isTakenOut } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
@@ -91,7 +92,7 @@ export class Observation {
     const [now, checkedAt] = [this.#fleet.clock.now(), this.#beganAt + checkSeconds(target) * 1000]
     const returning = listReturning(this.#fleet, this.drain, target)
     for (const { id, index } of returning) {
-      const isUp = cellResult(target.checked.cells[index]!) === Verdict.up
+      const isUp = healthOf(target.checked, index).state === 'up'
       const isEarly = now < checkedAt + OBSERVE_MS || !this.#pools.has(poolOf(id))
       if (!isUp && isEarly && !this.#hasRisen.has(id)) this.#hasRisen.set(id, false)
       if (!isUp || this.#hasRisen.get(id) !== false) continue
@@ -118,7 +119,7 @@ export class Observation {
     const reason = `but not more than before the deploy (${before} %)`
     const serving = listServing(members[0]!, target)
     if (serving.length === 0) return reason
-    const elsewhere = target.reliability.percentOf(serving, target.checked.cells)
+    const elsewhere = target.reliability.percentOf(serving, target.checked)
     return isNoWorse(tally, elsewhere) ? `${reason} or in the pools that serve now (${elsewhere} %)` : undefined
   }
 }
@@ -154,11 +155,11 @@ function listServing({ index: row }: Endpoint, target: DrainedTarget): readonly 
   const { configuration, table } = target.index
   const rows = new Set(configuration.endpoints[row]!.servedBy.flatMap((service) => target.nearbyOf.get(service) ?? []))
   const others = endpointsIn(target, rows).filter(
-    ({ index, weight }) => weight > 0 && !isKeptOutCell(table.health.cells[index]!),
+    ({ index, weight }) => weight > 0 && !isTakenOut(healthOf(table.health, index)),
   )
   const preferred = others.filter(({ index }) => {
-    const cell = table.health.cells[index]!
-    return cellResult(cell) === Verdict.up && (cell & (FLAPPING | DRAINED)) === 0
+    const cell = healthOf(table.health, index)
+    return isHealthy(cell) && !isShownFlapping(cell)
   })
   return preferred.length > 0 ? preferred : others
 }

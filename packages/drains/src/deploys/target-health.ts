@@ -3,7 +3,8 @@ import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { checkTimeMs } from '@windrose/health'
 import { compileTarget, type Override, printOverrideTarget } from '@windrose/overrides'
-import { type Endpoint, isAliveCell, isDeadCell, poolFailure, presentState } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { type Endpoint, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
 import { isGlob } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
@@ -13,7 +14,7 @@ export function readBefore(drain: Override, target: DrainedTarget): NonNullable<
   const endpoints = endpointsIn(target, target.rows)
   const leftOut = endpoints.flatMap((one) => (recordOf(target, one).isLeftOut ? one.id : []))
   const failing = [...poolsIn(target)]
-    .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked.cells)] as const)
+    .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked)] as const)
     .filter(([, percent]) => percent > 0)
   return {
     sick: [...listIdle(drain, target), ...leftOut].slice(0, REMEMBERED_MAX),
@@ -46,17 +47,17 @@ export function readHealth(
     return { sick: [`${name} (no longer listed)`], excused: [] }
   const beganAt = livedTimeOf(drain.createdAt, { now: clock.now(), timeMs: clock.timeMs() })
   const all = endpointsIn(target, target.rows)
-  const idsWith = (test: (cell: number, record: EndpointRecord) => boolean): string[] =>
-    all.flatMap((one) => (test(target.checked.cells[one.index]!, recordOf(target, one)) ? one.id : []))
-  const [notUp, idle] = [idsWith((cell) => !isAliveCell(cell)), listIdle(drain, target)]
+  const idsWith = (test: (cell: EndpointHealth, record: EndpointRecord) => boolean): string[] =>
+    all.flatMap((one) => (test(healthOf(target.checked, one.index), recordOf(target, one)) ? one.id : []))
+  const [notUp, idle] = [idsWith((cell) => !isWorking(cell)), listIdle(drain, target)]
   const sick = new Set([
     ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),
-    ...idsWith((cell, { id, memory }) => !isAliveCell(cell) && (id === name || memory.fellAt >= beganAt)),
+    ...idsWith((cell, { id, memory }) => !isWorking(cell) && (id === name || memory.fellAt >= beganAt)),
   ])
   if (sick.size === 0 && notUp.length === all.length) return { sick: idle.length > 0 ? idle : notUp, excused: [] }
-  const dead = new Set([...idle, ...idsWith((cell, { pool }) => isDeadCell(cell) && !idle.includes(pool.name))])
+  const dead = new Set([...idle, ...idsWith((cell, { pool }) => cell.state === 'down' && !idle.includes(pool.name))])
   const returning = new Set(listReturning(fleet, latest, target).map(({ id }) => id))
-  const unreliable = idsWith(isAliveCell).filter((id) => drain.deploy?.sick.includes(id) && !returning.has(id))
+  const unreliable = idsWith(isWorking).filter((id) => drain.deploy?.sick.includes(id) && !returning.has(id))
   const excused = [
     ...[...dead].flatMap((one) => (sick.has(one) ? [] : `${one} does not work, as before the deploy`)),
     ...unreliable.map((id) => `${id} was failing before the deploy, so its probes do not count`),
@@ -81,7 +82,7 @@ export function listReturning(fleet: Fleet, drain: Override, target: DrainedTarg
 /** What does not work, and may have no fall that tells since when: whole pools, and new endpoints of sources. */
 function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
   const { rows, nearby, checked } = target
-  const isUp = (one: Endpoint): boolean => isAliveCell(checked.cells[one.index]!)
+  const isUp = (one: Endpoint): boolean => isWorking(healthOf(checked, one.index))
   // If no vantage has IPv6, no IPv6 endpoint will ever be up.
   const kinds = new Set(endpointsIn(target, nearby).flatMap((one) => (isUp(one) ? one.kind : [])))
   const listed = endpointsIn(target, rows).filter(
@@ -101,7 +102,7 @@ function listSickPools({ target }: Override, { index: { configuration }, checked
       if (pool.nested !== undefined || !matches({ service: service.name, site: pool.siteName, endpoint: '' })) return []
       const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health: checked }, position))
       // A pool whose weights are all 0 has no state.
-      const hasUp = pool.endpoints.some(({ index }) => isAliveCell(checked.cells[index]!))
+      const hasUp = pool.endpoints.some(({ index }) => isWorking(healthOf(checked, index)))
       return hasUp && poolFailure(pool, states) === undefined ? [] : `${service.name}/${pool.siteName}`
     }),
   )

@@ -1,6 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
-import { isAliveCell, isDeadCell } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { healthOf, isWorking } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { readTarget } from './obstacles/drained-target.ts'
 
@@ -14,9 +15,9 @@ export function findLinger(fleet: Fleet, drain: Override, affected: readonly str
   const lingering = services.filter(({ name, lingerMs }) => names.has(name) && (askedMs ?? lingerMs))
   if (drain.action !== 'drain' || lingering.length === 0) return 0
   const { rows, checked } = readTarget(fleet, drain.target)
-  const servicesWith = (test: (cell: number) => boolean): ReadonlySet<number> =>
-    new Set([...rows].flatMap((row) => (test(checked.cells[row]!) ? endpoints[row]!.servedBy : [])))
-  const [alive, dead] = [servicesWith(isAliveCell), servicesWith(isDeadCell)]
+  const servicesWith = (test: (cell: EndpointHealth) => boolean): ReadonlySet<number> =>
+    new Set([...rows].flatMap((row) => (test(healthOf(checked, row)) ? endpoints[row]!.servedBy : [])))
+  const [alive, dead] = [servicesWith(isWorking), servicesWith(({ state }) => state === 'down')]
   // The target may have recovered by the start of a planned drain.
   const served = lingering.filter(({ index }) => alive.has(index) || !dead.has(index) || drain.startsAt !== undefined)
   return Math.ceil(maxOf([0, ...served.map(({ lingerMs = 0 }) => askedMs ?? lingerMs)]) / 1000)

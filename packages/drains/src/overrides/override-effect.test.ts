@@ -1,12 +1,10 @@
 import { createTable } from '@windrose/fleet'
 import { compileSettings, removeSettings, SITES } from '@windrose/server/testing/guarantees'
-import { DRAINED, healthCell, Verdict } from '@windrose/steering'
+import { DOWN, setHealth, UP, withFullDrain } from '@windrose/steering'
 import { predictOverride } from './override-effect.ts'
 
 afterAll(removeSettings)
 
-const UP = healthCell(Verdict.up, 0, 0)
-const DOWN = healthCell(Verdict.down, 0, 0)
 const [FRA, IAD] = [['192.0.2.1'], ['192.0.2.2']]
 const BOTH = { pools: { fra: FRA, iad: IAD } }
 const fencedTo = (sites) => ({ geo: { areas: { 'country:DE': { sites, fence: true }, default: [] } } })
@@ -25,7 +23,7 @@ async function predict(services, { site = 'fra', action = 'drain', cells = {}, l
   })
   const { health } = createTable(configuration)
   for (const { endpoint, site: at } of configuration.endpoints)
-    health.cells[endpoint.index] = cells[configuration.sites[at].name] ?? UP
+    setHealth(health, endpoint.index, cells[configuration.sites[at].name] ?? UP)
   const measured = {
     sites: Object.keys(SITES).map((name) => ({ site: name, unit: 'queries', limit: 100, load: loads[name] ?? 0 })),
     answers: Object.entries(loads).map(([name, answers]) => ({ service: 'web', site: name, answers })),
@@ -94,7 +92,7 @@ test.each([
   ['another site is over its limit anyway', { web: { ...BOTH, capacity: false } }, { loads: { iad: 200 } }, []],
   ['nothing else is there', { web: { pools: { fra: FRA } } }, {}, NO_IPV4],
   ['the others are down', { web: BOTH }, { cells: { iad: DOWN } }, NO_IPV4],
-  ['the others are drained', { web: BOTH }, { cells: { iad: UP | DRAINED } }, NO_IPV4],
+  ['the others are drained', { web: BOTH }, { cells: { iad: withFullDrain(UP) } }, NO_IPV4],
   ['the others have weight 0', { web: { pools: { fra: FRA, iad: [{ address: IAD[0], weight: 0 }] } } }, {}, NO_IPV4],
   ['IPv6 follows IPv4', { web: { pools: ONE_IPV6 } }, {}, []],
   [

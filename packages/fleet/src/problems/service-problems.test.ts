@@ -1,4 +1,4 @@
-import { healthCell, UNPLACED, Verdict } from '@windrose/steering'
+import { DOWN, UNPLACED, UP } from '@windrose/steering'
 import { fixture, table } from '@windrose/steering/testing/fixtures'
 import { ServiceProblems } from './service-problems.ts'
 
@@ -62,7 +62,7 @@ test('a service is unhealthy while on_all_down answers for it', () => {
 
 test('clients are named by their vantage if only its view has no healthy endpoint', () => {
   const { service } = fixture({ fra: ['U'] })
-  const health = table([healthCell(Verdict.up, 0, 0), healthCell(Verdict.down, 0, 0)], 1)
+  const health = table([UP, DOWN], 1)
   expect(messagesOf(indexOf({ service, health }, [UNPLACED, { ...UNPLACED, view: 1 }]))).toEqual([
     'error: service web as seen from vantage-1 has no healthy endpoints, answering fra anyway',
   ])
@@ -103,7 +103,7 @@ test.each([
 test('a service is read again only when its epoch has moved', () => {
   const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: ['U'] }))]
   problems.update(endpointIndex, false)
-  endpointIndex.table.health.cells[0] = healthCell(Verdict.down, 0, 0)
+  setHealth(endpointIndex.table.health, 0, DOWN)
   expect(problems.update(endpointIndex, false)).toBe(false)
   endpointIndex.table.epochs[0]++
   expect(problems.update(endpointIndex, false)).toBe(true)

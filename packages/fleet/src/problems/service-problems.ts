@@ -1,21 +1,22 @@
 import type { ProblemKind } from '@windrose/api'
 import { lacksHost } from '@windrose/config'
 import { type Dependants, leafPools, listUnserved, type UnservedGroup } from '@windrose/guarantees'
+import type { EndpointHealth } from '@windrose/steering'
 import {
-  cellResult,
-  DRAINED,
+  DOWN,
   decide,
   type Family,
   type HealthTable,
-  healthCell,
-  isAbsentCell,
+  healthOf,
   isCandidate,
-  isPassiveCell,
-  isRespondingCell,
-  isSteppingDownCell,
+  isDrained,
+  isNeverUp,
   poolHealth,
+  presentResult,
   type Service,
+  UP,
   Verdict,
+  withFullDrain,
 } from '@windrose/steering'
 import { printFirst, printPlainCount } from '@windrose/text'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
@@ -103,20 +104,21 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
  */
 function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbsent: boolean): Found {
   const [{ health }, { maps }] = [endpointIndex.table, endpointIndex]
-  const isUnvoted = (cell: number): boolean =>
-    cellResult(cell) === Verdict.unknown && (doubtsAbsent || !isAbsentCell(cell))
-  const listWith = (drains: number): readonly UnservedGroup[] =>
+  const isUnvoted = (cell: EndpointHealth): boolean => cell.state === 'unknown' && (doubtsAbsent || !isNeverUp(cell))
+  const listWith = (countsDrains: boolean): readonly UnservedGroup[] =>
     listUnserved(service, {
       health,
       maps,
       familiesOf: neededBy,
       assume: (cell, _, { isLastResort }) => {
-        const isUp = !isLastResort && (cellResult(cell) === Verdict.up || isUnvoted(cell) || isSteppingDownCell(cell))
-        return healthCell(isUp ? Verdict.up : Verdict.down, cell & drains, 0)
+        const isUp =
+          !isLastResort && (cell.state === 'up' || isUnvoted(cell) || (cell.state === 'passive' && cell.isSteppingDown))
+        const assumed = isUp ? UP : DOWN
+        return countsDrains && isDrained(cell) ? withFullDrain(assumed) : assumed
       },
     }).filter((group, _, all) => !usesIpv4(group, all, health))
-  const unserved = listWith(DRAINED)
-  const dead = unserved.length === 0 ? [] : listWith(0)
+  const unserved = listWith(true)
+  const dead = unserved.length === 0 ? [] : listWith(false)
   const drained = unserved.filter(
     (one) => !dead.some(({ dependants, family }) => one.dependants === dependants && one.family === family),
   )
@@ -133,9 +135,12 @@ function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbse
 /** Web servers that respond, and of which none has ever passed, probably do not know the name that the check asks for. */
 function findLikelyCause(service: Service, { endpoints, targets, table: { health } }: EndpointIndex): string {
   const rows = leafPools(service).flatMap((pool) => pool.endpoints.map(({ index }) => index))
-  const responding = rows.filter((row) => isRespondingCell(health.cells[row]!))
+  const responding = rows.filter((row) => {
+    const cell = healthOf(health, row)
+    return cell.state === 'unknown' && (cell.failsWith === 'error' || cell.failsWith === 'life')
+  })
   const hasPassed = (row: number): boolean =>
-    endpoints[row]!.counting.length > 0 && cellResult(health.cells[row]!) !== Verdict.unknown
+    endpoints[row]!.counting.length > 0 && healthOf(health, row).state !== 'unknown'
   if (responding.length === 0 || rows.some(hasPassed)) return ''
   const check = responding.flatMap((row) => endpoints[row]!.counting.map((i) => targets[i]!.check)).find(lacksHost)
   if (check === undefined) return ''
@@ -180,9 +185,11 @@ function describe(
     const subject = `${service.name}${over}${area === undefined ? '' : ` in ${area}`}${printViews(group, health)}`
     const sites = [...new Set(pools.map(({ pool }) => pool.siteName))].join(', ')
     const effect = area === undefined ? `, ${printAnswered(own, health)}` : `: its fence allows only ${sites}`
-    const results = pools.flatMap((pool) => pool[family].map(({ index }) => cellResult(health.cells[index]!)))
+    const results = pools.flatMap((pool) => pool[family].map(({ index }) => presentResult(healthOf(health, index))))
     const isNew = level === 'error' && results.length > 0 && results.every((result) => result === Verdict.unknown)
-    const hasPassive = pools.some((pool) => pool[family].some(({ index }) => isPassiveCell(health.cells[index]!)))
+    const hasPassive = pools.some((pool) =>
+      pool[family].some(({ index }) => healthOf(health, index).state === 'passive'),
+    )
     const lack = level === 'error' && hasPassive ? 'passive endpoints, but no active one' : has
     const message = `service ${subject} has ${lack}${effect}`
     const part = subject === service.name ? {} : { service: service.name }

@@ -1,12 +1,16 @@
-import {
-  isHealthy,
-  type LossPredictor,
-  type PredictedState,
-  printOverload,
-  printPossibleOverload,
-} from '@windrose/guarantees'
+import { type LossPredictor, type PredictedState, printOverload, printPossibleOverload } from '@windrose/guarantees'
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
-import { type ClientMap, cellResult, DISPUTED, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import {
+  type ClientMap,
+  healthOf,
+  isDisputed,
+  isDrained,
+  isHealthy,
+  presentResult,
+  someHealth,
+  Verdict,
+} from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import type { Peer } from '../replication/peers.ts'
 import { stateOn } from '../table/endpoint-index.ts'
@@ -88,17 +92,17 @@ export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing)
 }
 
 function isInService({ endpointIndex }: Fleet, index: number): boolean {
-  return isHealthy(endpointIndex.table.health.cells[index]!)
+  return isHealthy(healthOf(endpointIndex.table.health, index))
 }
 
 /** By its checks alone. */
-function isDown(cell: number): boolean {
-  return cellResult(cell) === Verdict.down && (cell & (DRAINED | FORCED)) === 0
+function isDown(cell: EndpointHealth): boolean {
+  return presentResult(cell) === Verdict.down && !isDrained(cell) && !cell.isForced
 }
 
 /** Whether votes keep an endpoint in the answers. One that is down but disputed is answered if its service has nothing better. */
-function needsVotes(cell: number): boolean {
-  return isHealthy(cell) ? (cell & FORCED) === 0 : isDown(cell) && (cell & DISPUTED) !== 0
+function needsVotes(cell: EndpointHealth): boolean {
+  return isHealthy(cell) ? !cell.isForced : isDown(cell) && isDisputed(cell)
 }
 
 /** Says which clients would get no healthy endpoint without a site, and without its votes. */
@@ -154,7 +158,7 @@ export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omi
     const rows = withVotesOf(fleet, [voter]).lost
     // Such as one that only its own site reaches.
     const revived = endpoints.filter(
-      (one, row) => isDown(table.health.cells[row]!) && isUpState(stateOn(one, voter.states)),
+      (one, row) => isDown(healthOf(table.health, row)) && isUpState(stateOn(one, voter.states)),
     )
     const who = voter.key === undefined ? 'this server' : `${voter.vantage}/${voter.name}`
     return [
@@ -220,17 +224,16 @@ function describe(text: string, some: readonly { readonly name: string }[]): rea
  */
 function withVotesOf(fleet: Fleet, left: readonly Vote[]): Readonly<Record<'lost' | 'kept', ReadonlySet<number>>> {
   const { endpointsOf, targets, pushing, table } = fleet.endpointIndex
-  const { cells } = table.health
   const [lost, kept] = [new Set<number>(), new Set<number>()]
   // Without any voter there is no name server either.
-  if (left.length === 0 || !cells.some(needsVotes)) return { lost, kept }
+  if (left.length === 0 || !someHealth(table.health, needsVotes)) return { lost, kept }
   const states = countVotes(left, new Uint8Array(targets.length)).global.slice()
   for (const { position } of pushing) states[position] = TargetState.up
   for (let i = 0; i < states.length; i++) {
     if (isUpState(states[i]!)) continue
     for (const endpoint of endpointsOf[i]!) {
       const { index } = endpoint
-      if (!needsVotes(cells[index]!) || isUpState(stateOn(endpoint, states))) continue
+      if (!needsVotes(healthOf(table.health, index)) || isUpState(stateOn(endpoint, states))) continue
       if (states[i] === TargetState.none && targets[i]!.check.withoutData === 'keep') kept.add(index)
       else lost.add(index)
     }

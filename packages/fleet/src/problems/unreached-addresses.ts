@@ -1,5 +1,5 @@
-import { isHealthy } from '@windrose/guarantees'
 import { isUpState, positionsIn } from '@windrose/health'
+import { healthOf, isHealthy } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { IndexedEndpoint } from '../table/endpoint-index.ts'
@@ -29,7 +29,7 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
       else awaitsVantages ||= reach.failing.length + reach.awaited > reach.reached.length
     }
     const healthy = [...found.keys()]
-      .filter(({ index }) => isHealthy(table.health.cells[index]!))
+      .filter(({ index }) => isHealthy(healthOf(table.health, index)))
       .sort((a, b) => a.index - b.index)
     const byService = Map.groupBy(
       healthy,

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
+import { healthOf } from '@windrose/steering'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
-import { comparableCells, comparedBits } from '../table/comparable-cells.ts'
+import { comparedBits, countComparable } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { DoubtExchange, type DoubtingProber, type Requests } from './doubt-exchange.ts'
@@ -127,10 +128,10 @@ export class Announcer {
 }
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
-export function digestOf(endpointIndex: EndpointIndex): string {
-  const cells = comparableCells(endpointIndex)
-  return DIGESTS.of(endpointIndex.table, [cells], () => {
-    const verdicts = new Uint8Array(cells).map(comparedBits)
+export function digestOf({ configuration, table }: EndpointIndex): string {
+  return DIGESTS.of(table, [table.health.cells], () => {
+    const verdicts = new Uint8Array(countComparable(configuration.endpoints))
+    for (let row = 0; row < verdicts.length; row++) verdicts[row] = comparedBits(healthOf(table.health, row))
     return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
   })
 }

@@ -1,5 +1,12 @@
 import type { Configuration } from '@windrose/config'
-import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
+import {
+  clearRow,
+  copyRows,
+  createHealthTable,
+  createSiteShares,
+  type HealthTable,
+  type SiteShares,
+} from '@windrose/steering'
 
 /** The part of the served data that keeps changing: verdicts, and the epoch of each service. It is in shared memory. */
 export interface Table {
@@ -17,16 +24,10 @@ export function createTable({
   sites,
   health,
 }: Pick<Configuration, 'endpoints' | 'services' | 'sites' | 'health'>): Table {
-  const vantages = viewsOf(health)
-  const rows = (1 + vantages.length) * endpoints.length
   return {
     health: {
-      cells: new Uint32Array(new SharedArrayBuffer(rows * 4)),
-      endpoints: endpoints.length,
-      changesAt: new Float64Array(new SharedArrayBuffer(endpoints.length * 8)).fill(Number.POSITIVE_INFINITY),
+      ...createHealthTable(endpoints.length, viewsOf(health), SharedArrayBuffer),
       seenAt: new Float64Array(new SharedArrayBuffer(8)),
-      roundTrips: new Uint32Array(new SharedArrayBuffer(rows * 4)),
-      vantages,
     },
     epochs: new Int32Array(new SharedArrayBuffer(services.length * 4)),
     shares: createSiteShares(sites.length),
@@ -42,15 +43,9 @@ export function renewRows(
   const { health: before } = table
   const { health } = createTable(configuration)
   const rows = Math.min(before.endpoints, health.endpoints)
-  for (let view = 0; view <= health.vantages.length; view++) {
-    const [from, to] = [view * before.endpoints, view * health.endpoints]
-    health.cells.set(before.cells.subarray(from, from + rows), to)
-    health.roundTrips.set(before.roundTrips.subarray(from, from + rows), to)
-    for (const row of changed) {
-      health.cells[to + row] = 0
-      health.roundTrips[to + row] = 0
-    }
-  }
+  for (let view = 0; view <= health.vantages.length; view++)
+    copyRows({ table: before, view, row: 0 }, { table: health, view, row: 0 }, rows)
+  for (const row of changed) clearRow(health, row)
   health.changesAt.set(before.changesAt.subarray(0, rows))
   return { ...table, health: before.seenAt === undefined ? health : { ...health, seenAt: before.seenAt } }
 }

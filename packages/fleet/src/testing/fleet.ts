@@ -7,7 +7,16 @@ import {
   type TargetIds,
   TargetState,
 } from '@windrose/health'
-import { cellVerdict, decide, type Endpoint, type Service, UNPLACED, WHOLE } from '@windrose/steering'
+import {
+  cellVerdict,
+  decide,
+  type Endpoint,
+  healthOf,
+  isDrained,
+  type Service,
+  UNPLACED,
+  WHOLE,
+} from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { Fleet } from '../fleet.ts'
@@ -307,10 +316,10 @@ export class TestServer {
 
   /** The verdicts of all endpoints in a view, such as `up down`. */
   verdicts(view = 0): string {
-    const { cells, endpoints } = this.fleet.endpointIndex.table.health
-    return Array.from({ length: endpoints }, (_, i) => {
-      const cell = cells[view * endpoints + i]!
-      return `${['unknown', 'up', 'down', 'flapping'][cellVerdict(cell)]}${cell & 4 ? '/drained' : ''}`
+    const { health } = this.fleet.endpointIndex.table
+    return Array.from({ length: health.endpoints }, (_, i) => {
+      const cell = healthOf(health, i, view)
+      return `${['unknown', 'up', 'down', 'flapping'][cellVerdict(cell)]}${isDrained(cell) ? '/drained' : ''}`
     }).join(' ')
   }
 

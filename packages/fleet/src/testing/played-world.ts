@@ -1,4 +1,4 @@
-import { decide, type HealthTable, healthCell, type Service, STABILITY_MAX, Verdict, WHOLE } from '@windrose/steering'
+import { decide, type HealthTable, plainHealth, type Service, setHealth, Verdict, WHOLE } from '@windrose/steering'
 import type { SiteFlow } from '../replication/entries/server-body.ts'
 import type { CapacityState } from '../verdicts/capacity/step-capacity.ts'
 
@@ -93,7 +93,7 @@ export class PlayedWorld {
       this.#splits = new Map()
       this.#health.cells.forEach((_, i) => {
         const verdict = this.isUp[i % this.siteCount]! ? Verdict.up : Verdict.down
-        this.#health.cells[i] = healthCell(verdict, 0, STABILITY_MAX)
+        setHealth(this.#health, i, plainHealth(verdict))
       })
     }
     const key = `${service} ${order.join()}`

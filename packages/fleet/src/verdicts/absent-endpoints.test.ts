@@ -1,5 +1,5 @@
 import { detectionMs, markUnready, TargetState } from '@windrose/health'
-import { healthCell, Verdict } from '@windrose/steering'
+import { plainHealth, setHealth, Verdict } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
 import { indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
@@ -23,7 +23,7 @@ function isAbsentAfter(steps, check = TCP) {
     now,
     { verdict = 'down', vote = verdict, failure, seen = 'none', seenAt = now, other = 'up', phase, isUnready },
   ] of steps) {
-    index.table.health.cells[1] = healthCell(Verdict[other], 0, 0)
+    setHealth(index.table.health, 1, plainHealth(Verdict[other]))
     const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
     rows[0].memory = { verdict: TargetState[verdict] }
     absent.note(fra, rows[0], now)

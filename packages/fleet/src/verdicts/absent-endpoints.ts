@@ -9,7 +9,7 @@ import {
   TargetState,
   unmarked,
 } from '@windrose/health'
-import { cellResult, type Endpoint, type Family, isCandidate, Verdict } from '@windrose/steering'
+import { type Endpoint, type Family, healthOf, isCandidate, presentResult, Verdict } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, type LivedTime, LONG_AGO, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import { familyOf } from '../table/endpoint-index.ts'
@@ -194,7 +194,7 @@ function findResponders(
   responds: (row: number) => boolean,
 ): Look['responderFor'] {
   const known = { ipv4: new Map<number, Responder[]>(), ipv6: new Map<number, Responder[]>() }
-  const resultOf = ({ index }: Endpoint): Verdict => cellResult(table.health.cells[index]!)
+  const resultOf = ({ index }: Endpoint): Verdict => presentResult(healthOf(table.health, index))
   const find = (service: number, family: Family): Responder[] => {
     const all = leafPools(configuration.services[service]!).flatMap((pool) =>
       pool.endpoints.filter((one) => isCandidate(one, family)),

@@ -1,18 +1,5 @@
 import { NO_MEMORY, TargetState } from '@windrose/health'
-import {
-  ABSENT,
-  cellResult,
-  DISPUTED,
-  FLAPPING,
-  FULL_RAMP,
-  healthCell,
-  RAMP_SHIFT,
-  REJOINED,
-  SHARING,
-  STALE,
-  Verdict,
-  WARMING,
-} from '@windrose/steering'
+import { plainHealth, presentResult, RAMP_PERCENTS, Verdict } from '@windrose/steering'
 import { endpointCell } from './endpoint-cell.ts'
 
 const NOW = 500_000
@@ -21,13 +8,17 @@ const UP = { ...NO_MEMORY, verdict: TargetState.up, turnedAt: 0 }
 const DOWN = { ...UP, verdict: TargetState.down, fellAt: 0 }
 const FLAPS = { ...UP, fellAt: 0, flapsUntil: NOW + 9000 }
 const recovered = (agoMs) => ({ ...UP, fellAt: 0, turnedAt: NOW - agoMs })
-const step = (number) => number << RAMP_SHIFT
-const FULL = step(FULL_RAMP)
+const step = (number, reason = 'recovering') => ({ limit: { reason, percent: RAMP_PERCENTS[number - 1] } })
+const shedding = (percent) => ({ limit: { reason: 'shedding', percent } })
+const FLAPPING = { limit: { reason: 'flapping', percent: 0 } }
+const FULL = {}
 
 const cellOf = (memory, more = {}) =>
   endpointCell({
     state: memory.verdict,
     memory,
+    isSeenUp: false,
+    isAbsent: false,
     stability: 0,
     rampMs: 40_000,
     now: NOW,
@@ -37,28 +28,35 @@ const cellOf = (memory, more = {}) =>
 
 test.each([
   ['is up', UP, { isSeenUp: true, isAbsent: true }, 'up', FULL, NEVER],
-  ['flaps', FLAPS, {}, 'up', FLAPPING | FULL, 9000],
-  ['flaps in a pool that settles soon', FLAPS, { poolSettlesAt: () => NOW + 4000 }, 'up', FLAPPING | FULL, 4000],
-  ['flaps in a pool that has settled', FLAPS, { poolSettlesAt: () => NOW }, 'up', FLAPPING | REJOINED | FULL, 9000],
-  ['flaps, but is not ready,', { ...FLAPS, ...DOWN, flapsUntil: NOW + 1 }, { isUnready: true }, 'down', FULL, NEVER],
-  ['flaps in a pool that shares', FLAPS, { isSharing: true }, 'up', FLAPPING | REJOINED | SHARING, 9000],
-  ['is in a pool that sheds a quarter', recovered(0), { shed: 0.25 }, 'up', FLAPPING | (3 << RAMP_SHIFT), NEVER],
+  ['flaps', FLAPS, {}, 'up', FLAPPING, 9000],
+  ['flaps in a pool that settles soon', FLAPS, { poolSettlesAt: () => NOW + 4000 }, 'up', FLAPPING, 4000],
   [
-    'flaps in a pool that sheds half',
+    'flaps in a pool that has settled',
     FLAPS,
-    { shed: 0.5, poolSettlesAt: () => -NEVER },
+    { poolSettlesAt: () => NOW },
     'up',
-    FLAPPING | (2 << RAMP_SHIFT),
-    NEVER,
+    { ...FLAPPING, isRejoined: true },
+    9000,
   ],
-  ['has just recovered in a pool that shares', recovered(0), { isSharing: true }, 'up', SHARING, NEVER],
+  ['flaps, but is not ready,', { ...FLAPS, ...DOWN, flapsUntil: NOW + 1 }, { isUnready: true }, 'down', FULL, NEVER],
+  [
+    'flaps in a pool that shares',
+    FLAPS,
+    { isSharing: true },
+    'up',
+    { ...FLAPPING, isRejoined: true, isSharing: true },
+    9000,
+  ],
+  ['is in a pool that sheds a quarter', recovered(0), { shed: 0.25 }, 'up', shedding(75), NEVER],
+  ['flaps in a pool that sheds half', FLAPS, { shed: 0.5, poolSettlesAt: () => -NEVER }, 'up', shedding(50), NEVER],
+  ['has just recovered in a pool that shares', recovered(0), { isSharing: true }, 'up', { isSharing: true }, NEVER],
   ['has just recovered', recovered(0), {}, 'up', step(1), 10_000],
   [
     'recovered 25 s ago in a settled pool',
     recovered(25_000),
     { poolSettlesAt: () => 0 },
     'up',
-    REJOINED | step(3),
+    { ...step(3), isRejoined: true },
     5000,
   ],
   ['recovered three quarters of a ramp ago', recovered(30_000), { poolSettlesAt: () => 0 }, 'up', FULL, NEVER],
@@ -68,17 +66,18 @@ test.each([
     { ...UP, turnedAt: NOW - 10_000 },
     { isNewcomer: true, poolSettlesAt: () => 0 },
     'up',
-    WARMING | step(2),
+    step(2, 'warming'),
     10_000,
   ],
   ['is new and warm', UP, { isNewcomer: true }, 'up', FULL, NEVER],
   ['is new and has recovered', recovered(0), { isNewcomer: true }, 'up', step(1), 10_000],
-  ['is up, but unconfirmed,', UP, { isUnconfirmed: true }, 'unknown', STALE | FULL, NEVER],
+  ['is up, but unconfirmed,', UP, { isUnconfirmed: true }, 'unknown', { isStale: true }, NEVER],
   ['is down and unconfirmed', DOWN, { isUnconfirmed: true }, 'down', FULL, NEVER],
-  ['is down, but seen up somewhere,', DOWN, { isSeenUp: true }, 'down', DISPUTED | FULL, NEVER],
-  ['is down without a sign of life', DOWN, { isAbsent: true }, 'down', ABSENT | FULL, NEVER],
-])('an endpoint that %s has this cell, for this long', (_, memory, more, verdict, flags, changesInMs) => {
-  expect(cellOf(memory, more)).toMatchObject({ cell: healthCell(Verdict[verdict], flags, 0), changesInMs })
+  ['is down, but seen up somewhere,', DOWN, { isSeenUp: true }, 'down', { isDisputed: true }, NEVER],
+  ['is down without a sign of life', DOWN, { isAbsent: true }, 'down', { isSilent: true }, NEVER],
+])('an endpoint that %s has this cell, for this long', (_, memory, more, verdict, marks, changesInMs) => {
+  const cell = { ...plainHealth(Verdict[verdict]), ...marks, stability: 0 }
+  expect(cellOf(memory, more)).toEqual({ cell, changesInMs, dueAt: expect.any(Number) })
 })
 
 test('without a ramp, an endpoint that flaps has all its clients on a server that is cut off', () => {
@@ -86,7 +85,7 @@ test('without a ramp, an endpoint that flaps has all its clients on a server tha
 })
 
 test('a server that is cut off goes by its memory only while it has no result', () => {
-  const resultOf = (state) => cellResult(cellOf(UP, { isCut: true, state }).cell)
+  const resultOf = (state) => presentResult(cellOf(UP, { isCut: true, state }).cell)
   expect([TargetState.down, TargetState.none].map(resultOf)).toEqual([Verdict.down, Verdict.up])
 })
 
@@ -104,4 +103,14 @@ test.each([
   ],
 ])('without new results, a cell is computed again %s', (_, memory, dueAt) => {
   expect(cellOf(memory).dueAt).toBe(dueAt)
+})
+
+test.each([
+  ['most vantages have never reached it', UP, { isUnreached: true }, { isUnreached: true }],
+  ['its failover is pending', DOWN, { failsOverAt: NOW + 5000 }, { isFailoverPending: true }],
+  ['a ready endpoint outranks it', DOWN, { isOutranked: true }, { isOutranked: true }],
+])('an endpoint has its partial drain, and still shows that %s', (_, memory, more, marks) => {
+  const override = { action: 'drain', percent: 25, author: 'ann', target: { kind: 'site', site: 'fra' } }
+  const { cell } = cellOf(memory, { ...more, override })
+  expect(cell).toMatchObject({ ...marks, drain: { owner: 'platform', percent: 25 } })
 })

@@ -1,32 +1,10 @@
 import { type EndpointMemory, isUpState, returnedAt, TargetState } from '@windrose/health'
 import { type Override, ownerOf } from '@windrose/overrides'
-import {
-  ABSENT,
-  BY_TEAM,
-  DISPUTED,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  HELD,
-  healthCell,
-  KEEPS_CLIENTS,
-  PASSIVE,
-  partlyDrained,
-  RAMP_SHIFT,
-  REJOINED,
-  RESPONDS,
-  SHARING,
-  SHOWS_LIFE,
-  STABILITY_MAX,
-  STALE,
-  STEPPING_DOWN,
-  UNREACHED,
-  UNREADY,
-  Verdict,
-  WARMING,
-} from '@windrose/steering'
+import type { Down, EndpointHealth, Limit, Unknown, Up } from '@windrose/steering'
+import { DOWN, FORCED_DOWN, FORCED_UP, PASSIVE, RAMP_PERCENTS, UNKNOWN, UP, Verdict } from '@windrose/steering'
 import { addMs, earlierOf, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
 import type { EndpointRecord } from './records/endpoint-record.ts'
+import { Shed } from './records/move.ts'
 
 /** Everything that determines the cell of one endpoint in one view. */
 export interface CellSource {
@@ -59,7 +37,7 @@ export interface CellSource {
   /** Until when it or its pool is avoided as unreliable. That ranks and ends as flapping does. */
   readonly avoidedUntil?: LivedTime
   /** The share of its clients that its pool gives up, in whole quarters (C13). */
-  readonly shed?: number
+  readonly shed?: Shed
   /** Its pool shares the clients of others, so it has no ramp, and the pool's falls keep no client away (C11). */
   readonly isSharing?: boolean
   /** Seconds before checks can change the result. */
@@ -72,83 +50,95 @@ export interface CellSource {
 }
 
 export interface EndpointCell {
-  readonly cell: number
+  readonly cell: EndpointHealth
   /** Milliseconds until it changes without a new check result; Infinity if it does not. */
   readonly changesInMs: number
   /** When to compute it again even if no check result changes. */
   readonly dueAt: LivedTime
 }
 
-/** Computes the verdict that steering uses, with its flags. */
+/** Computes the health that steering reads. */
 export function endpointCell(source: CellSource): EndpointCell {
   const { state, memory, stability, override, now } = source
   const isByState = source.isCut && state !== TargetState.none
   if (isByState ? source.isPassive : memory.passive === 'now') return passiveCell(source)
 
   const known = verdictOfState(isByState ? state : memory.verdict)
-  const isStale = known === Verdict.up && source.isUnconfirmed
-  const result = isStale ? Verdict.unknown : known
-  const { flags, changesInMs } =
-    result === Verdict.up ? withShedding(whileUp(source), source) : whileNotUp(source, result)
+  const { cell, changesInMs } =
+    known === Verdict.down
+      ? whileDown(source)
+      : known === Verdict.up && !source.isUnconfirmed
+        ? withShedding(whileUp(source), source)
+        : whileUnknown(source, known === Verdict.up)
   const plannedAt = Number.isFinite(changesInMs) ? addMs(now, Math.min(changesInMs, PLANNED_MS)) : NO_END
-  const doubt = isStale ? STALE : result === Verdict.up && source.isUnreached ? UNREACHED : 0
   return {
-    cell: underOverride(healthCell(result, flags | doubt, stability), override),
+    cell: underOverride({ ...cell, stability }, override),
     changesInMs,
     dueAt: earlierOf(plannedAt, unconfirmedAt(memory, now)),
   }
 }
 
-/** The flags of a cell, and the milliseconds until time alone changes them. */
-interface Standing {
-  readonly flags: number
+/** A cell, and the milliseconds until time alone changes it. */
+interface Timed<Cell> {
+  readonly cell: Cell
   readonly changesInMs: number
 }
 
 /** An endpoint that has recovered first waits while it flaps or is avoided, then has a ramp, and then gets all its clients. */
-function whileUp(source: CellSource): Standing {
-  const { memory, avoidedUntil = LONG_AGO, isSharing, isNewcomer, rampMs, now } = source
+function whileUp(source: CellSource): Timed<Up> {
+  const { memory, avoidedUntil = LONG_AGO, isSharing = false, isUnreached = false, isNewcomer, rampMs, now } = source
+  const cell = isSharing || isUnreached ? { ...UP, isSharing, isUnreached } : UP
   const waitMs = elapsedMs(now, laterOf(flapsUntil(source), avoidedUntil))
-  if (waitMs > 0) return withPool({ flags: isSharing ? FLAPPING | SHARING : FLAPPING, changesInMs: waitMs }, source)
-  if (isSharing) return { ...SETTLED, flags: SHARING }
+  if (waitMs > 0) return withPool({ ...cell, limit: FLAPPING }, waitMs, source)
 
   const returnsAt = laterOf(returnedAt(memory), avoidedUntil)
   const isFirstUp = isNewcomer && memory.verdict === TargetState.up && returnsAt === LONG_AGO
-  const ramp = rampAt(elapsedMs(isFirstUp ? memory.turnedAt : returnsAt, now), rampMs)
-  if (ramp === undefined) return SETTLED
-  return isFirstUp ? { ...ramp, flags: ramp.flags | WARMING } : withPool(ramp, source)
+  const wellForMs = elapsedMs(isFirstUp ? memory.turnedAt : returnsAt, now)
+  if (isSharing || rampMs === 0 || wellForMs >= rampLengthMs(rampMs)) return { cell, changesInMs: NEVER }
+  // A ramp has four steps of equal length.
+  const step = Math.max(0, Math.floor((wellForMs * 4) / rampMs))
+  const percent = RAMP_PERCENTS[step]!
+  const changesInMs = ((step + 1) * rampMs) / 4 - wellForMs
+  if (isFirstUp) return { cell: { ...cell, limit: { reason: 'warming', percent } }, changesInMs }
+  return withPool({ ...cell, limit: { reason: 'recovering', percent } }, changesInMs, source)
 }
 
 /** All endpoints that serve in a pool shed the same clients, or these would crowd on the one that has just restarted. */
-function withShedding(standing: Standing, { shed = 0 }: CellSource): Standing {
-  if (shed === 0 || (standing.flags & (FLAPPING | REJOINED)) === FLAPPING) return standing
-  return { ...SETTLED, flags: FLAPPING | ((4 * (1 - shed)) << RAMP_SHIFT) }
+function withShedding(timed: Timed<Up>, { shed = Shed.none }: CellSource): Timed<Up> {
+  const { limit, isRejoined, isUnreached } = timed.cell
+  if (shed === Shed.none || (limit === FLAPPING && !isRejoined)) return timed
+  const kept: Limit = shed === Shed.all ? FLAPPING : { reason: 'shedding', percent: shed === Shed.half ? 50 : 75 }
+  return { cell: { ...UP, limit: kept, isUnreached }, changesInMs: NEVER }
 }
 
 /** Clients that avoid an endpoint leave its site only until its pool has settled. From then on they stay in the pool. */
-function withPool({ flags, changesInMs }: Standing, source: CellSource): Standing {
+function withPool(cell: Up, changesInMs: number, source: CellSource): Timed<Up> {
   const { avoidedUntil = LONG_AGO, isSharing, rampMs, now } = source
   const settlesAt = laterOf(isSharing ? LONG_AGO : source.poolSettlesAt(), addMs(avoidedUntil, rampLengthMs(rampMs)))
   const leftMs = elapsedMs(now, settlesAt)
-  return leftMs > 0 ? { flags, changesInMs: Math.min(changesInMs, leftMs) } : { flags: flags | REJOINED, changesInMs }
+  if (leftMs > 0) return { cell, changesInMs: Math.min(changesInMs, leftMs) }
+  return { cell: { ...cell, isRejoined: true }, changesInMs }
 }
 
-const RESPONSE_FLAGS = { life: SHOWS_LIFE, error: ABSENT | RESPONDS }
-
-function whileNotUp(source: CellSource, result: Verdict): Standing {
-  const absence = result === Verdict.unknown && source.response ? RESPONSE_FLAGS[source.response] : ABSENT
-  const flags = (result === Verdict.down && source.isSeenUp ? DISPUTED : 0) | (source.isAbsent ? absence : 0)
+function whileUnknown(source: CellSource, isStale: boolean): Timed<Unknown> {
   const flapsMs = elapsedMs(source.now, flapsUntil(source))
-  const standing = flapsMs > 0 ? { flags: flags | FLAPPING, changesInMs: flapsMs } : { ...SETTLED, flags }
-  return result === Verdict.down ? untilFailover(standing, source) : standing
+  const failsWith = source.isAbsent ? (source.response ?? 'silence') : undefined
+  return {
+    cell: { ...UNKNOWN, isFlapping: flapsMs > 0, isStale, failsWith },
+    changesInMs: flapsMs > 0 ? flapsMs : NEVER,
+  }
 }
 
-/** The TTL ends with the wait, so that caches do not add their time to it. */
-function untilFailover(standing: Standing, { failsOverAt, isOutranked, override, now }: CellSource): Standing {
-  if (failsOverAt === undefined || override !== undefined)
-    return isOutranked ? { ...standing, flags: standing.flags | UNREADY } : standing
+function whileDown(source: CellSource): Timed<Down> {
+  const { isSeenUp, isAbsent, failsOverAt, isOutranked = false, override, now } = source
+  const flapsMs = elapsedMs(now, flapsUntil(source))
+  const cell = { ...DOWN, isFlapping: flapsMs > 0, isDisputed: isSeenUp, isSilent: isAbsent }
+  const changesInMs = flapsMs > 0 ? flapsMs : NEVER
+  if (failsOverAt === undefined || (override !== undefined && override.percent === undefined))
+    return { cell: { ...cell, isOutranked }, changesInMs }
+  // The TTL ends with the wait, so that caches do not add their time to it.
   const leftMs = Math.max(PLANNED_MS, elapsedMs(now, failsOverAt))
-  return { flags: standing.flags | KEEPS_CLIENTS, changesInMs: Math.min(standing.changesInMs, leftMs) }
+  return { cell: { ...cell, isFailoverPending: true }, changesInMs: Math.min(changesInMs, leftMs) }
 }
 
 function flapsUntil({ memory, isCut, isUnready }: CellSource): LivedTime {
@@ -159,14 +149,15 @@ function flapsUntil({ memory, isCut, isUnready }: CellSource): LivedTime {
 function passiveCell({ memory, stability, override, awaitsSuccessorUntil = LONG_AGO, now }: CellSource): EndpointCell {
   const isAwaiting = now < awaitsSuccessorUntil
   return {
-    cell: underOverride(healthCell(Verdict.down, isAwaiting ? STEPPING_DOWN : PASSIVE, stability), override),
+    cell: underOverride({ ...PASSIVE, isSteppingDown: isAwaiting, stability }, override),
     // The end of the wait changes no answer.
-    changesInMs: Number.POSITIVE_INFINITY,
+    changesInMs: NEVER,
     dueAt: earlierOf(isAwaiting ? awaitsSuccessorUntil : NO_END, unconfirmedAt(memory, now)),
   }
 }
 
-const SETTLED: Standing = { flags: 0, changesInMs: Number.POSITIVE_INFINITY }
+const NEVER = Number.POSITIVE_INFINITY
+const FLAPPING: Limit = { reason: 'flapping', percent: 0 }
 /** The table has the time of day of a planned change, and somebody may set that clock. So it is renewed this often. */
 const PLANNED_MS = 1000
 
@@ -183,21 +174,11 @@ export function verdictOfState(state: TargetState): Verdict {
 }
 
 /** Applies an override to a cell. */
-export function underOverride(cell: number, override: Override | undefined): number {
+export function underOverride(cell: EndpointHealth, override: Override | undefined): EndpointHealth {
   if (override === undefined) return cell
-  const { action, percent } = override
-  if (action !== 'drain') return healthCell(action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
-  const owner = ownerOf(override)
-  if (owner === 'hold') return (cell | HELD) >>> 0
-  const owned = owner === 'platform' ? cell : cell | BY_TEAM
-  return percent === undefined ? (owned | DRAINED) >>> 0 : partlyDrained(owned, percent)
-}
-
-/** The share of its clients that a new or recovered endpoint gets, in four steps of equal length. */
-function rampAt(wellForMs: number, rampMs: number): Standing | undefined {
-  if (rampMs === 0 || wellForMs >= rampLengthMs(rampMs)) return undefined
-  const step = 1 + Math.max(0, Math.floor((wellForMs * 4) / rampMs))
-  return { flags: step << RAMP_SHIFT, changesInMs: (step * rampMs) / 4 - wellForMs }
+  const { action, percent = 100 } = override
+  if (action !== 'drain') return action === 'up' ? FORCED_UP : FORCED_DOWN
+  return { ...cell, drain: { owner: ownerOf(override), percent } }
 }
 
 /** The last step of a ramp has all clients. */

@@ -10,7 +10,8 @@ import {
   TargetState,
 } from '@windrose/health'
 import { type Override, rankOverrides } from '@windrose/overrides'
-import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import { NO_END } from '@windrose/system'
 import { printSpan } from '@windrose/text'
 import { type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
@@ -37,7 +38,7 @@ export interface EndpointReport {
   /** A check fails with a response, such as status 502, and not by a refusal or a timeout. */
   readonly respondsWithError: boolean
   readonly override: Override | undefined
-  readonly cell: number
+  readonly cell: EndpointHealth
   /** The latency of successful probes, from the same source as `reason`. */
   readonly latencyMs: number | undefined
   /** The processes that disagree with the common verdict. */
@@ -128,7 +129,7 @@ export function createReporter(fleet: FleetView): (endpoint: IndexedEndpoint) =>
     }))
 
   return (endpoint) => {
-    const cell = health.cells[endpoint.index]!
+    const cell = healthOf(health, endpoint.index)
     const memory = verdicts.memoryOf(endpoint.id)
     const override = overrideOf(endpoint.id)
     const isForced = override !== undefined && override.action !== 'drain'
@@ -182,7 +183,7 @@ export function createReporter(fleet: FleetView): (endpoint: IndexedEndpoint) =>
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
         : `${isKept ? explainKept(reason, hasResult, verdicts.records.find(endpoint.id)?.unvotedSince, now) : reason}${observed.join('')}`,
       awaitsReason,
-      isDrained: (cell & DRAINED) !== 0,
+      isDrained: isDrained(cell),
       override,
       cell,
       // Computed when needed: when a site fails, only the reasons of its endpoints are.

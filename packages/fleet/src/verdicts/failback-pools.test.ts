@@ -1,4 +1,4 @@
-import { FLAPPING } from '@windrose/steering'
+import { healthOf, isShownFlapping } from '@windrose/steering'
 import { EPOCH, TestServer } from '../testing/fleet.ts'
 
 const DRAIN = {
@@ -59,6 +59,6 @@ test('a pool that restarts under drains again and again does not flap', async ()
       await server.pass(2)
     }
     await server.fleet.clear({ id: `deploy-${i}`, by: 'ci', at: EPOCH })
-    expect(server.fleet.endpointIndex.table.health.cells[0] & FLAPPING).toBe(0)
+    expect(isShownFlapping(healthOf(server.fleet.endpointIndex.table.health, 0))).toBe(false)
   }
 })

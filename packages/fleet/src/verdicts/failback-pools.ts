@@ -1,16 +1,15 @@
 import { FAMILIES, kindsAt, leafPools } from '@windrose/guarantees'
 import {
-  cellResult,
-  DISPUTED,
   decide,
   type Endpoint,
   type Family,
   type HealthTable,
-  isUnreachedCell,
+  healthOf,
+  isDisputed,
+  isUnreachedEndpoint,
   type Pool,
   poolsAfter,
   type Service,
-  Verdict,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
@@ -60,7 +59,8 @@ function hasBecomeUnreached(
 ): boolean {
   const hasServed = ({ id }: Endpoint): boolean => own.okUntil - records.memoryOf(id).turnedAt > FIRST_RESULTS_MS
   return (
-    own.state === 'open' && endpoints.some((one) => isUnreachedCell(table.health.cells[one.index]!) && hasServed(one))
+    own.state === 'open' &&
+    endpoints.some((one) => isUnreachedEndpoint(healthOf(table.health, one.index)) && hasServed(one))
   )
 }
 
@@ -76,10 +76,10 @@ function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
 
 /** Whether some clients that prefer the pool at `position` get endpoints of a later tier that are up. */
 function isPassedOver(service: Service, position: number, family: Family, endpointIndex: EndpointIndex): boolean {
-  const { cells } = endpointIndex.table.health
+  const { health } = endpointIndex.table
   return answersFor(service, position, family, endpointIndex).some(
     ({ answered, later }) =>
-      later.length === answered.length && later.some(({ index }) => cellResult(cells[index]!) === Verdict.up),
+      later.length === answered.length && later.some(({ index }) => healthOf(health, index).state === 'up'),
   )
 }
 
@@ -108,6 +108,6 @@ export function answersFor(
   })
 }
 
-function hasDispute({ endpoints }: Pool, { cells }: HealthTable): boolean {
-  return endpoints.some(({ index }) => cellResult(cells[index]!) === Verdict.down && (cells[index]! & DISPUTED) !== 0)
+function hasDispute({ endpoints }: Pool, health: HealthTable): boolean {
+  return endpoints.some(({ index }) => isDisputed(healthOf(health, index)))
 }

@@ -1,4 +1,4 @@
-import { DISPUTED, healthCell, Verdict } from '@windrose/steering'
+import { DOWN, packHealth, UNKNOWN, UP } from '@windrose/steering'
 import { indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
 import { contactWith } from '../testing/contact.ts'
@@ -7,7 +7,6 @@ import { ManualFailback } from './manual-failback.ts'
 import { ChangedPools } from './records/changed-pools.ts'
 import { Records } from './records/records.ts'
 
-const [UP, DOWN, UNKNOWN] = [Verdict.up, Verdict.down, Verdict.unknown].map((verdict) => healthCell(verdict, 0, 0))
 const peer = (key, more = {}) => ({
   key,
   kind: 'server',
@@ -45,7 +44,7 @@ function open(...peers) {
   const failback = new ManualFailback(overrides, { info: write, warn: write }, records)
   /** Gives fra this cell, and returns what has become of its drain. */
   const step = (seconds, cell) => {
-    endpointIndex.table.health.cells.set([cell, UP])
+    endpointIndex.table.health.cells.set([cell, UP].map(packHealth))
     const time = { now: seconds * 1000, timeMs: EPOCH + seconds * 1000 }
     const votingSince = new Map(world.peers.map(({ key, votingMs }) => [key, time.now - votingMs]))
     const { vantages } = contactWith('own', world.peers)
@@ -73,14 +72,14 @@ test.each([
     'some place sees the pool up, and one is lost',
     'is tentative',
     [peer('b'), lost('c')],
-    DOWN | DISPUTED,
+    { ...DOWN, isDisputed: true },
     'tentative',
   ],
   [
     'some place sees the pool up, and nobody objects',
     'is shared',
     [peer('b', { votingMs: 8000 })],
-    DOWN | DISPUTED,
+    { ...DOWN, isDisputed: true },
     'shared',
   ],
 ])('if %s, the drain of a pool that falls %s', (_, __, peers, cell, state) => {

@@ -57,6 +57,18 @@ test.each(['drain', 'down'])('the override "%s" ends the wait', async (action) =
   expect(server.answeredSite()).toBe('iad')
 })
 
+test.each([
+  ['a failure of all tiers causes no hold', 'down up up 4, down down down 20, down up up 4', []],
+  ['a failure of the primary alone causes one', 'down up up 6', ['fra']],
+])('with a partial drain in force, %s', async (_, rounds, held) => {
+  const server = await open()
+  const drain = { id: 'some', target: { kind: 'site', site: 'fra' }, action: 'drain', percent: 10 }
+  await server.fleet.override({ ...drain, reason: '', author: 'sre', createdAt: EPOCH })
+  await play(server, `${rounds}, up up up 20`)
+  await server.fleet.clear({ id: 'some', by: 'sre', at: EPOCH })
+  expect(heldAt(server)).toEqual(held)
+})
+
 test('a failback to a pool that is still down begins no new wait', async () => {
   const server = await open()
   await play(server, 'down up up 6')

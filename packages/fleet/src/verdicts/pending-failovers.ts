@@ -10,16 +10,8 @@ import {
   turnMs,
   whileAwaited,
 } from '@windrose/health'
-import {
-  DISPUTED,
-  DRAINED,
-  type Endpoint,
-  type Family,
-  isCandidate,
-  isDeadCell,
-  mayKeepClients,
-  type Service,
-} from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { type Endpoint, type Family, healthOf, isCandidate, isDrained, type Service } from '@windrose/steering'
 import { addMs, earlierOf, maxOf } from '@windrose/system'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { answersFor } from './failback-pools.ts'
@@ -101,7 +93,7 @@ export class PendingFailovers {
     if (better.length === 0) return UNSCHEDULED
     if (!hadClients) return undefined
     // A dead tier is better only than a silent one (C2), and it may just be slower to fall silent too.
-    if (better.every(({ index }) => isDeadCell(health.cells[index]!) && (health.cells[index]! & DISPUTED) === 0))
+    if (better.map(({ index }) => healthOf(health, index)).every((cell) => cell.state === 'down' && !cell.isDisputed))
       return dead.some((one) => this.#records.of(one).absence === 'provisional') ? UNSCHEDULED : undefined
 
     const failed = findPacingTargets(dead, look).map(({ check }) => check)
@@ -176,17 +168,22 @@ function findDead({ service, position, family, endpointIndex: { configuration, t
     (one) =>
       isCandidate(one, family) &&
       configuration.endpoints[one.index]!.manualFailback &&
-      mayKeepClients(table.health.cells[one.index]!),
+      mayKeepClients(healthOf(table.health, one.index)),
   )
+}
+
+/** The clients that a partial drain leaves there wait as all clients do. */
+function mayKeepClients(cell: EndpointHealth): boolean {
+  return cell.state === 'down' && !cell.isForced && !isDrained(cell)
 }
 
 /** False for an idle standby. A pool that `hadClients` does not lose them to a later tier yet, nor for good to a drained pool. */
 function isInLine({ service, position, family, endpointIndex }: Look, hadClients: boolean): boolean {
   const own = new Set(service.pools[position]!.endpoints.map(({ index }) => index))
-  const isDrained = ({ index }: Endpoint): boolean => (endpointIndex.table.health.cells[index]! & DRAINED) !== 0
+  const isOut = ({ index }: Endpoint): boolean => isDrained(healthOf(endpointIndex.table.health, index))
   return answersFor(service, position, family, endpointIndex).some(
     ({ answered, later }) =>
-      answered.some(({ index }) => own.has(index)) || (hadClients && (later.length > 0 || answered.some(isDrained))),
+      answered.some(({ index }) => own.has(index)) || (hadClients && (later.length > 0 || answered.some(isOut))),
   )
 }
 

@@ -1,4 +1,5 @@
-import { cellResult, cellVerdict, isPassiveCell, type Verdict } from '@windrose/steering'
+import type { EndpointHealth, Verdict } from '@windrose/steering'
+import { cellVerdict, presentResult } from '@windrose/steering'
 import type { IndexedEndpoint } from '../table/endpoint-index.ts'
 
 /**
@@ -14,9 +15,13 @@ export interface VerdictChange {
 }
 
 /** Compares two cells of an endpoint. Undefined if they have the same result and verdict. */
-export function findChange(endpoint: IndexedEndpoint, before: number, after: number): VerdictChange | undefined {
+export function findChange(
+  endpoint: IndexedEndpoint,
+  before: EndpointHealth,
+  after: EndpointHealth,
+): VerdictChange | undefined {
   const [from, to] = [cellVerdict(before), cellVerdict(after)]
-  const [wasPassive, isPassive] = [isPassiveCell(before), isPassiveCell(after)]
-  if (from === to && cellResult(before) === cellResult(after) && wasPassive === isPassive) return undefined
+  const [wasPassive, isPassive] = [before.state === 'passive', after.state === 'passive']
+  if (from === to && presentResult(before) === presentResult(after) && wasPassive === isPassive) return undefined
   return { endpoint, from, to, ...(wasPassive && { wasPassive }), ...(isPassive && { isPassive }) }
 }

@@ -1,5 +1,6 @@
 import type { Override } from '@windrose/overrides'
-import { decide, FORCED, UNPLACED, Verdict } from '@windrose/steering'
+import { decide, UNPLACED, Verdict } from '@windrose/steering'
+import { globalCells } from '@windrose/steering/testing/cells'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, TCP, TestServer } from '../testing/fleet.ts'
 
@@ -95,9 +96,9 @@ test('an override forces a state whatever the checks report, and expires without
   server.fleet.override(force('down', 'fra', EPOCH + 20_000))
   server.fleet.override(force('up', 'iad'))
   expect(server.verdicts()).toBe('down up')
-  const { cells, changesAt } = server.fleet.endpointIndex.table.health
-  expect([...cells].map((cell) => cell & FORCED)).toEqual([FORCED, FORCED])
-  expect([...changesAt]).toEqual([EPOCH + 20_000, Number.POSITIVE_INFINITY])
+  const { health } = server.fleet.endpointIndex.table
+  expect(globalCells(health).map(({ isForced }) => isForced)).toEqual([true, true])
+  expect([...health.changesAt]).toEqual([EPOCH + 20_000, Number.POSITIVE_INFINITY])
   const before = epochOf(server)
   await server.pass(10)
   expect(server.verdicts()).toBe('up up')

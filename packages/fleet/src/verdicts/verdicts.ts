@@ -12,7 +12,7 @@ import {
   withoutFall,
 } from '@windrose/health'
 import { matchOverrides, type Override, rankOverrides } from '@windrose/overrides'
-import { type Endpoint, type HealthTable, isSameState } from '@windrose/steering'
+import { type Endpoint, type HealthTable, healthOf, isSameState } from '@windrose/steering'
 import { earlierOf, type LivedTime, LONG_AGO, NO_END, trueUntil } from '@windrose/system'
 import type { Requests } from '../replication/doubt-exchange.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
@@ -74,7 +74,7 @@ export class Verdicts implements KnownVerdicts {
    */
   step(endpointIndex: EndpointIndex, situation: Situation, moved: Set<number>): readonly VerdictChange[] {
     this.failures.see(endpointIndex.list, situation.states[0]!, situation)
-    const { cells, vantages } = endpointIndex.table.health
+    const { health } = endpointIndex.table
     const isFirst = this.#before === undefined
     const changes: VerdictChange[] = []
     const teamOf = teamsIn(endpointIndex.configuration)
@@ -84,7 +84,7 @@ export class Verdicts implements KnownVerdicts {
     const write = ({ id, index }: Pick<IndexedEndpoint, 'id' | 'index'>): void => {
       const [endpoint, configured] = [endpointIndex.endpoints[index]!, endpointIndex.configuration.endpoints[index]!]
       const record = this.records.of(endpoint)
-      const [was, wasInMaintenance, override] = [cells[index]!, isInMaintenance(record), overrideOf(id)]
+      const [was, wasInMaintenance, override] = [healthOf(health, index), isInMaintenance(record), overrideOf(id)]
       const judged = this.#update(endpoint, override !== undefined && keepsOut(id), endpointIndex, situation)
       const written = writeEndpoint(
         endpointIndex,
@@ -95,14 +95,15 @@ export class Verdicts implements KnownVerdicts {
       this.#dueAt[index] = earlierOf(written.dueAt, record.maintenanceUntil ?? NO_END)
       const hasTurned = wasInMaintenance !== isInMaintenance(record)
       if (!written.isNew && !hasTurned) return
+      const cell = healthOf(health, index)
       for (const service of configured.servedBy) moved.add(service)
       this.#failovers.noteChange(configured)
-      const isDown = [GLOBAL, ...vantages].some((view) => memoryIn(record, view).verdict === TargetState.down)
+      const isDown = [GLOBAL, ...health.vantages].some((view) => memoryIn(record, view).verdict === TargetState.down)
       this.#pools.watchFalls(record.pool, configured, isDown)
       // The TTL of a failing endpoint shrinks every second, which is no reason to read a large pool again.
-      if (hasTurned || !isSameState(was, cells[index]!)) this.#pools.touch(record.pool, configured)
-      this.unreliable.noteChange(configured.endpoint, was, cells[index]!)
-      const change = findChange(endpoint, was, cells[index]!)
+      if (hasTurned || !isSameState(was, cell)) this.#pools.touch(record.pool, configured)
+      this.unreliable.noteChange(configured.endpoint, was, cell)
+      const change = findChange(endpoint, was, cell)
       if (change !== undefined) changes.push(change)
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)

@@ -10,7 +10,7 @@ import {
   upForMs,
 } from '@windrose/health'
 import type { Override } from '@windrose/overrides'
-import { STABILITY_MAX } from '@windrose/steering'
+import { setHealth } from '@windrose/steering'
 import { addMs, earlierOf, type LivedTime, type Moment, maxOf, minOf, NO_END, type WallTime } from '@windrose/system'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { lacksContact } from '../votes/contact.ts'
@@ -60,7 +60,7 @@ export function writeEndpoint(
   let changesInMs = Number.POSITIVE_INFINITY
   for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
     const [row, memory] = [states[view]!, memoryIn(record, name)]
-    let stability = STABILITY_MAX
+    let stability = Number.POSITIVE_INFINITY
     for (const i of counting) {
       const { id, check } = targets[i]!
       const failingMs = row[i] === TargetState.failing ? failures.lastedMs(id, now) : Number.POSITIVE_INFINITY
@@ -104,9 +104,7 @@ export function writeEndpoint(
       isNewcomer: (record.warmBefore ?? 0) > 0,
       now,
     })
-    const place = view * health.endpoints + endpoint.index
-    isNew ||= health.cells[place] !== written.cell
-    health.cells[place] = written.cell
+    if (setHealth(health, endpoint.index, written.cell, view)) isNew = true
     dueAt = earlierOf(dueAt, written.dueAt)
     changesInMs = Math.min(changesInMs, written.changesInMs)
   }

@@ -1,4 +1,16 @@
-import { cellAt, cellResult, DRAINED, decide, FORCED, healthCell, partlyDrained, Verdict } from '@windrose/steering'
+import {
+  DOWN,
+  decide,
+  FORCED_DOWN,
+  FULL_DRAIN,
+  healthOf,
+  isDrained,
+  mapHealth,
+  someHealth,
+  UP,
+  withFullDrain,
+} from '@windrose/steering'
+import { withPartialDrain } from '@windrose/steering/testing/cells'
 import { anyComposition } from '@windrose/steering/testing/compositions'
 import { anyClient } from '@windrose/steering/testing/fixtures'
 import fc from 'fast-check'
@@ -7,7 +19,6 @@ import { listDependants } from './dependants.ts'
 import { findSupport, findUnnoticed, findUnserved, isForcedUp, listReliedOn } from './find-unserved.ts'
 import { listUnserved } from './list-unserved.ts'
 
-const UP = healthCell(Verdict.up, 0, 0)
 const FAMILIES = ['ipv4', 'ipv6']
 
 /** Compositions with last resorts, any mix of `missing_family`, and mostly calm tables, as predictions meet them. */
@@ -32,8 +43,9 @@ const anyCase = fc
         pools.push({ site: -1, endpoints: [], isLastResort: true, nested: { service: vary(resort), weight: 0 } })
       return { ...one, pools, missingFamily: sameSite[one.index] ? 'same_site' : 'next_site' }
     }
-    const cells = health.cells.map(
-      (drawn, at) => ({ up: UP, drawn, share: partlyDrained(UP, 30) })[states[(at % health.endpoints) % states.length]],
+    const { cells } = mapHealth(
+      health,
+      (drawn, row) => ({ up: UP, drawn, share: withPartialDrain(UP, 30) })[states[row % states.length]],
     )
     return {
       service: vary(service),
@@ -55,11 +67,11 @@ function lostRows(service, { sites, rows }) {
 /** The table that a server has after the loss. */
 function after(health, lost, how) {
   const cellOf = {
-    failure: (cell) => (cell & FORCED ? cell : healthCell(Verdict.down, cell & DRAINED, 0)),
-    drain: (cell) => cell | DRAINED,
-    down: () => healthCell(Verdict.down, FORCED, 0),
+    failure: (cell) => (cell.isForced ? cell : { ...DOWN, drain: isDrained(cell) ? FULL_DRAIN : undefined }),
+    drain: withFullDrain,
+    down: () => FORCED_DOWN,
   }[how]
-  return { ...health, cells: health.cells.map((cell, at) => (lost.has(at % health.endpoints) ? cellOf(cell) : cell)) }
+  return mapHealth(health, (cell, row) => (lost.has(row) ? cellOf(cell) : cell))
 }
 
 const answered = (service, family, client, health) =>
@@ -70,8 +82,8 @@ function isUnserved({ service, health, loss }, { families, sameSite }, client) {
   const lost = lostRows(service, loss)
   const table = after(health, lost, loss.how)
   const isWell = (row) => {
-    const cell = cellAt(table, client.view, row)
-    return !lost.has(row) && cellResult(cell) === Verdict.up && !(cell & DRAINED)
+    const cell = healthOf(table, row, client.view)
+    return !lost.has(row) && cell.state === 'up' && !isDrained(cell)
   }
   return FAMILIES.some((family) => {
     const rows = answered(service, family, client, table)
@@ -105,7 +117,7 @@ test('the list has exactly the clients to which decide() gives no healthy addres
   await fc.assert(
     fc.property(anyCase, ({ service, health, clients, loss }) => {
       const lost = lostRows(service, loss)
-      const assume = (cell, row) => (lost.has(row) ? healthCell(Verdict.down, FORCED, 0) : cell)
+      const assume = (cell, row) => (lost.has(row) ? FORCED_DOWN : cell)
       const groups = listUnserved({ ...service, clientMap: 0 }, { health, maps: [{ classes: clients }], assume })
       const present = { service, health: after(health, lost, 'down'), loss: { how: 'down', sites: [] } }
       for (const dependants of listDependants(service, clients)) {
@@ -127,7 +139,7 @@ test('the failure of a site that clients do not rely on changes nothing for them
   await fc.assert(
     fc.property(anyCase, fc.nat(6), ({ service, health, clients, loss: { sites } }, site) => {
       const [loss, more] = [sites, [...sites, site]].map((lost) => ({ how: 'failure', sites: lost }))
-      const state = { health, isChecked: () => true, isUnforced: !health.cells.some(isForcedUp) }
+      const state = { health, isChecked: () => true, isUnforced: !someHealth(health, isForcedUp) }
       for (const dependants of listDependants(service, clients)) {
         if (listReliedOn(dependants, state, loss).includes(site)) continue
         expect(findUnserved(dependants, state, more)).toEqual(findUnserved(dependants, state, loss))
@@ -157,7 +169,7 @@ test('a lost endpoint without a check is reported whenever a client that seems s
     fc.property(anyCase, fc.nat(2), ({ service, health, clients, loss: drawn }, unchecked) => {
       const loss = { ...drawn, how: 'failure' }
       const isChecked = (row) => row % 3 !== unchecked
-      const table = { ...health, cells: health.cells.map((cell, at) => (isChecked(at % health.endpoints) ? cell : UP)) }
+      const table = mapHealth(health, (cell, row) => (isChecked(row) ? cell : UP))
       const lost = lostRows(service, loss)
       const real = after(table, new Set([...lost].filter(isChecked)), 'failure')
       const state = { health: table, isChecked }

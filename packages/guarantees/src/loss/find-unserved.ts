@@ -1,14 +1,17 @@
+import type { EndpointHealth } from '@windrose/steering'
 import {
   type ClientClass,
-  cellAt,
-  cellDrainedPercent,
+  countViews,
   decide,
   type Endpoint,
   type Family,
   type HealthTable,
+  healthOf,
+  isHealthy,
+  partialDrainPercent,
 } from '@windrose/steering'
 import type { Dependants, ReachedPool } from './dependants.ts'
-import { cellAfter, isHealthy, isTaken, type Loss, NO_LOSS } from './loss.ts'
+import { cellAfter, isTaken, type Loss, NO_LOSS } from './loss.ts'
 import { ScratchTable } from './scratch-table.ts'
 
 /** A client that gets an address that is not healthy, or none. */
@@ -104,7 +107,7 @@ export function findUnnoticed(dependants: Dependants, state: LossState, loss: Lo
     const isUnnoticed = ({ index, standby }: Endpoint): boolean =>
       isTaken(loss, pool.site, index) &&
       !isChecked(index) &&
-      isHealthy(health.cells[index]!) &&
+      isHealthy(healthOf(health, index)) &&
       !((isLastResort || standby) && isSpared())
     for (const family of families) {
       const endpoint = reached[family].find(isUnnoticed)
@@ -130,7 +133,7 @@ export function listReliedOn(dependants: Dependants, state: LossState, loss: Los
   return sites
 }
 
-export function isForcedUp(cell: number): boolean {
+export function isForcedUp(cell: EndpointHealth): boolean {
   return isHealthy(cellAfter(NO_LOSS, cell))
 }
 
@@ -140,8 +143,8 @@ function staysForcedUp({ pool }: ReachedPool, health: HealthTable, loss: Loss): 
   return pool.endpoints.some(({ index }) => isTaken(loss, pool.site, index) && isInSomeView(health, index, isForcedUp))
 }
 
-function isInSomeView({ cells, endpoints }: HealthTable, row: number, is: (cell: number) => boolean): boolean {
-  for (let at = row; at < cells.length; at += endpoints) if (is(cells[at]!)) return true
+function isInSomeView(health: HealthTable, row: number, is: (cell: EndpointHealth) => boolean): boolean {
+  for (let view = countViews(health) - 1; view >= 0; view--) if (is(healthOf(health, row, view))) return true
   return false
 }
 
@@ -150,8 +153,8 @@ function isSolid({ pool }: ReachedPool, { index }: Endpoint, health: HealthTable
   return !isTaken(loss, pool.site, index) && !isInSomeView(health, index, isShaky)
 }
 
-function isShaky(cell: number): boolean {
-  return !isHealthy(cell) || cellDrainedPercent(cell) > 0
+function isShaky(cell: EndpointHealth): boolean {
+  return !isHealthy(cell) || partialDrainPercent(cell) > 0
 }
 
 function hasSolidInService(pool: ReachedPool, family: Family, health: HealthTable, loss: Loss): boolean {
@@ -185,7 +188,7 @@ function isServed(
   const well = new Set<number>()
   for (const { pool, [family]: candidates } of pools) {
     const up = candidates.filter(
-      ({ index }) => !isTaken(loss, pool.site, index) && isHealthy(cellAt(health, client.view, index)),
+      ({ index }) => !isTaken(loss, pool.site, index) && isHealthy(healthOf(health, index, client.view)),
     )
     // The operator has asked for all addresses of such a pool.
     const isWhole = pool.allWhileAnyUp && up.some(({ standby }) => standby !== true)

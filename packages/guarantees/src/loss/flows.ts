@@ -1,7 +1,8 @@
 import type { HealthTable } from '@windrose/steering'
+import { healthOf, isHealthy, takesLoad } from '@windrose/steering'
 import type { Dependants } from './dependants.ts'
 import type { DependencyIndex } from './dependency-index.ts'
-import { isHealthy, isTaken, type Loss, takesLoad } from './loss.ts'
+import { isTaken, type Loss } from './loss.ts'
 import type { PoolLoad } from './measured-load.ts'
 
 /** The sites at which some clients have healthy endpoints: in service, on standby, in a pool that flaps, and of the last resort. */
@@ -58,13 +59,13 @@ export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], he
   return [...flows.values()]
 }
 
-export function choicesOf({ pools, families }: Dependants, { cells }: HealthTable, loss: Loss): Choices {
+export function choicesOf({ pools, families }: Dependants, health: HealthTable, loss: Loss): Choices {
   const tiers: number[][] = [[], [], [], []]
   for (const reached of pools) {
     const { site } = reached.pool
     for (const { index, standby } of reached[families[0]!]) {
-      if (!isHealthy(cells[index]!) || isTaken(loss, site, index)) continue
-      const tier = tiers[reached.isLastResort ? 3 : !takesLoad(cells[index]!) ? 2 : standby ? 1 : 0]!
+      if (!isHealthy(healthOf(health, index)) || isTaken(loss, site, index)) continue
+      const tier = tiers[reached.isLastResort ? 3 : !takesLoad(healthOf(health, index)) ? 2 : standby ? 1 : 0]!
       if (!tier.includes(site)) tier.push(site)
       if (tier === tiers[0]) break
     }

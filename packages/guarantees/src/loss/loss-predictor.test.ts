@@ -1,4 +1,4 @@
-import { healthCell, Verdict } from '@windrose/steering'
+import { UP } from '@windrose/steering'
 import { table } from '@windrose/steering/testing/fixtures'
 import { readWritten, ZONE_FILE } from '../../../config/src/testing/written-configuration.ts'
 import { LossPredictor } from './loss-predictor.ts'
@@ -19,7 +19,7 @@ services:
 zones: { example.org: { records: example.zone, steer: { lb: lb, shop: shop } } }
 `,
   })
-  const health = table(Array(2).fill(healthCell(Verdict.up, 0, 0)), 2)
+  const health = table(Array(2).fill(UP), 2)
   const prediction = new LossPredictor(configuration, { health, maps: [] }).predict({ how: 'failure', sites: [1] })
   expect(prediction.unserved.map(({ name }) => name)).toEqual(unserved)
 })

@@ -1,4 +1,5 @@
 import type { ClientMap, Endpoint, Family, HealthTable, Service } from '@windrose/steering'
+import { someHealth } from '@windrose/steering'
 import { spills } from '../pools.ts'
 import type { Dependants, ReachedPool } from './dependants.ts'
 import { type DependencyIndex, indexDependencies, type PredictedConfiguration } from './dependency-index.ts'
@@ -57,7 +58,7 @@ export class LossPredictor {
     this.#configuration = configuration
     this.#state = {
       ...state,
-      isUnforced: !state.health.cells.some(isForcedUp),
+      isUnforced: !someHealth(state.health, isForcedUp),
       isChecked: (row) => !this.index.unchecked.rows.has(row),
     }
   }

@@ -1,16 +1,6 @@
 import { type CheckRule, evaluateRule, TargetState, unmarked } from '@windrose/health'
-import {
-  BY_TEAM,
-  cellResult,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  healthCell,
-  isSheddingCell,
-  REJOINED,
-  STABILITY_MAX,
-  Verdict,
-} from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { DOWN, FORCED_DOWN, FULL_DRAIN, isDrained, isOnHold, withFullDrain } from '@windrose/steering'
 
 /** Endpoints that go out of service together. */
 export interface Loss {
@@ -31,20 +21,11 @@ export function isTaken({ sites, rows, spared }: Loss, site: number, row: number
 }
 
 /** The cell of an endpoint that a loss takes. Overrides outlast a failure. */
-export function cellAfter({ how }: Pick<Loss, 'how'>, cell: number): number {
-  if (how === 'drain') return (cell | DRAINED) >>> 0
-  if (how === 'down') return healthCell(Verdict.down, FORCED, STABILITY_MAX)
-  return (cell & FORCED) === 0 ? healthCell(Verdict.down, cell & (DRAINED | BY_TEAM), STABILITY_MAX) : cell
-}
-
-/** Up by the present votes, even if it is flapping, and not drained. */
-export function isHealthy(cell: number): boolean {
-  return cellResult(cell) === Verdict.up && (cell & DRAINED) === 0
-}
-
-/** Healthy, and not in a pool that all clients avoid because it keeps failing. */
-export function takesLoad(cell: number): boolean {
-  return isHealthy(cell) && ((cell & (FLAPPING | REJOINED)) !== FLAPPING || isSheddingCell(cell))
+export function cellAfter({ how }: Pick<Loss, 'how'>, cell: EndpointHealth): EndpointHealth {
+  if (how === 'drain') return withFullDrain(cell)
+  if (how === 'down') return FORCED_DOWN
+  if (cell.isForced) return cell
+  return isDrained(cell) ? { ...DOWN, drain: isOnHold(cell) ? FULL_DRAIN : cell.drain } : DOWN
 }
 
 /** Whether an endpoint with this rule is down when all its probes fail. A source's report of readiness is not a check. */

@@ -35,7 +35,7 @@ export const MODEL: readonly Row[] = [
       [ENDPOINT]: 'address weight standby service endpoints all_while_any_up',
       'zones.*': 'steer steer_file',
     },
-    state: { snapshot: 'services health', health: 'cells endpoints', cell: 'RESULT_MASK' },
+    state: { snapshot: 'services health', health: 'cells endpoints', cell: 'state' },
     assumes: ({ guarantee: { lost, claim }, restsOnOrder, tree }) => [
       claim.kind === 'survives' && tree.some(hasRefusedArea) && 'clients in an area with "nodata" need no address',
       lost !== undefined && (restsOnOrder || claim.kind === 'survives') && 'a site is either down as a whole or up',
@@ -45,7 +45,7 @@ export const MODEL: readonly Row[] = [
     // An endpoint that is up beats every one that is not, whatever their past.
     treatment: 'modelled',
     keys: { 'services.*': 'on_all_down' },
-    state: { cell: 'DISPUTED STALE ABSENT RESPONDS SHOWS_LIFE UNREADY UNREACHED FLAPPING REJOINED SHARING' },
+    state: { cell: 'isDisputed isStale isSilent failsWith isOutranked isUnreached isFlapping isRejoined isSharing' },
   },
   {
     // A server proves again with the overrides in force, and counts each in full.
@@ -53,7 +53,7 @@ export const MODEL: readonly Row[] = [
     state: {
       override: 'target action percent author startsAt expiresAt',
       health: 'drainedFrom',
-      cell: 'BY_TEAM DRAINED FORCED HELD PARTIAL_SHIFT',
+      cell: 'drain isForced',
     },
   },
   {
@@ -121,7 +121,7 @@ export const MODEL: readonly Row[] = [
   {
     treatment: 'not proven',
     keys: { 'checks.*': 'passive_when passive_when.status passive_when.body passive_when.body_matches' },
-    state: { cell: 'PASSIVE STEPPING_DOWN' },
+    state: { cell: 'isSteppingDown' },
     doubt: doubtRoles,
   },
   {
@@ -145,13 +145,13 @@ export const MODEL: readonly Row[] = [
   {
     treatment: 'not proven',
     keys: { health: 'ramp' },
-    state: { cell: 'RAMP_SHIFT WARMING' },
+    state: { cell: 'limit' },
     doubt: (proof) => proof.configuration.health.rampMs > 0 && doubtReturns(proof, 'health.ramp'),
   },
   {
     treatment: 'not proven',
     keys: { 'services.*.policy.failover': 'failback' },
-    state: { health: 'failsOverAtOnce', cell: 'KEEPS_CLIENTS' },
+    state: { health: 'failsOverAtOnce', cell: 'isFailoverPending' },
     doubt: (proof) =>
       proof.tree.some(({ index }) => proof.configuration.joinRules[index]?.manualFailback) &&
       doubtReturns(proof, '"failback: manual"'),
@@ -214,7 +214,7 @@ export const MODEL: readonly Row[] = [
     state: {
       snapshot: 'revision bodies epochs challenges updated awaited expired keyless unheard signing',
       health: 'changesAt seenAt',
-      cell: 'STABILITY_MAX',
+      cell: 'stability',
     },
   },
   {

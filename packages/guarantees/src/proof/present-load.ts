@@ -1,5 +1,5 @@
 import type { Configuration, Site } from '@windrose/config'
-import { cellResult, FORCED, Verdict } from '@windrose/steering'
+import { healthOf, presentResult, Verdict } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import type { PredictedConfiguration } from '../loss/dependency-index.ts'
 import { findOverloads, findPossibleOverload, limitsOf, type Overload } from '../loss/find-overloads.ts'
@@ -150,9 +150,9 @@ function findDownSites({ endpoints, sites }: PredictedConfiguration, { health }:
   const [all, alive] = [new Set<number>(), new Set<number>()]
   for (const { endpoint, site } of endpoints) {
     if (endpoint.weight === 0) continue
-    const cell = health.cells[endpoint.index]!
+    const cell = healthOf(health, endpoint.index)
     all.add(site)
-    if (cellResult(cell) !== Verdict.down || (cell & FORCED) !== 0) alive.add(site)
+    if (presentResult(cell) !== Verdict.down || cell.isForced) alive.add(site)
   }
   return [...all].flatMap((site) => (alive.has(site) ? [] : sites[site]!.name))
 }

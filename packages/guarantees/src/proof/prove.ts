@@ -1,5 +1,6 @@
 import { type Configuration, type Guarantee, templateOf } from '@windrose/config'
-import type { ClientMap, Service } from '@windrose/steering'
+import type { ClientMap, HealthTable, Service } from '@windrose/steering'
+import { copyRows, createHealthTable, fillHealth, healthOf, packHealth, UP } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import { noticesFailure } from '../loss/loss.ts'
 import { MODEL } from '../model/model.ts'
@@ -12,7 +13,7 @@ import { type GuaranteeProof, isTooSmall, type Room, underLoad } from './proof.t
 import { proveSites } from './prove-sites.ts'
 import { dependantsOf, proveSurvival, type Survival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
-import { type Ground, TooLarge, Trial, UP } from './trial.ts'
+import { type Ground, TooLarge, Trial } from './trial.ts'
 
 /** The most decisions for one guarantee, and for all together. */
 const STEPS_MAX = 500_000
@@ -23,7 +24,7 @@ export interface ProofOptions {
    * Of a running server: the cell of each endpoint with only overrides applied. Pools are then taken as they are. Without it the
    * file is proven: nothing is drained, and sources have filled the empty pools.
    */
-  readonly cells?: Uint32Array
+  readonly health?: HealthTable
   /** The most decisions for one guarantee. */
   readonly steps?: number
   /** Is asked about each service that breaks a guarantee. If it returns a reason, that service only leaves the guarantee unproven. */
@@ -36,7 +37,7 @@ export interface ProofOptions {
 export function proveGuarantees(
   configuration: Configuration,
   maps: readonly ClientMap[],
-  { cells, steps = STEPS_MAX, excuse, findClients = () => new Clients(configuration, maps) }: ProofOptions = {},
+  { health, steps = STEPS_MAX, excuse, findClients = () => new Clients(configuration, maps) }: ProofOptions = {},
 ): readonly GuaranteeProof[] {
   const { guarantees = [], sites, endpoints, services } = configuration
   if (guarantees.length === 0) return []
@@ -56,14 +57,14 @@ export function proveGuarantees(
     }))
   }
   const spare = 2 * services.reduce((most, service) => Math.max(most, leafPools(service).length), 0)
-  const present = new Uint32Array(endpoints.length + spare).fill(UP)
-  present.set(cells?.subarray(0, endpoints.length) ?? [])
+  const present = fillHealth(createHealthTable(endpoints.length + spare), UP)
+  if (health) copyRows({ table: health, view: 0, row: 0 }, { table: present, view: 0, row: 0 }, endpoints.length)
   // Whether the endpoints that sources will add have a check is a row of the model.
   const isChecked = (row: number): boolean => row >= endpoints.length || noticesFailure(endpoints[row]!.rule)
   let left = ALL_STEPS_MAX
   return guarantees.map((guarantee) => {
     const allowed = Math.min(steps, left)
-    const ground = { sites, cells: present, steps: allowed }
+    const ground = { sites, health: present, steps: allowed }
     const proof = proveOne({
       guarantee,
       configuration,
@@ -71,7 +72,7 @@ export function proveGuarantees(
       ground,
       isChecked,
       excuse,
-      isFile: cells === undefined,
+      isFile: health === undefined,
     })
     left -= allowed - Math.max(0, ground.steps)
     return proof
@@ -155,7 +156,9 @@ function judgeService(
   const tried = isFile
     ? withFilledPools(withReachedMinimums(service, configuration), configuration.endpoints.length)
     : service
-  const shape = shapeOf(tried, ground.cells) + endpoints.map(({ index }) => Number(isChecked(index))).join('')
+  const shape =
+    shapeOf(tried, (row) => packHealth(healthOf(ground.health, row))) +
+    endpoints.map(({ index }) => Number(isChecked(index))).join('')
   const finding = byShape.get(shape) ?? proveService(task, tried)
   byShape.set(shape, finding)
   const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding

@@ -5,17 +5,15 @@ import {
   decide,
   type Family,
   type HealthTable,
-  healthCell,
+  healthOf,
+  isSameState,
   type Service,
   type SiteShares,
-  STABILITY_MAX,
-  Verdict,
+  setHealth,
   WHOLE,
 } from '@windrose/steering'
 import { cellAfter, NO_LOSS } from '../loss/loss.ts'
 import { leafPools, treeOf } from '../pools.ts'
-
-export const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
 
 /** Thrown when a proof has used up its steps. */
 export class TooLarge extends Error {}
@@ -24,7 +22,7 @@ export class TooLarge extends Error {}
 export interface Ground {
   readonly sites: readonly Site[]
   /** One view is enough: whatever a client's view shows is one of the states that are tried. */
-  readonly cells: Uint32Array
+  readonly health: HealthTable
   /** Counts down. */
   steps: number
 }
@@ -69,7 +67,7 @@ export class Trial {
     }
     const kinds = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ kind }) => kind)))
     const spilling = treeOf(service).flatMap((one) => (one.capacity === true ? one.pools.map(({ site }) => site) : []))
-    const { cells } = ground
+    const { health } = ground
     this.service = service
     this.ground = ground
     this.sites = [...this.#rowsAt.keys()].sort((a, b) => a - b)
@@ -77,26 +75,28 @@ export class Trial {
     this.#families = (['ipv4', 'ipv6'] as const).filter((family) => kinds.has(family) || kinds.has('name'))
     const isUneven =
       pools.some(({ minHealthy }) => minHealthy !== undefined) ||
-      [...this.#rowsAt.values()].some((rows) => rows.some((row) => cells[row] !== cells[rows[0]!]))
+      [...this.#rowsAt.values()].some((rows) =>
+        rows.some((row) => !isSameState(healthOf(health, row), healthOf(health, rows[0]!))),
+      )
     this.#consultsAll = treeOf(service).some(
       ({ missingFamily, pools: own }) =>
         missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),
     )
-    this.health = { cells, endpoints: cells.length, changesAt: NO_TIMES, roundTrips: NO_ROUND_TRIPS, vantages: [] }
+    this.health = health
   }
 
   /** One answer for each family that the service has. Overrides outlast a loss, as they do on a server. */
   ask(client: ClientClass, down: readonly number[], full?: Fullness): readonly TrialAnswer[] {
-    const { cells } = this.ground
+    const { health } = this
     const rows = down.flatMap((site) => this.#rowsAt.get(site) ?? [])
     this.spend(this.#families.length)
-    const before = rows.map((row) => cells[row]!)
-    for (const row of rows) cells[row] = cellAfter(NO_LOSS, cells[row]!)
+    const before = rows.map((row) => healthOf(health, row))
+    for (const row of rows) setHealth(health, row, cellAfter(NO_LOSS, healthOf(health, row)))
     const shares = full && this.#sharesOf(full)
     const answers = this.#families.map((family) =>
       this.#read(family, decide(this.service, family, client, this.health, shares)),
     )
-    for (const [i, row] of rows.entries()) cells[row] = before[i]!
+    for (const [i, row] of rows.entries()) setHealth(health, row, before[i]!)
     return answers
   }
 
@@ -135,5 +135,3 @@ export class Trial {
 
 /** A decision with fewer variants has left none out. */
 const SAMPLED_FROM = 16
-const NO_TIMES = new Float64Array(0)
-const NO_ROUND_TRIPS = new Uint32Array(0)

@@ -1,6 +1,6 @@
 import { problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { compileSettings, removeSettings, SITES } from '@windrose/server/testing/guarantees'
-import { DRAINED, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { createHealthTable, mapHealth, UP, withFullDrain } from '@windrose/steering'
 
 afterAll(removeSettings)
 
@@ -247,10 +247,11 @@ test('a service with a drained endpoint does not share the proof of its twin', a
     zones: { 'example.com': { records: 'zone', steer: { www: 'web', twin: 'twin' } } },
   })
   const proveDrained = (drained) => {
-    const cells = Uint32Array.from(configuration.endpoints, ({ endpoint }) =>
-      healthCell(Verdict.up, endpoint.id === drained ? DRAINED : 0, STABILITY_MAX),
+    const { endpoints } = configuration
+    const health = mapHealth(createHealthTable(endpoints.length), (_, row) =>
+      endpoints[row].endpoint.id === drained ? withFullDrain(UP) : UP,
     )
-    return proveGuarantees(configuration, geography.maps, { cells })[0]
+    return proveGuarantees(configuration, geography.maps, { health })[0]
   }
   expect(proveDrained('none').result).toBe('proven')
   expect(proveDrained('twin/ams/192.0.2.2')).toMatchObject({

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listSchemaKeys } from '@windrose/config/testing/schema-keys'
 import { MODEL } from '@windrose/guarantees/model/model'
+import { DOWN, PASSIVE, UNKNOWN, UP } from '@windrose/steering'
 
 const PACKAGES = join(__dirname, '../../..')
 
@@ -29,17 +30,12 @@ const OVERRIDE = [
   ...fieldsOf('overrides/src/override.ts', 'Override'),
   ...fieldsOf('store/src/sets/growing-set.ts', 'Instruction'),
 ]
-const FLAGS = [
-  ...readFileSync(join(PACKAGES, 'steering/src/health/health-table.ts'), 'utf8').matchAll(
-    /^(?:export )?const ([A-Z_]+)\b/gm,
-  ),
-]
 
 test.each([
   ['snapshot', fieldsOf('nameserver/src/snapshot.ts', 'Snapshot')],
   ['health', fieldsOf('steering/src/health/health-table.ts', 'HealthTable')],
   ['override', OVERRIDE],
-  ['cell', FLAGS.map(([, name]) => name)],
+  ['cell', Object.keys({ ...UP, ...DOWN, ...PASSIVE, ...UNKNOWN })],
 ])('all state in the %s is in exactly one row of the model of proofs', (kind, fields) => {
   expect(MODEL.flatMap(({ state }) => words(state?.[kind])).sort()).toEqual(fields.toSorted())
 })

@@ -1,7 +1,7 @@
 import { createTable } from '@windrose/fleet'
 import { proveGuarantees, underPresentLoad } from '@windrose/guarantees'
 import { compileSettings, removeSettings, SITES } from '@windrose/server/testing/guarantees'
-import { healthCell, Verdict } from '@windrose/steering'
+import { DOWN, setHealth, UP } from '@windrose/steering'
 
 afterAll(removeSettings)
 
@@ -24,7 +24,7 @@ async function prove(services, loads, { down = [], steps } = {}) {
   })
   const { health } = createTable(configuration)
   for (const { endpoint, site } of configuration.endpoints) {
-    health.cells[endpoint.index] = healthCell(down.includes(NAMES[site]) ? Verdict.down : Verdict.up, 0, 0)
+    setHealth(health, endpoint.index, down.includes(NAMES[site]) ? DOWN : UP)
   }
   const answers = Object.entries(loads).map(([pool, rate]) => ({
     service: pool.split('/')[0],

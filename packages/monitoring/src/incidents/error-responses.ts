@@ -5,7 +5,8 @@
 
 import type { ServiceChoice } from '@windrose/core'
 import { createReporter, type Fleet } from '@windrose/fleet'
-import { DRAINED, type Endpoint, healthCell, isDeadCell, Verdict } from '@windrose/steering'
+import type { Endpoint } from '@windrose/steering'
+import { copyHealth, healthOf, isDrained, setHealth, UP } from '@windrose/steering'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
 import { reachOf } from './inputs/reach.ts'
@@ -21,20 +22,20 @@ export function findErrorSites(fleet: Fleet, open: readonly Incident[], isChosen
   const failed = open.filter((incident) => respondsWithErrors(fleet, incident, isChosen)).map(({ site }) => site)
   const { endpointIndex } = fleet
   const { configuration, table } = endpointIndex
-  const isDrained = ({ index }: Endpoint): boolean => (table.health.cells[index]! & DRAINED) !== 0
-  const isDead = ({ index }: Endpoint): boolean => isDeadCell(table.health.cells[index]!)
+  const isOut = ({ index }: Endpoint): boolean => isDrained(healthOf(table.health, index))
+  const isDead = ({ index }: Endpoint): boolean => healthOf(table.health, index).state === 'down'
   const pools = configuration.services.flatMap((service) =>
     service.pools.flatMap((pool) =>
-      pool.endpoints.some(isDead) && pool.endpoints.every(isDrained) && isChosen(service.name) ? { service, pool } : [],
+      pool.endpoints.some(isDead) && pool.endpoints.every(isOut) && isChosen(service.name) ? { service, pool } : [],
     ),
   )
   const drained = [...Map.groupBy(pools, ({ pool }) => pool.siteName)].flatMap(([site, some]) => {
-    const cells = table.health.cells.slice()
-    for (const { index } of some.flatMap(({ pool }) => pool.endpoints)) cells[index] = healthCell(Verdict.up, 0, 0)
+    const health = copyHealth(table.health)
+    for (const { index } of some.flatMap(({ pool }) => pool.endpoints)) setHealth(health, index, UP)
     // A standby has no connected clients, as nobody would get it even if it were up.
     const used = some
       .slice(0, POOLS_READ)
-      .filter(({ service, pool }) => reachOf(service, pool.site, endpointIndex, { ...table.health, cells }) > 0)
+      .filter(({ service, pool }) => reachOf(service, pool.site, endpointIndex, health) > 0)
     return hasErrorResponse(
       fleet,
       used.map(({ pool }) => pool.endpoints),
@@ -62,7 +63,7 @@ type Pool = readonly Endpoint[]
 function hasErrorResponse(fleet: Fleet, pools: readonly Pool[]): boolean {
   const { endpoints, table } = fleet.endpointIndex
   const dead = pools
-    .map((pool) => pool.filter(({ index }) => isDeadCell(table.health.cells[index]!)).slice(0, ENDPOINTS_READ))
+    .map((pool) => pool.filter(({ index }) => healthOf(table.health, index).state === 'down').slice(0, ENDPOINTS_READ))
     .filter((some) => some.length > 0)
     .slice(0, POOLS_READ)
     .flat()

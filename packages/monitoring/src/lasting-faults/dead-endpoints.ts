@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { isUnready, TargetState } from '@windrose/health'
-import { cellResult, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { healthOf, isDrained, presentResult, Verdict } from '@windrose/steering'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
 /** Finds the endpoints that have worked, and are down. One that has never worked has no verdict. */
@@ -8,16 +8,15 @@ export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): re
   const { endpoints, table, configuration } = endpointIndex
   const found: EndpointFault[] = []
   for (let row = 0; row < endpoints.length; row++) {
-    const cell = table.health.cells[row]!
-    const [isDown, isForced] = [cellResult(cell) === Verdict.down, (cell & FORCED) !== 0]
+    const cell = healthOf(table.health, row)
+    const [isDown, isForced] = [presentResult(cell) === Verdict.down, cell.isForced]
     if (!isDown && !isForced) continue
     const { id, rule, counting } = endpoints[row]!
     const { verdict, passive } = verdicts.memoryOf(id)
     if (verdict !== TargetState.down || passive === 'now') continue
     // A source can also report an endpoint as not ready that has never served.
     if (isUnready(rule) && !counting.some((position) => votes.global[position] === TargetState.down)) continue
-    const isTakenOut =
-      (cell & DRAINED) !== 0 || (isDown && isForced) || configuration.endpoints[row]!.endpoint.weight === 0
+    const isTakenOut = isDrained(cell) || (isDown && isForced) || configuration.endpoints[row]!.endpoint.weight === 0
     found.push(faultAt(endpointIndex, row, isTakenOut))
   }
   return found

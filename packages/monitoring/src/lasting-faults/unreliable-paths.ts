@@ -1,6 +1,6 @@
 import type { Fleet, FoundNote } from '@windrose/fleet'
 import { isUpState, positionsIn, TargetState } from '@windrose/health'
-import { cellResult, isKeptOutCell, Verdict } from '@windrose/steering'
+import { healthOf, isTakenOut } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
@@ -130,11 +130,11 @@ function listFaults(
   return (endpointsOf[positionsIn(list).get(target) ?? -1] ?? []).flatMap((endpoint) => {
     if (!endpoint.counting.some((position) => list.ids[position] === target)) return []
     const [cell, { isOnTrial, scoreExcusedUntil }] = [
-      table.health.cells[endpoint.index]!,
+      healthOf(table.health, endpoint.index),
       verdicts.records.of(endpoint),
     ]
-    const isExcused = isOnTrial || scoreExcusedUntil !== undefined || isKeptOutCell(cell)
-    const isKnown = cellResult(cell) !== Verdict.up || verdicts.unreliable.endpoints.has(endpoint.id)
+    const isExcused = isOnTrial || scoreExcusedUntil !== undefined || isTakenOut(cell)
+    const isKnown = cell.state !== 'up' || verdicts.unreliable.endpoints.has(endpoint.id)
     const fault = faultAt(endpointIndex, endpoint.index, false, vantage)
     return { ...fault, vantage, isDormant: isExcused || isKnown || isPaged(fault) }
   })

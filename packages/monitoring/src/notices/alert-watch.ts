@@ -1,6 +1,7 @@
 import { KINDS } from '@windrose/api'
-import { type Fleet, isNeverUp } from '@windrose/fleet'
+import type { Fleet } from '@windrose/fleet'
 import { isAlive, isUpState, TargetState } from '@windrose/health'
+import { healthOf, isNeverUp } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
@@ -78,7 +79,7 @@ export class AlertWatch {
     const endpoints = endpointsOf(fleet, part)
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return weigh(findEvidence(fleet, part))
-    const isReplaced = endpoints.some(({ index }) => isNeverUp(fleet.endpointIndex.table.health.cells[index]!))
+    const isReplaced = endpoints.some(({ index }) => isNeverUp(healthOf(fleet.endpointIndex.table.health, index)))
     if (endpoints.length > 0 && !isReplaced && !hasNoAddress(news)) return weigh(undefined)
     const seenAt = minOf(part.services.flatMap(({ outages }) => outages?.at(-1)?.seenAt ?? []))
     // Dead endpoints may leave their source before the notice is due. If healthy ones have left, another server may have a newer list.

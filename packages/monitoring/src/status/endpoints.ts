@@ -3,7 +3,8 @@ import { type Configuration, teamOfService } from '@windrose/config'
 import type { Server, ServiceChoice } from '@windrose/core'
 import { countEndpoints, printTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
-import { cellStability, cellVerdict, FORCED, isPassiveCell, Verdict } from '@windrose/steering'
+import type { HealthTable } from '@windrose/steering'
+import { cellVerdict, healthOf, Verdict } from '@windrose/steering'
 
 /** Selects the endpoints of a status; by default all. */
 export interface EndpointChoice {
@@ -23,7 +24,6 @@ export function listEndpoints(
 ): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
   const { configuration } = served.current.compiled
   const { endpoints, table } = fleet.endpointIndex
-  const { cells } = table.health
   const isListed = configuration.services.map(({ name }) => name === (service ?? name) && (isChosen?.(name) ?? true))
   const isAll = !isListed.includes(false)
   const wanted = verdict === undefined ? -1 : VERDICT_WORDS.indexOf(verdict)
@@ -32,8 +32,9 @@ export function listEndpoints(
   let matching = 0
   // There may be a hundred thousand endpoints: compute only those that are listed.
   for (let index = 0; index < endpoints.length; index++) {
-    const present = cellVerdict(cells[index]!)
-    const isPassive = isPassiveCell(cells[index]!)
+    const cell = healthOf(table.health, index)
+    const present = cellVerdict(cell)
+    const isPassive = cell.state === 'passive'
     if (wanted >= 0 && (present !== wanted || isPassive)) continue
     if (!isAll && !isListed[configuration.endpoints[index]!.service]) continue
     matching++
@@ -58,9 +59,8 @@ function endpointBody(
 ): EndpointBody {
   const { endpoint, service, site, checkAddress } = endpoints[index]!
   const { verdict, checks, cell, override, reason, latencyMs = null, disagreeing } = report
-  const isForced = (cell & FORCED) !== 0
+  const { isForced, stability } = cell
   const since = isForced ? override?.createdAt : report.since
-  const stability = cellStability(cell)
   return {
     id: endpoint.id,
     service: services[service]!.name,
@@ -71,7 +71,7 @@ function endpointBody(
     weight: endpoint.weight,
     verdict: wordFor(verdict),
     checks: wordFor(checks),
-    ...(isPassiveCell(cell) && { isPassive: true }),
+    ...(cell.state === 'passive' && { isPassive: true }),
     flags: [
       ...(report.isDrained ? (['drained'] as const) : []),
       ...(isForced ? (['forced'] as const) : []),
@@ -86,9 +86,8 @@ function endpointBody(
   }
 }
 
-/** `cells` are those of the health table. */
-export function serviceBodies(configuration: Configuration, cells: Uint32Array): StatusBody['services'] {
-  const counts = countEndpoints(configuration, cells, 'service')
+export function serviceBodies(configuration: Configuration, health: HealthTable): StatusBody['services'] {
+  const counts = countEndpoints(configuration, health, 'service')
   return configuration.services.map(({ name, ttl, steps }, index) => ({
     name,
     team: teamOfService(configuration, name)?.name,

@@ -3,7 +3,7 @@ import type { Server } from '@windrose/core'
 import { VERDICT_WORDS } from '@windrose/core'
 import { printName, ROOT, Rtype, readName } from '@windrose/dns'
 import { steeredNames, zoneNames } from '@windrose/snapshot'
-import { cellVerdict, isDeadCell, isPassiveCell } from '@windrose/steering'
+import { cellVerdict, healthOf } from '@windrose/steering'
 import { TimeSlice } from '@windrose/system'
 import { Found, lookupName, type ZoneSet } from '@windrose/zone'
 
@@ -14,7 +14,7 @@ export async function find({ host, served, fleet }: Server, text: string, signal
   const slice = new TimeSlice(host.clock, signal)
   const { configuration, zones } = served.current.compiled
   const { sites, services, endpoints } = configuration
-  const { cells } = fleet.endpointIndex.table.health
+  const { health } = fleet.endpointIndex.table
   const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
   const exact = lookUp(zones, text)
   /** The name that was typed comes first, however many others contain it. */
@@ -35,9 +35,9 @@ export async function find({ host, served, fleet }: Server, text: string, signal
     otherNames: otherNames.map(({ name }) => name),
     endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
       id: endpoint.id,
-      verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
-      isDown: isDeadCell(cells[endpoint.index]!),
-      ...(isPassiveCell(cells[endpoint.index]!) && { isPassive: true }),
+      verdict: VERDICT_WORDS[cellVerdict(healthOf(health, endpoint.index))]!,
+      isDown: healthOf(health, endpoint.index).state === 'down',
+      ...(healthOf(health, endpoint.index).state === 'passive' && { isPassive: true }),
     })),
   }
 }

@@ -1,8 +1,8 @@
-import { healthCell, Verdict } from '@windrose/steering'
+import { DOWN, UP } from '@windrose/steering'
 import { fixture, placedAt, table } from '@windrose/steering/testing/fixtures'
 import { MovedClients } from './moved-clients.ts'
 
-const CELLS = { U: healthCell(Verdict.up, 0, 0), D: healthCell(Verdict.down, 0, 0) }
+const CELLS = { U: UP, D: DOWN }
 const STILL = { monotonicMs: () => 0 }
 const NEAREST = [{ kind: 'nearest' }]
 
@@ -37,7 +37,7 @@ test('the status has no moved clients without views', async () => {
 test('a service is compared again only when its epoch has moved', async () => {
   const [clients, index] = [new MovedClients(STILL), indexOf('UUUU DDUU')]
   await clients.list(index)
-  index.table.health.cells.fill(CELLS.U)
+  fillHealth(index.table.health, UP)
   expect((await clients.list(index)).moved).toHaveLength(1)
   index.table.epochs[0]++
   expect((await clients.list(index)).moved).toEqual([])

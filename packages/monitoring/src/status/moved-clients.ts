@@ -1,15 +1,16 @@
 import type { StatusBody } from '@windrose/api'
 import type { EndpointIndex } from '@windrose/fleet'
 import { classesOf, FAMILIES, leafPools } from '@windrose/guarantees'
+import type { EndpointHealth } from '@windrose/steering'
 import {
-  cellAt,
-  cellResult,
+  copyGlobalView,
   type Decision,
   decide,
   type HealthTable,
+  healthOf,
   isSameState,
   type Service,
-  Verdict,
+  setHealth,
 } from '@windrose/steering'
 import { type Clock, TimeSlice } from '@windrose/system'
 
@@ -37,14 +38,15 @@ export class MovedClients {
     if (health.vantages.length === 0) return undefined
     const slice = new TimeSlice(this.#clock)
     const end = this.#clock.monotonicMs() + COMPARING_MS
-    let scratch: Uint32Array | undefined
+    let scratch: HealthTable | undefined
     const found: (readonly Move[])[] = []
     for (const service of configuration.services) {
       const epoch = epochs[service.index]!
       let known = this.#compared.get(service)
       if (known?.epoch !== epoch || known.epochs !== epochs || known.maps !== maps) {
         if (this.#clock.monotonicMs() >= end) continue
-        scratch ??= new Uint32Array(health.endpoints)
+        // A table of one view serves all clients. The round trips stay, because a choice by latency is no move.
+        scratch ??= copyGlobalView(health)
         known = { epoch, epochs, maps, moves: await findMoves(service, endpointIndex, scratch, slice) }
         this.#compared.set(service, known)
       }
@@ -60,7 +62,7 @@ const COMPARING_MS = 1000
 async function findMoves(
   service: Service,
   { table, maps }: EndpointIndex,
-  scratch: Uint32Array,
+  undisturbed: HealthTable,
   slice: TimeSlice,
 ): Promise<readonly Move[]> {
   const { health, shares } = table
@@ -71,13 +73,11 @@ async function findMoves(
   const sitesOf = ({ variants }: Decision): readonly string[] => [
     ...new Set(variants.flatMap(({ endpoints }) => endpoints.flatMap(({ index }) => siteByRow.get(index) ?? []))),
   ]
-  // A table of one view serves all clients. The round trips stay, because a choice by latency is no move.
-  const undisturbed = { ...health, cells: scratch }
   const moves: Move[] = []
   for (const [i, vantage] of health.vantages.entries()) {
     if (slice.isOver) await slice.next()
-    for (const row of rows) scratch[row] = undisturbedCell(health, i + 1, row)
-    if (rows.every((row) => isSameState(scratch[row]!, cellAt(health, i + 1, row)))) continue
+    for (const row of rows) setHealth(undisturbed, row, undisturbedCell(health, i + 1, row))
+    if (rows.every((row) => isSameState(healthOf(undisturbed, row), healthOf(health, row, i + 1)))) continue
     const [from, to] = [new Set<string>(), new Set<string>()]
     for (const client of classesOf(service, maps).filter(({ view }) => view === i + 1)) {
       if (slice.isOver) await slice.next()
@@ -92,11 +92,11 @@ async function findMoves(
 }
 
 /** The cell that a view would have if it reached all that others reach. A view that alone keeps a site in use has moved nobody. */
-function undisturbedCell(health: HealthTable, view: number, row: number): number {
-  const isUp = (one: number): boolean => cellResult(cellAt(health, one, row)) === Verdict.up
-  if (isUp(0)) return cellAt(health, 0, row)
+function undisturbedCell(health: HealthTable, view: number, row: number): EndpointHealth {
+  const isUp = (one: number): boolean => healthOf(health, row, one).state === 'up'
+  if (isUp(0)) return healthOf(health, row)
   const other = isUp(view) ? -1 : health.vantages.findIndex((_, i) => isUp(i + 1))
-  return cellAt(health, other < 0 ? view : other + 1, row)
+  return healthOf(health, row, other < 0 ? view : other + 1)
 }
 
 /** Where sites share the clients, those of a site that drops out go to the rest, and a site that joins takes from all. */

@@ -3,9 +3,9 @@ import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { ApiError, chooseServices, countedLoad, VERDICT_WORDS } from '@windrose/core'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
-import { isHealthy } from '@windrose/guarantees'
 import { namesByService } from '@windrose/snapshot'
-import { isDeadCell, isPassiveCell } from '@windrose/steering'
+import type { HealthTable } from '@windrose/steering'
+import { healthOf, isHealthy } from '@windrose/steering'
 import { BEAT_MS, LastResult } from '@windrose/system'
 import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
@@ -92,27 +92,29 @@ const SITES = new LastResult<readonly ServiceSites[]>()
 /** The sites of each service, with the number of their endpoints. All open dashboards ask for them after the same change. */
 function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
   const { configuration } = served.current.compiled
-  const { cells } = fleet.endpointIndex.table.health
+  const { health } = fleet.endpointIndex.table
   const avoided = listAvoided(fleet)
-  return SITES.of(configuration, [cells, avoided.join()], () => countPools(configuration, cells, new Set(avoided)))
+  return SITES.of(configuration, [health.cells, avoided.join()], () =>
+    countPools(configuration, health, new Set(avoided)),
+  )
 }
 
 function countPools(
   { services, sites, endpoints }: Configuration,
-  cells: Uint32Array,
+  health: HealthTable,
   avoided: ReadonlySet<string>,
 ): readonly ServiceSites[] {
   const pools = services.map(
     () => new Map<number, { site: string; endpoints: number; up: number; down: number; passive?: number }>(),
   )
   for (const { endpoint, service, site } of endpoints) {
-    const cell = cells[endpoint.index]!
+    const cell = healthOf(health, endpoint.index)
     const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
     pools[service]!.set(site, pool)
     pool.endpoints++
     if (isHealthy(cell)) pool.up++
-    if (isDeadCell(cell)) pool.down++
-    if (isPassiveCell(cell)) pool.passive = (pool.passive ?? 0) + 1
+    if (cell.state === 'down') pool.down++
+    if (cell.state === 'passive') pool.passive = (pool.passive ?? 0) + 1
   }
   return pools.map((own, i) =>
     [...own.values()].map((pool) =>

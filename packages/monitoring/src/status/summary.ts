@@ -58,7 +58,7 @@ export function buildSummary(
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(printOverride),
     planned: fleet.overrides.planned.map(printOverride),
-    services: serviceBodies(configuration, fleet.endpointIndex.table.health.cells),
+    services: serviceBodies(configuration, fleet.endpointIndex.table.health),
     zones: configuration.zones,
     version: host.process.version,
     commit: host.process.commit,
@@ -104,7 +104,7 @@ const NETWORKS_SHOWN = 20
 function siteBodies({ served, fleet }: Server): readonly SiteBody[] {
   const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
-  const endpoints = countEndpoints(configuration, fleet.endpointIndex.table.health.cells, 'site')
+  const endpoints = countEndpoints(configuration, fleet.endpointIndex.table.health, 'site')
   return configuration.sites.map(({ name, title, country, latitude, longitude, capacity }, index) => ({
     name,
     title: title ?? name,

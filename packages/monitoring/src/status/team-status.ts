@@ -31,7 +31,7 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
   const isOwn = chooseServices(configuration, team)
   const owned = configuration.services.map(({ name }) => isOwn(name))
   const endpoints = configuration.endpoints.filter(({ service }) => owned[service])
-  const counts = countEndpointsBySite(configuration, fleet.endpointIndex.table.health.cells, endpoints)
+  const counts = countEndpointsBySite(configuration, fleet.endpointIndex.table.health, endpoints)
   const sites = whole.sites.map((site, i): SiteBody => ({ ...site, endpoints: counts[i]! }))
   const used = new Set(sites.flatMap(({ name, endpoints: { total } }) => (total > 0 ? name : [])))
   const { names } = configuration.teams!.find(({ name }) => name === team)!

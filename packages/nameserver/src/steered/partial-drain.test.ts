@@ -1,4 +1,5 @@
-import { partlyDrained, Verdict } from '@windrose/steering'
+import { changeRow, Verdict } from '@windrose/steering'
+import { withPartialDrain } from '@windrose/steering/testing/cells'
 import { Fixture, lines, scope } from '../testing/fixture.ts'
 
 const NETWORKS = Array.from({ length: 1000 }, (_, i) => `9.${i >> 8}.${i & 255}.0/24`)
@@ -18,9 +19,9 @@ function drained(percent: number): Fixture {
       },
     },
   })
-  const { cells } = server.snapshot.health
+  const { health } = server.snapshot
   for (const { pools } of server.snapshot.services) {
-    for (const { index } of pools[0]!.endpoints) cells[index] = partlyDrained(cells[index]!, percent)
+    for (const { index } of pools[0]!.endpoints) changeRow(health, index, (cell) => withPartialDrain(cell, percent))
   }
   return server
 }

@@ -1,4 +1,5 @@
 /** The services and clients of a Fixture, read from short texts. */
+
 import { type Name, readName } from '@windrose/dns'
 import { BinaryTrie, buildPrefixTrie, readAddress, readPrefix } from '@windrose/ip'
 import {
@@ -7,10 +8,10 @@ import {
   type DrawKind,
   type Endpoint,
   type HealthTable,
-  healthCell,
+  packHealth,
+  plainHealth,
   type Service,
   SPECIAL_CLASS,
-  STABILITY_MAX,
   type Step,
   UNPLACED,
   Verdict,
@@ -105,10 +106,10 @@ export function readVerdicts(sources: ServiceSources): HealthTable {
     .flatMap(({ pools }) => Object.values(pools).flat())
     .map((text) => {
       const verdict = (/ (up|down|unknown)\b/.exec(text)?.[1] ?? 'up') as keyof typeof Verdict
-      return healthCell(Verdict[verdict], 0, STABILITY_MAX)
+      return plainHealth(Verdict[verdict])
     })
   return {
-    cells: Uint32Array.from(cells),
+    cells: Uint32Array.from(cells, packHealth),
     endpoints: cells.length,
     changesAt: new Float64Array(cells.length).fill(Number.POSITIVE_INFINITY),
     roundTrips: new Uint32Array(cells.length),

@@ -2,6 +2,7 @@
  * A name server in a few words, for this package's tests: zones as master files, services as site and address, clients as
  * prefix and nearest sites. It is asked as a resolver asks, octets to octets.
  */
+
 import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto'
 import {
   Algorithm,
@@ -24,7 +25,7 @@ import {
   rtypeOf,
 } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
-import { createSiteShares, healthCell, STABILITY_MAX, type Verdict } from '@windrose/steering'
+import { createSiteShares, plainHealth, setHealth, type Verdict } from '@windrose/steering'
 import { buildZone, childApexes, linkZones, rebuildZone, type Zone, zoneRecords } from '@windrose/zone'
 import { Counter } from '../counters.ts'
 import { createSignatures } from '../dnssec/signature-table.ts'
@@ -161,7 +162,7 @@ export class Fixture {
   /** Changes a verdict, and so the epoch of the service. */
   setVerdict(label: string, verdict: Verdict): void {
     const index = this.#endpoints.get(label)!
-    this.snapshot.health.cells[index] = healthCell(verdict, 0, STABILITY_MAX)
+    setHealth(this.snapshot.health, index, plainHealth(verdict))
     for (const service of this.snapshot.services) {
       if (endpointsOf(service).some((endpoint) => endpoint.index === index)) this.snapshot.epochs[service.index]!++
     }

@@ -1,6 +1,6 @@
 import { type EndpointRecord, type Fleet, isInMaintenance, isKeptOut, type PoolRecord } from '@windrose/fleet'
 import { isAlive, isUpState } from '@windrose/health'
-import { cellResult, isCandidate, isKeptOutCell, presentState, type Service, Verdict } from '@windrose/steering'
+import { healthOf, isCandidate, isTakenOut, presentState, type Service } from '@windrose/steering'
 import { type LivedTime, LONG_AGO, NO_END } from '@windrose/system'
 
 /** What must be true, in words, and whether it is. */
@@ -43,7 +43,7 @@ function ofEndpoint(record: EndpointRecord, row: number, { verdicts, endpointInd
       endpointIndex.endpoints[row]!.id === id && records.find(id) === record && !records.removed.has(id),
     'it has the record of its pool': records.pools.get(pool.name) === pool && id.startsWith(`${pool.name}/`),
     'its times are past': arePast([memory.turnedAt, memory.fellAt, keptOutUntil], contact.at.now),
-    'it is kept out if its cell is': isKeptOut(record) || !isKeptOutCell(endpointIndex.table.health.cells[row]!),
+    'it is kept out if its cell is': isKeptOut(record) || !isTakenOut(healthOf(endpointIndex.table.health, row)),
     'maintenance follows a drain': !isInMaintenance(record) || keptOutUntil > LONG_AGO,
     'maintenance has an end after the drain':
       (record.maintenanceUntil === NO_END) === (isKeptOut(record) && !isAlive(memory)),
@@ -71,7 +71,7 @@ function ofPool(
     'its state is that of its cells':
       state === 'starting' ? present !== 'ok' && present !== 'empty' : state === present,
     'it serves while an address is up':
-      (servedUntil === NO_END) === own.some(({ index }) => cellResult(health.cells[index]!) === Verdict.up),
+      (servedUntil === NO_END) === own.some(({ index }) => healthOf(health, index).state === 'up'),
     'it passes its checks while an address does':
       passesChecks === own.some((one) => isUpState(records.of(one).memory.verdict)),
     'it is kept out while all its endpoints are':

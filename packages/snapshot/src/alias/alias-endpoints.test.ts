@@ -2,10 +2,10 @@ import { nameKey, printName, readName } from '@windrose/dns'
 import { evaluateRule, TargetState } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import { matchesOverride } from '@windrose/overrides'
-import { DRAINED, decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
+import { DOWN, decide, FULL_DRAIN, plainHealth, setHealth, UNPLACED, UP, Verdict } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
-import { comparableCells } from '../../../fleet/src/table/comparable-cells.ts'
+import { countComparable } from '../../../fleet/src/table/comparable-cells.ts'
 import { createTable } from '../../../fleet/src/table/table.ts'
 import { mergeEndpoints } from '../merge-endpoints.ts'
 import { AliasEndpoints } from './alias-endpoints.ts'
@@ -22,13 +22,12 @@ ${more}`)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   const aliases = new AliasEndpoints(configuration)
   let merged: ReturnType<typeof mergeEndpoints> | undefined
-  return (addresses, verdictOf, { hasOthersUp = true, now = 0, flags = 0 } = {}) => {
+  return (addresses, verdictOf, { hasOthersUp = true, now = 0, drain } = {}) => {
     const table = verdictOf && createTable(merged.configuration)
     for (const { endpoint } of table ? merged.configuration.endpoints : []) {
       const isUp = hasOthersUp || endpoint.kind !== 'ipv4'
-      table.health.cells[endpoint.index] = endpoint.addressOf
-        ? verdictOf(endpoint.id)
-        : (isUp ? Verdict.up : Verdict.down) | flags
+      const cell = endpoint.addressOf ? plainHealth(verdictOf(endpoint.id)) : { ...(isUp ? UP : DOWN), drain }
+      setHealth(table.health, endpoint.index, cell)
     }
     const health = table && {
       index: { configuration: merged.configuration, table, maps: [] },
@@ -46,7 +45,7 @@ function answer(configuration, down = [], family = 'ipv4') {
   const { health } = createTable(configuration)
   for (const { endpoint } of configuration.endpoints) {
     const isDown = down.some((address) => endpoint.id.endsWith(address))
-    health.cells[endpoint.index] = healthCell(isDown ? Verdict.down : Verdict.up, 0, STABILITY_MAX)
+    setHealth(health, endpoint.index, isDown ? DOWN : UP)
   }
   const { variants, ttl } = decide(configuration.services[0], family, UNPLACED, health)
   const print = ({ kind, target }) => (kind === 'name' ? printName(target) : printAddress(target))
@@ -147,16 +146,16 @@ describe.each([
   })
 
   test.each([
-    ['the other endpoints are drained', '', DRAINED],
+    ['the other endpoints are drained', '', FULL_DRAIN],
     [
       'the clients of another service can use only its pool',
       '  outer: { policy: failover, pools: { ams: { service: web/ams } } }',
       0,
     ],
-  ])('an old address stays if %s', async (_, more, flags) => {
+  ])('an old address stays if %s', async (_, more, drain) => {
     const resolve = await open({ more })
     resolve(['192.0.2.1', ...present])
-    expect(hasOld(resolve(present, isOldUp, { flags }))).toBe(true)
+    expect(hasOld(resolve(present, isOldUp, { drain }))).toBe(true)
   })
 
   test('a last resort outlasts each failure of less than five minutes', async () => {
@@ -189,6 +188,6 @@ describe.each([
 
 test('servers that resolve an alias to different addresses compare the same verdicts', async () => {
   const resolve = await open()
-  const cells = (configuration) => comparableCells({ configuration, table: createTable(configuration) })
+  const cells = (configuration) => countComparable(configuration.endpoints)
   expect(cells(resolve(['192.0.2.1']))).toEqual(cells(resolve(['192.0.2.2', '192.0.2.3'])))
 })

@@ -1,7 +1,8 @@
 import type { Fleet } from '@windrose/fleet'
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
-import { cellResult, DRAINED, type Family, Verdict } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { type Family, healthOf, isDrained, presentResult, UNKNOWN, Verdict } from '@windrose/steering'
 import type { CompiledEndpoint } from '../compiled-endpoint.ts'
 import { FAILING_MS, PoolNeeds } from '../pool-needs.ts'
 
@@ -41,7 +42,7 @@ export function keepFormerAddresses(
   before: FormerAddresses,
   { index, rows, now }: AliasHealth,
 ): FormerAddresses & { readonly found: readonly FoundAlias[] } {
-  const cellOf = (id: string): number => (rows.has(id) ? index.table.health.cells[rows.get(id)!]! : Verdict.unknown)
+  const cellOf = (id: string): EndpointHealth => (rows.has(id) ? healthOf(index.table.health, rows.get(id)!) : UNKNOWN)
   const present = new Set(found.flatMap((one) => [...idsOf(one, 'ipv4'), ...idsOf(one, 'ipv6')]))
   const pools = new PoolNeeds(
     index,
@@ -51,7 +52,7 @@ export function keepFormerAddresses(
   const lastResorts = new Map<string, number>()
 
   function stays(id: string, aliasId: string, family: Family, awaitsSuccessor: boolean): boolean {
-    const result = cellResult(cellOf(id))
+    const result = presentResult(cellOf(id))
     if (result !== Verdict.up && !before.kept.has(id)) return false
     // An address that nobody can check for a while has not failed.
     const failedAt = result === Verdict.down ? (before.kept.get(id) ?? now) : undefined
@@ -60,7 +61,7 @@ export function keepFormerAddresses(
     if (!isBridge) {
       const [service, site] = id.split('/') as [string, string]
       if (now - since >= LAST_RESORT_MS || now - (failedAt ?? now) >= FAILING_MS) return false
-      if (!pools.needs({ service, site, family, isDrained: (cellOf(id) & DRAINED) !== 0 })) return false
+      if (!pools.needs({ service, site, family, isDrained: isDrained(cellOf(id)) })) return false
     }
     if (!isBridge || before.lastResorts.has(aliasId)) lastResorts.set(aliasId, since)
     kept.set(id, failedAt)
@@ -72,7 +73,7 @@ export function keepFormerAddresses(
     if (addresses === undefined || configured.targets.length === 0) return one
     const aliasId = configured.endpoint.id
     const withFormer = (family: Family): readonly Uint8Array[] => {
-      const results = idsOf(one, family).map((id) => cellResult(cellOf(id)))
+      const results = idsOf(one, family).map((id) => presentResult(cellOf(id)))
       const awaitsSuccessor = results.includes(Verdict.unknown) && !results.includes(Verdict.up)
       const former = (served.get(aliasId) ?? []).filter(
         ({ endpoint: { id, kind } }) =>

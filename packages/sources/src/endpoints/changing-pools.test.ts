@@ -4,7 +4,7 @@ import { findTroubles } from '@windrose/drains/overrides/obstacles/find-troubles
 import { IncidentInputsReader } from '@windrose/monitoring/incidents/inputs/incident-inputs'
 import { stepIncidents } from '@windrose/monitoring/incidents/step-incidents'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
-import { cellVerdict, decide, RAMP_SHIFT, UNPLACED, Verdict } from '@windrose/steering'
+import { cellVerdict, decide, healthOf, RAMP_PERCENTS, UNPLACED, Verdict } from '@windrose/steering'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
 let clock: TestClock
@@ -54,8 +54,8 @@ describe('health.ramp', () => {
   /** The steps of the endpoints that are up. */
   const steps = () =>
     service()
-      .pools[0]!.endpoints.map(({ index }) => health().cells[index]!)
-      .map((cell) => (cellVerdict(cell) === Verdict.up ? (cell >>> RAMP_SHIFT) & 3 : '?'))
+      .pools[0]!.endpoints.map(({ index }) => healthOf(health(), index))
+      .map((cell) => (cellVerdict(cell) === Verdict.up ? RAMP_PERCENTS.indexOf(cell.limit?.percent) + 1 : '?'))
       .join('')
   const WARM = `[${address(1)}]`
 

@@ -3,7 +3,7 @@ import { createTable, Fleet, indexEndpoints, reindexChanged, sourcesDiffer } fro
 import { TargetState } from '@windrose/health'
 import { AgentLoop } from '@windrose/server/agent/agent-loop'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
-import { cellVerdict, DISPUTED, decide, UNPLACED, Verdict } from '@windrose/steering'
+import { cellVerdict, decide, healthOf, isDisputed, UNPLACED, Verdict } from '@windrose/steering'
 import { PARTS, Replicator } from '@windrose/store'
 import { BEAT_MS } from '@windrose/system'
 import fc from 'fast-check'
@@ -105,7 +105,7 @@ function openServer(name, added = [], saved = undefined) {
       merged = mergeEndpoints(configuration, endpoints, new Map(), merged)
       fleet.adopt(reindexChanged(fleet.endpointIndex, merged.configuration, merged.changed), merged.changed)
     },
-    verdict: (address) => cellVerdict(fleet.endpointIndex.table.health.cells[rowOf(address).index]),
+    verdict: (address) => cellVerdict(healthOf(fleet.endpointIndex.table.health, rowOf(address).index)),
   }
 }
 
@@ -325,8 +325,8 @@ test('an endpoint that is not ready ranks above dead ones only while its checks 
   )
   one.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
   await pass(20, one)
-  const { cells } = one.fleet.endpointIndex.table.health
-  expect([A, B].map(({ address }) => cells[one.rowOf(address).index] & DISPUTED)).toEqual([DISPUTED, 0])
+  const { health } = one.fleet.endpointIndex.table
+  expect([A, B].map(({ address }) => isDisputed(healthOf(health, one.rowOf(address).index)))).toEqual([true, false])
 })
 
 test.each([

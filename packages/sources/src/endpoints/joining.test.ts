@@ -1,5 +1,6 @@
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
-import { cellVerdict, decide, UNPLACED, Verdict } from '@windrose/steering'
+import { cellVerdict, decide, healthOf, UNPLACED, Verdict } from '@windrose/steering'
+import { globalCells } from '@windrose/steering/testing/cells'
 
 let server: ServerFixture
 beforeEach(async () => {
@@ -25,7 +26,7 @@ test('an endpoint of a source is up at once where nothing is checked, and touche
   await setAll([ADDED])
   const after = server.published.at(-1)!
   expect(served()).toEqual(['192.0.2.3', '192.0.2.30'])
-  expect([...after.health.cells].map(cellVerdict)).toEqual([2, 0, 0, 1, 1, 1])
+  expect(globalCells(after.health).map(cellVerdict)).toEqual([2, 0, 0, 1, 1, 1])
   expect(after.services[0]).toBe(before.services[0])
   expect(after.zones).toBe(before.zones)
 })
@@ -49,7 +50,7 @@ test('an endpoint of a source gets the checks of its service', async () => {
   expect(configuration.endpoints[5]!.targets).toEqual([server.fleet.endpointIndex.targets.at(-1)!.id])
   expect(server.fleet.endpointIndex.targets.at(-1)).toMatchObject({ address: '192.0.2.31', check: { name: 'tcp' } })
   await server.report('192.0.2.31', Verdict.up)
-  expect(cellVerdict(server.published.at(-1)!.health.cells[5]!)).toBe(Verdict.up)
+  expect(cellVerdict(healthOf(server.published.at(-1)!.health, 5))).toBe(Verdict.up)
 })
 
 test('an endpoint of a source stays after a reload, and goes when its source removes it', async () => {
@@ -69,7 +70,7 @@ test('an endpoint of a source can be removed without an effect on the verdicts, 
   const rows = (): Record<string, number> =>
     Object.fromEntries(
       server.served.current.compiled.configuration.endpoints.map(({ endpoint: { id, index } }) => {
-        return [id, cellVerdict(server.served.current.snapshot.health.cells[index]!)]
+        return [id, cellVerdict(healthOf(server.served.current.snapshot.health, index))]
       }),
     )
   const known = rows()

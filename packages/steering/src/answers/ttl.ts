@@ -1,4 +1,5 @@
-import { cellAt, cellStability, type HealthTable } from '../health/health-table.ts'
+import type { HealthTable } from '../health/health-table.ts'
+import { healthOf } from '../health/health-table.ts'
 import type { PoolState } from '../health/pool-state.ts'
 import { allOf } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
@@ -47,7 +48,7 @@ export function limitLifetime(
       validUntil = Math.min(validUntil, health.changesAt[endpoint.index] ?? Number.POSITIVE_INFINITY)
     }
     for (const endpoint of byChecks) {
-      const seconds = cellStability(cellAt(health, view, endpoint.index))
+      const seconds = healthOf(health, endpoint.index, view).stability
       if (seconds >= stability) continue
       stability = seconds
       first = endpoint

@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { LeftOut } from '../decision.ts'
-import { cellAt, cellVerdict, DRAINED, FORCED, Verdict } from '../health/health-table.ts'
+import { cellVerdict, isDrained, Verdict } from '../health/endpoint-health.ts'
+import { healthOf } from '../health/health-table.ts'
 import type { Endpoint, Family, Service, Step } from '../service.ts'
 import { anyComposition } from '../testing/compositions.ts'
 import { anyClient, type Fixture, fixture, placedAt } from '../testing/fixtures.ts'
@@ -32,7 +33,7 @@ test('every endpoint of the family is either in an answer or left out, exactly o
       const all = [...endpointsOf(service, family)].map(({ index }) => index).sort((a, b) => a - b)
       expect(linesOf).toEqual(all)
       const isTrue = ({ endpoint, reason }: LeftOut): boolean =>
-        isReason(reason.replace(/^(service-\d+: )+/, ''), endpoint, cellAt(health, client.view, endpoint.index))
+        isReason(reason.replace(/^(service-\d+: )+/, ''), endpoint, healthOf(health, endpoint.index, client.view))
       expect(leftOut.filter((one) => !isTrue(one))).toEqual([])
     }),
     { numRuns: 1500 },
@@ -40,13 +41,13 @@ test('every endpoint of the family is either in an answer or left out, exactly o
 })
 
 /** Whether this reason fits the health of the endpoint. */
-function isReason(reason: string, { standby }: Endpoint, cell: number): boolean {
+function isReason(reason: string, { standby }: Endpoint, cell): boolean {
   const verdict = cellVerdict(cell)
   if (reason === 'weight 0') return true
   if (/^(forced )?down/.test(reason) && verdict !== Verdict.down) return false
   if (/^(forced )?unknown/.test(reason) && verdict !== Verdict.unknown) return false
-  if (reason.startsWith('forced') && (cell & FORCED) === 0) return false
-  if (reason.startsWith('drained') && (cell & DRAINED) === 0) return false
+  if (reason.startsWith('forced') && !cell.isForced) return false
+  if (reason.startsWith('drained') && !isDrained(cell)) return false
   if (reason.startsWith('on standby') && standby !== true) return false
   if (/^too little/.test(reason) && verdict !== Verdict.up) return false
   // An endpoint that is up and could serve is never left out because of its verdict.

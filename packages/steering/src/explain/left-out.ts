@@ -1,7 +1,9 @@
 import { serveAlike } from '../answers/choice.ts'
 import { targetKey } from '../answers/variants.ts'
 import type { Decision, LeftOut } from '../decision.ts'
-import { cellAt, DRAINED, FORCED, isDeadCell } from '../health/health-table.ts'
+import type { EndpointHealth } from '../health/endpoint-health.ts'
+import { isDrained, isForcedDown } from '../health/endpoint-health.ts'
+import { healthOf } from '../health/health-table.ts'
 import { type PoolState, servesFamily } from '../health/pool-state.ts'
 import { getsNothing } from '../policies/geo.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
@@ -171,15 +173,14 @@ class Reasons {
 
   #health({ index }: Endpoint): Reason {
     const { health, client } = this.#question
-    const cell = cellAt(health, client.view, index)
+    const cell = healthOf(health, index, client.view)
     const state = stateOfCell(cell)
     return { stage: 'eligible', reason: describeCell(cell), ...(state && { state }) }
   }
 }
 
-function stateOfCell(cell: number): LeftOut['state'] {
-  const isDown = isDeadCell(cell)
-  if (isDown && (cell & FORCED) !== 0) return 'forced-down'
-  if ((cell & DRAINED) !== 0) return 'drained'
-  return isDown ? 'down' : undefined
+function stateOfCell(cell: EndpointHealth): LeftOut['state'] {
+  if (isForcedDown(cell)) return 'forced-down'
+  if (isDrained(cell)) return 'drained'
+  return cell.state === 'down' ? 'down' : undefined
 }

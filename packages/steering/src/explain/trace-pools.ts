@@ -1,24 +1,18 @@
 import { printPrecisePercent } from '@windrose/text'
 import type { Decision, TraceLine } from '../decision.ts'
+import type { EndpointHealth } from '../health/endpoint-health.ts'
 import {
-  cellAt,
-  cellDrainedPercent,
-  cellOpenPercent,
-  cellResult,
   cellVerdict,
-  DISPUTED,
-  DRAINED,
-  FORCED,
-  type HealthTable,
-  isAbsentCell,
-  isLivingCell,
-  isPassiveCell,
-  isRespondingCell,
-  isSheddingCell,
-  isUnreachedCell,
-  isUnreadyCell,
+  isDrained,
+  isForcedDown,
+  isShedding,
+  isUnreachedEndpoint,
+  partialDrainPercent,
+  presentResult,
   Verdict,
-} from '../health/health-table.ts'
+} from '../health/endpoint-health.ts'
+import type { HealthTable } from '../health/health-table.ts'
+import { healthOf } from '../health/health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../health/pool-state.ts'
 import { allOf, countNeverUp } from '../health/sort-by-health.ts'
 import type { ThinPools } from '../pools/thin-pools.ts'
@@ -85,7 +79,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
     const groups = new Map<string, Endpoint[]>()
     const up = new Set(state.inService.up)
     for (const endpoint of state.candidates) {
-      const cell = cellAt(health, view, endpoint.index)
+      const cell = healthOf(health, endpoint.index, view)
       const isKept = cellVerdict(cell) !== Verdict.up && up.has(endpoint)
       const remark = isKept ? `kept ${whyKept(cell)}: ${describeCell(cell)}` : remarkOn(cell)
       if (remark === '') continue
@@ -109,47 +103,55 @@ export function traceWeightless(pools: readonly Pool[], family: Family): readonl
   })
 }
 
-function whyKept(cell: number): string {
-  if (isSheddingCell(cell)) return 'for some clients'
-  return cellResult(cell) === Verdict.up ? 'because its pool needs it' : 'while another is up'
+function whyKept(cell: EndpointHealth): string {
+  if (isShedding(cell)) return 'for some clients'
+  return cell.state === 'up' ? 'because its pool needs it' : 'while another is up'
 }
 
 /** A remark on a cell; empty for an endpoint that is simply up. */
-function remarkOn(cell: number): string {
+function remarkOn(cell: EndpointHealth): string {
   const verdict = cellVerdict(cell)
   const state = describeCell(cell)
-  const isAside = (cell & DRAINED) !== 0 || verdict !== Verdict.up || isUnreachedCell(cell)
+  const isAside = isDrained(cell) || verdict !== Verdict.up || isUnreachedEndpoint(cell)
   if (isAside) return `dropped: ${state}`
   return state === 'up' ? '' : `kept: ${state}`
 }
 
 /** The verdict of a cell with its flags: `down`, `forced up`, `drained, flapping (down now)`. */
-export function describeCell(cell: number): string {
+export function describeCell(cell: EndpointHealth): string {
   const verdict = cellVerdict(cell)
-  const isForced = (cell & FORCED) !== 0
-  const word = `${isForced ? 'forced ' : ''}${isPassiveCell(cell) ? 'passive' : WORDS[verdict]}`
-  const flags = [verdict === Verdict.flapping ? `${WORDS[cellResult(cell)]} now` : '', qualify(cell)]
+  const word = `${cell.isForced ? 'forced ' : ''}${cell.state === 'passive' ? 'passive' : WORDS[verdict]}`
+  const flags = [verdict === Verdict.flapping ? `${WORDS[presentResult(cell)]} now` : '', qualify(cell)]
   const shown = flags.filter((flag) => flag !== '')
   const state = shown.length > 0 ? `${word} (${shown.join(', ')})` : word
-  const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
-  const percent = cellDrainedPercent(cell)
-  if (percent === 0) return isDrained ? `drained, ${state}` : state
-  return isDrained
+  const isOut = isDrained(cell) && !isForcedDown(cell)
+  const percent = partialDrainPercent(cell)
+  if (percent === 0) return isOut ? `drained, ${state}` : state
+  return isOut
     ? `drained for ${percent} % of the clients, ${state}`
     : `${state}, drained for another ${percent} % of the clients`
 }
 
-function qualify(cell: number): string {
-  if (isUnreachedCell(cell)) return 'most vantages have never reached it'
-  if (isLivingCell(cell)) return 'shows a sign of life, but has failed every probe'
-  if (isRespondingCell(cell)) return 'responds, but has failed every probe'
-  if (isSheddingCell(cell)) return `sheds ${100 - cellOpenPercent(cell)} % of its clients`
-  if (cellResult(cell) === Verdict.up) return ''
-  const isDown = cellResult(cell) === Verdict.down
-  if ((cell & DISPUTED) !== 0) return isDown ? 'up from some vantage' : 'stale: was up, no recent data'
-  if (isUnreadyCell(cell)) return 'not ready'
-  if (!isAbsentCell(cell)) return ''
-  return isDown ? 'unreachable' : 'has failed every probe'
+function qualify(cell: EndpointHealth): string {
+  switch (cell.state) {
+    case 'up':
+      if (cell.isUnreached) return 'most vantages have never reached it'
+      return cell.limit?.reason === 'shedding' ? `sheds ${100 - cell.limit.percent} % of its clients` : ''
+    case 'down':
+      return cell.isDisputed
+        ? 'up from some vantage'
+        : cell.isOutranked
+          ? 'not ready'
+          : cell.isSilent
+            ? 'unreachable'
+            : ''
+    case 'passive':
+      return ''
+    case 'unknown':
+      if (cell.failsWith === 'life') return 'shows a sign of life, but has failed every probe'
+      if (cell.failsWith === 'error') return 'responds, but has failed every probe'
+      return cell.isStale ? 'stale: was up, no recent data' : cell.failsWith ? 'has failed every probe' : ''
+  }
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = {

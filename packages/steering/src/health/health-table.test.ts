@@ -1,58 +1,73 @@
-import fc from 'fast-check'
+import { FLAPPING, HOLD } from '../testing/cells.ts'
 import { table } from '../testing/fixtures.ts'
-import {
-  cellAt,
-  cellRamp,
-  cellStability,
-  cellVerdict,
-  DISPUTED,
-  DRAINED,
-  FORCED,
-  healthCell,
-  RAMP_SHIFT,
-  STABILITY_MAX,
-  Verdict,
-} from './health-table.ts'
+import { DOWN, FORCED_DOWN, FORCED_UP, isDrained, PASSIVE, UNKNOWN, UP } from './endpoint-health.ts'
+import { createHealthTable, healthOf, isSameState, packHealth, setHealth, unpackHealth } from './health-table.ts'
 
-describe('a cell', () => {
-  test.each([
-    [0, 0],
-    [1.9, 1],
-    [-5, 0],
-    [STABILITY_MAX - 1, STABILITY_MAX - 1],
-    [STABILITY_MAX, Number.POSITIVE_INFINITY],
-    [1e9, Number.POSITIVE_INFINITY],
-    [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
-  ])('made with a stability of %d s promises %d s', (given, read) => {
-    expect(cellStability(healthCell(Verdict.up, 0, given))).toBe(read)
-  })
+/** All combinations of the values of some fields. */
+const combine = (plain, fields) =>
+  Object.entries(fields).reduce(
+    (cells, [name, values]) => cells.flatMap((cell) => values.map((value) => ({ ...cell, [name]: value }))),
+    [plain],
+  )
+const BOTH = [false, true]
+const LIMITS = [
+  undefined,
+  FLAPPING,
+  ...combine({}, { reason: ['warming', 'recovering'], percent: [10, 25, 50] }),
+  ...combine({ reason: 'shedding' }, { percent: [25, 50, 75] }),
+]
+const STATES = [
+  ...combine(UP, { limit: LIMITS, isRejoined: BOTH, isSharing: BOTH, isUnreached: BOTH }),
+  ...combine(DOWN, { isFlapping: BOTH, isDisputed: BOTH, isSilent: BOTH, isOutranked: BOTH, isFailoverPending: BOTH }),
+  ...combine(PASSIVE, { isSteppingDown: BOTH }),
+  ...combine(UNKNOWN, { isFlapping: BOTH, isStale: BOTH, failsWith: [undefined, 'silence', 'error', 'life'] }),
+  FORCED_UP,
+  FORCED_DOWN,
+]
+const DRAINS = [undefined, HOLD, ...combine({}, { owner: ['platform', 'team'], percent: [1, 50, 99, 100] })]
 
-  test('verdict, flags, ramp and stability of a cell do not affect each other', async () => {
-    const anyFlags = fc.constantFrom(0, DRAINED, FORCED, DISPUTED, DRAINED | FORCED | DISPUTED)
-    const anyVerdict = fc.constantFrom(...Object.values(Verdict))
-    await fc.assert(
-      fc.property(anyVerdict, anyFlags, fc.nat(3), fc.nat(STABILITY_MAX - 1), (verdict, flags, ramp, stability) => {
-        const cell = Uint32Array.of(healthCell(verdict, flags | (ramp << RAMP_SHIFT), stability))[0]!
-        const read = [cellVerdict(cell), cell & 0b101100, cellRamp(cell), cellStability(cell)]
-        expect(read).toEqual([
-          verdict,
-          flags,
-          verdict === Verdict.up || verdict === Verdict.flapping ? ramp : 0,
-          stability,
-        ])
-      }),
-    )
-  })
+test('every state with every drain and stability is read as it was written', () => {
+  const cells = STATES.flatMap((state) => combine(state, { drain: DRAINS, stability: [0, 15, 65_534, Infinity] }))
+  const health = table(cells, cells.length)
+  expect(cells.map((_, row) => healthOf(health, row))).toEqual(cells)
 })
 
-describe('cellAt', () => {
-  const health = table([1, 2, 5, 6], 2)
+test.each([
+  [1.9, 1],
+  [-5, 0],
+  [65_535, Number.POSITIVE_INFINITY],
+  [1e9, Number.POSITIVE_INFINITY],
+])('a cell with a stability of %d s promises %d s', (stability, read) => {
+  expect(unpackHealth(packHealth({ ...UP, stability })).stability).toBe(read)
+})
 
-  test.each([
-    ['the global view', 0, 1, 2],
-    ['another view', 1, 0, 5],
-    ['a view that the table does not hold: the global one', 2, 1, 2],
-    ['an endpoint that the table does not hold: unknown', 0, 2, 0],
-    ['an endpoint beyond its row: not the next row', 0, 3, 0],
-  ])('%s', (_, view, endpoint, cell) => expect(cellAt(health, view, endpoint)).toBe(cell))
+test('cells have the same state if only their stability differs', () => {
+  expect(
+    [{ stability: 5 }, { isRejoined: true }, { drain: HOLD }].map((other) => isSameState(UP, { ...UP, ...other })),
+  ).toEqual([true, false, false])
+})
+
+test('a write says whether it has changed the cell', () => {
+  const health = createHealthTable(1, ['eu'])
+  expect([setHealth(health, 0, UP, 1), setHealth(health, 0, UP, 1), setHealth(health, 0, UP)]).toEqual([
+    true,
+    false,
+    true,
+  ])
+})
+
+test.each([
+  ['the global view', 0, 1, DOWN],
+  ['another view', 1, 0, PASSIVE],
+  ['a view that the table does not have reads the global one', 2, 1, DOWN],
+  ['an endpoint that the table does not have is unknown', 0, 4, { ...UNKNOWN, stability: 0 }],
+  ['an endpoint beyond its view is not one of the next view', 0, 3, { ...UNKNOWN, stability: 0 }],
+])('healthOf: %s', (_, view, row, cell) => {
+  expect(healthOf(table([UP, DOWN, PASSIVE, FORCED_UP], 2), row, view)).toEqual(cell)
+})
+
+test('a partial drain counts as a drain only for the cohorts that it moves', () => {
+  const health = table([{ ...UP, drain: { owner: 'team', percent: 25 } }], 1)
+  const drained = [undefined, 26, 25].map((drainedFrom) => isDrained(healthOf({ ...health, drainedFrom }, 0)))
+  expect(drained).toEqual([false, false, true])
 })

@@ -1,28 +1,25 @@
-import { type RampStep, rampPercent } from './ramp.ts'
+import {
+  DOWN,
+  type Drain,
+  type EndpointHealth,
+  FORCED_DOWN,
+  FORCED_UP,
+  type Limit,
+  PASSIVE,
+  RAMP_PERCENTS,
+  SHEDDING_PERCENTS,
+  UNKNOWN,
+  UP,
+} from './endpoint-health.ts'
 
 /**
- * All verdicts by endpoint index, in the form that steering reads: one 32-bit cell for each endpoint and view.
+ * The health of all endpoints: one cell for each endpoint and view. An endpoint's index is its *row*, and view 0 is the global one.
  *
- *   bits 0-1   the present result: 0 unknown, 1 up, 2 down, 3 up and rejoined
- *   bit  2     drained: served only when nothing else is up
- *   bit  3     forced: an operator's override made the verdict; forced down is never served
- *   bit  4     flapping: it has fallen repeatedly. People see this in place of the result
- *   bit  5     by result. Down: disputed, some place sees it up. Unknown: stale, it was up when somebody last saw it. Up: warming,
- *              its ramp is that of a new endpoint; or, without a ramp, sharing
- *   bits 6-7   by result. Up: the ramp of a new or recovered one; 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of
- *              them. Up and flapping: it sheds clients, and keeps so many quarters of them.
- *              Otherwise 1: absent. Down also 2: passive, 3: passive since a moment, while its successor is awaited.
- *              Unknown also 2: absent, but with a sign of life, 3: absent, but something else responds
- *   bits 8-23  stability: seconds before checks can change the verdict; all ones when they never can
- *   bit  24    the drain, full or partial, is a team's: it gives way before the platform's
- *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain; all ones if manual
- *              failback has made the drain; one less if the endpoint is dead, and its failover is pending; two less if it is
- *              dead, and gives way to ready endpoints; three less if it is up, and most vantages have never reached it
- *
- * Verdict and stability share one word (an idea of gdnsd).
+ * Only this module knows how cells lie in memory. Each is one 32-bit word, with its stability (an idea of gdnsd), so a thread that
+ * reads while another one writes gets the old cell or the new one, and never a part of each.
  */
 export interface HealthTable {
-  /** Row `view * endpoints + endpoint`; view 0 is the global one. May lie on shared memory. */
+  /** The packed cells, maybe in shared memory. Other modules may copy or compare them as a whole, but do not index them. */
   readonly cells: Uint32Array
   readonly endpoints: number
   /**
@@ -35,7 +32,7 @@ export interface HealthTable {
    * services with a change that is nearer than their longest TTL. Left out if no TTL has to end before a change.
    */
   readonly seenAt?: Float64Array
-  /** Round trip to an endpoint in each view, in microseconds, in the rows of `cells`; 0 if there is too little data. */
+  /** Round trip to an endpoint in each view, in microseconds, in the order of `cells`; 0 if there is too little data. */
   readonly roundTrips: Uint32Array
   /** Names of the vantages, by view number minus 1: the global view has none. */
   readonly vantages: readonly string[]
@@ -45,180 +42,209 @@ export interface HealthTable {
   readonly failsOverAtOnce?: boolean
 }
 
-export const Verdict = { unknown: 0, up: 1, down: 2, flapping: 3 } as const
-export type Verdict = (typeof Verdict)[keyof typeof Verdict]
+/** A table in which every endpoint is unknown. */
+export function createHealthTable(
+  endpoints: number,
+  vantages: readonly string[] = [],
+  Memory: new (octets: number) => ArrayBufferLike = ArrayBuffer,
+): HealthTable {
+  const cells = (1 + vantages.length) * endpoints
+  return {
+    cells: new Uint32Array(new Memory(cells * 4)),
+    endpoints,
+    changesAt: new Float64Array(new Memory(endpoints * 8)).fill(Number.POSITIVE_INFINITY),
+    roundTrips: new Uint32Array(new Memory(cells * 4)),
+    vantages,
+  }
+}
 
-export const RESULT_MASK = 0b11
-/** Of an endpoint that is up: its pool has not failed lately. If it flaps or has a ramp, clients avoid it only within that pool. */
-export const REJOINED: number = 1 << 1
-export const DRAINED: number = 1 << 2
-export const FORCED: number = 1 << 3
-export const FLAPPING: number = 1 << 4
-export const DISPUTED: number = 1 << 5
-export const STALE: number = DISPUTED
-export const WARMING: number = DISPUTED
-/** Of an endpoint that is up and has no ramp: its pool shares the clients of others that have this flag. */
-export const SHARING: number = DISPUTED
-/** No machine seems to be there. Unknown: it has failed every probe. Down: it is silent, and others responded. */
-export const ABSENT: number = 1 << 6
-
-/** Of an endpoint that is down: it is alive, and leaves the work to another one, as a replica does. */
-export const PASSIVE: number = 1 << 7
-/** It has just become passive, so the checks may not have seen its successor yet. */
-export const STEPPING_DOWN: number = PASSIVE | ABSENT
-/** Of an unknown endpoint that is absent: its probes fail with a response, so the check may be wrong. */
-export const RESPONDS: number = PASSIVE
-/** Of an unknown endpoint, in place of ABSENT: that response is a sign of life, such as a redirect or a slow greeting. */
-export const SHOWS_LIFE: number = RESPONDS
-
-export const RAMP_SHIFT = 6
-/** The drain is a team's. This is a bit of its own, because a partial drain has an owner too. */
-export const BY_TEAM: number = 1 << 24
-const PARTIAL_SHIFT = 25
-/** Drained by manual failback. */
-export const HELD: number = DRAINED | (0x7f << PARTIAL_SHIFT)
-/** Of a dead endpoint without an override: its pool has manual failback, and loses no clients to a later tier yet. */
-export const KEEPS_CLIENTS: number = 0x7e << PARTIAL_SHIFT
-/** Of a dead endpoint: its source reports it as not ready, while a ready one fails its checks but responds. */
-export const UNREADY: number = 0x7d << PARTIAL_SHIFT
-/** Of an endpoint that is up: most vantages have never reached it, so it ranks as unknown. */
-export const UNREACHED: number = 0x7c << PARTIAL_SHIFT
-
-/** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
-export const STABILITY_MAX = 0xffff
-
-/**
- * The word of a cell. `stability` is in seconds: larger values saturate, fractions are rounded down so that a TTL is never too
- * long. The verdict `flapping` gives an endpoint that is up now.
- */
-export function healthCell(verdict: Verdict, flags: number, stability: number): number {
-  const seconds = Math.max(0, Math.min(STABILITY_MAX, Math.floor(stability)))
-  return ((seconds << 8) | flags | (verdict === Verdict.flapping ? FLAPPING | Verdict.up : verdict)) >>> 0
+/** The number of views, the global one included. */
+export function countViews({ cells, endpoints }: HealthTable): number {
+  return endpoints === 0 ? 1 : cells.length / endpoints
 }
 
 /**
- * The cell of one endpoint in one view. A view that the table does not have reads the global one (a client map may be older or
- * newer than the table by one swap). An endpoint that it does not have is unknown and may change at once.
+ * The cell of an endpoint. A view that the table does not have reads the global one, because a client map may be older or newer than
+ * the table by one swap. An endpoint that it does not have is unknown, and may change at once.
  */
-export function cellAt(health: HealthTable, view: number, endpoint: number): number {
-  if (endpoint >= health.endpoints) return Verdict.unknown
-  const cell = health.cells[view * health.endpoints + endpoint] ?? health.cells[endpoint] ?? Verdict.unknown
-  const { drainedFrom } = health
-  return drainedFrom !== undefined && cellDrainedPercent(cell) >= drainedFrom ? (cell | DRAINED) >>> 0 : cell
+export function healthOf(table: HealthTable, row: number, view = 0): EndpointHealth {
+  const { cells, endpoints, drainedFrom } = table
+  const cell = unpackHealth(row < endpoints ? (cells[view * endpoints + row] ?? cells[row] ?? 0) : 0)
+  if (drainedFrom === undefined || cell.drain === undefined || cell.drain.percent < drainedFrom) return cell
+  return { ...cell, drain: { ...cell.drain, hasCohort: true } }
+}
+
+/** The cells of an endpoint, by view. */
+export function healthInViews(table: HealthTable, row: number): readonly EndpointHealth[] {
+  return Array.from({ length: countViews(table) }, (_, view) => healthOf(table, row, view))
+}
+
+/** Whether any cell of any view passes a test. */
+export function someHealth({ cells }: HealthTable, test: (cell: EndpointHealth) => boolean): boolean {
+  return cells.some((word) => test(unpackHealth(word)))
 }
 
 /** Microseconds; 0 if there is too little data. A view that the table does not have reads the global one. */
-export function roundTripAt(health: HealthTable, view: number, endpoint: number): number {
-  return health.roundTrips[view * health.endpoints + endpoint] ?? health.roundTrips[endpoint] ?? 0
+export function roundTripAt(table: HealthTable, view: number, row: number): number {
+  return table.roundTrips[view * table.endpoints + row] ?? table.roundTrips[row] ?? 0
 }
 
-/** The verdict as people see it. */
-export function cellVerdict(cell: number): Verdict {
-  return (cell & FLAPPING) === 0 ? cellResult(cell) : Verdict.flapping
+/** Writes one cell. Returns whether it has changed. */
+export function setHealth({ cells, endpoints }: HealthTable, row: number, cell: EndpointHealth, view = 0): boolean {
+  const at = view * endpoints + row
+  const before = cells[at]
+  cells[at] = packHealth(cell)
+  return cells[at] !== before
 }
 
-/** What the votes say now, also of an endpoint that is flapping: up, down or unknown. */
-export function cellResult(cell: number): Verdict {
-  return (cell & Verdict.up || cell & Verdict.down) as Verdict
+/** Writes all views of an endpoint: what `change` makes of its cells in `from`. */
+export function changeRow(
+  table: HealthTable,
+  row: number,
+  change: (cell: EndpointHealth) => EndpointHealth,
+  from: HealthTable = table,
+): void {
+  for (let at = row; at < table.cells.length; at += table.endpoints)
+    table.cells[at] = packHealth(change(unpackHealth(from.cells[at]!)))
 }
 
-export function isAbsentCell(cell: number): boolean {
-  return ((cell & (Verdict.up | ABSENT)) === ABSENT && !isPassiveCell(cell)) || isLivingCell(cell)
+/** Gives all endpoints this cell in all views. Returns the table. */
+export function fillHealth(table: HealthTable, cell: EndpointHealth): HealthTable {
+  table.cells.fill(packHealth(cell))
+  return table
 }
 
-/** Whether an endpoint has failed every probe, but responds. */
-export function isRespondingCell(cell: number): boolean {
-  return (cell & (RESULT_MASK | RESPONDS)) === RESPONDS
+/** A table with cells of its own, to try something out. It shares all else with the original. */
+export function copyHealth(table: HealthTable): HealthTable {
+  return { ...table, cells: table.cells.slice() }
 }
 
-/** Whether an endpoint has failed every probe, but responds with a sign of life. */
-export function isLivingCell(cell: number): boolean {
-  return (cell & (RESULT_MASK | ABSENT | SHOWS_LIFE)) === SHOWS_LIFE
+/** Like `copyHealth`, but all clients read the global view. */
+export function copyGlobalView(table: HealthTable): HealthTable {
+  return { ...table, cells: table.cells.slice(0, table.endpoints) }
 }
 
-export function isUnreachedCell(cell: number): boolean {
-  return cell >>> PARTIAL_SHIFT === UNREACHED >>> PARTIAL_SHIFT
+/** Like `copyHealth`, with what `change` makes of each cell. */
+export function mapHealth(
+  table: HealthTable,
+  change: (cell: EndpointHealth, row: number) => EndpointHealth,
+): HealthTable {
+  const cells = table.cells.map((word, at) => packHealth(change(unpackHealth(word), at % table.endpoints)))
+  return { ...table, cells }
 }
 
-export function isPassiveCell(cell: number): boolean {
-  return (cell & (RESULT_MASK | PASSIVE)) === (Verdict.down | PASSIVE)
+/** Where some rows of one view begin. */
+interface Rows {
+  readonly table: HealthTable
+  readonly view: number
+  readonly row: number
 }
 
-export function isSteppingDownCell(cell: number): boolean {
-  return isPassiveCell(cell) && (cell & ABSENT) !== 0
+/** Copies the cells and round trips of `count` endpoints. */
+export function copyRows(from: Rows, to: Rows, count = 1): void {
+  const source = from.view * from.table.endpoints + from.row
+  const target = to.view * to.table.endpoints + to.row
+  to.table.cells.set(from.table.cells.subarray(source, source + count), target)
+  to.table.roundTrips.set(from.table.roundTrips.subarray(source, source + count), target)
 }
 
-/** Whether an endpoint works: it is up or passive. */
-export function isAliveCell(cell: number): boolean {
-  return cellResult(cell) === Verdict.up || isPassiveCell(cell)
+/** Makes an endpoint unknown in all views, without round trips. */
+export function clearRow({ cells, roundTrips, endpoints }: HealthTable, row: number): void {
+  for (let at = row; row < endpoints && at < cells.length; at += endpoints) cells[at] = roundTrips[at] = 0
 }
 
-/** Whether an endpoint is down, and not passive. */
-export function isDeadCell(cell: number): boolean {
-  return cellResult(cell) === Verdict.down && !isPassiveCell(cell)
+/** A number that is equal for two cells if they differ at most in their stability, which changes only the TTL. */
+export function stateKey(cell: EndpointHealth): number {
+  return packCondition(cell) | (packDrain(cell.drain) << 8)
 }
 
-/** Whether an endpoint is up, and ranks as flapping for only a part of its clients. */
-export function isSheddingCell(cell: number): boolean {
-  return (cell & FLAPPING) !== 0 && cellRamp(cell) > 0
+/** Whether two cells differ at most in their stability. */
+export function isSameState(a: EndpointHealth, b: EndpointHealth): boolean {
+  return a === b || stateKey(a) === stateKey(b)
 }
 
-export function isSharingCell(cell: number): boolean {
-  return (cell & (Verdict.up | SHARING)) === (Verdict.up | SHARING) && cellRamp(cell) === 0
+/**
+ * The word of a cell. 0 is an unknown endpoint that may change at once.
+ *
+ *   bits 0-7    the state with its marks: one of the ranges of `Code`
+ *   bits 8-23   the stability, rounded down so that a TTL is never too long. All ones stand for that or more, and read as Infinity
+ *   bits 24-31  the drain: 0 for none, its percentage, 100 more for a team's, or HOLD
+ */
+export function packHealth(cell: EndpointHealth): number {
+  const seconds = Math.max(0, Math.min(FOREVER, Math.floor(cell.stability)))
+  return (packCondition(cell) | (seconds << 8) | (packDrain(cell.drain) << 24)) >>> 0
 }
 
-export function isHeldCell(cell: number): boolean {
-  return (cell & HELD) === HELD
+/** The cell of a word. A table has few different words, so the last ones are kept, and reading allocates nothing. */
+export function unpackHealth(word: number): EndpointHealth {
+  const slot = Math.imul(word, 0x9e3779b1) >>> 22
+  return keptWords[slot] === word ? keptCells[slot]! : unpackAnew(word, slot)
 }
 
-export function keepsClients(cell: number): boolean {
-  return (cell & HELD) === KEEPS_CLIENTS
+function unpackAnew(word: number, slot: number): EndpointHealth {
+  const seconds = (word >>> 8) & FOREVER
+  const stability = seconds === FOREVER ? Number.POSITIVE_INFINITY : seconds
+  const cell = { ...unpackCondition(word & 0xff), drain: unpackDrain(word >>> 24), stability }
+  keptCells[slot] = cell
+  keptWords[slot] = word
+  return cell
 }
 
-export function isUnreadyCell(cell: number): boolean {
-  return cell >>> PARTIAL_SHIFT === UNREADY >>> PARTIAL_SHIFT
+/** The first code of each state. Its marks are the low bits. */
+const Code = { unknown: 0x00, passive: 0x10, forcedUp: 0x12, forcedDown: 0x13, down: 0x20, up: 0x80 } as const
+const FAILURES = [undefined, 'silence', 'error', 'life'] as const
+const LIMITS: readonly (Limit | undefined)[] = [
+  undefined,
+  { reason: 'flapping', percent: 0 },
+  ...RAMP_PERCENTS.map((percent) => ({ reason: 'warming', percent }) as const),
+  ...RAMP_PERCENTS.map((percent) => ({ reason: 'recovering', percent }) as const),
+  ...SHEDDING_PERCENTS.map((percent) => ({ reason: 'shedding', percent }) as const),
+]
+const FOREVER = 0xffff
+const HOLD = 201
+
+const keptWords = new Uint32Array(1024)
+const keptCells = new Array<EndpointHealth>(keptWords.length).fill({ ...UNKNOWN, stability: 0 })
+
+function packCondition(cell: EndpointHealth): number {
+  if (cell.isForced) return cell.state === 'up' ? Code.forcedUp : Code.forcedDown
+  switch (cell.state) {
+    case 'up': {
+      const { reason, percent } = cell.limit ?? {}
+      const limit = LIMITS.findIndex((known) => known?.reason === reason && known?.percent === percent)
+      return Code.up | +cell.isRejoined | (+cell.isSharing << 1) | (+cell.isUnreached << 2) | (limit << 3)
+    }
+    case 'down': {
+      const rank = +cell.isFlapping | (+cell.isDisputed << 1) | (+cell.isSilent << 2) | (+cell.isOutranked << 3)
+      return Code.down | rank | (+cell.isFailoverPending << 4)
+    }
+    case 'passive':
+      return Code.passive | +cell.isSteppingDown
+    case 'unknown':
+      return Code.unknown | +cell.isFlapping | (+cell.isStale << 1) | (FAILURES.indexOf(cell.failsWith) << 2)
+  }
 }
 
-/** Whether a cell can have the flag KEEPS_CLIENTS. */
-export function mayKeepClients(cell: number): boolean {
-  return isDeadCell(cell) && (cell & (DRAINED | FORCED)) === 0 && cellDrainedPercent(cell) === 0
+function unpackCondition(code: number): EndpointHealth {
+  const has = (bit: number): boolean => ((code >> bit) & 1) === 1
+  if (code >= Code.up)
+    return { ...UP, isRejoined: has(0), isSharing: has(1), isUnreached: has(2), limit: LIMITS[(code >> 3) & 0xf] }
+  if (code >= Code.down) {
+    const rank = { isFlapping: has(0), isDisputed: has(1), isSilent: has(2), isOutranked: has(3) }
+    return { ...DOWN, ...rank, isFailoverPending: has(4) }
+  }
+  if (code >= Code.forcedUp) return code === Code.forcedUp ? FORCED_UP : FORCED_DOWN
+  if (code >= Code.passive) return { ...PASSIVE, isSteppingDown: has(0) }
+  return { ...UNKNOWN, isFlapping: has(0), isStale: has(1), failsWith: FAILURES[code >> 2] }
 }
 
-/** Whether an operator keeps all clients off the endpoint, by a drain or by forcing it down. */
-export function isKeptOutCell(cell: number): boolean {
-  return (cell & DRAINED) !== 0 ? !isHeldCell(cell) : (cell & FORCED) !== 0 && cellResult(cell) === Verdict.down
+function packDrain(drain: Drain | undefined): number {
+  if (drain === undefined) return 0
+  return drain.owner === 'hold' ? HOLD : drain.percent + (drain.owner === 'team' ? 100 : 0)
 }
 
-/** The percentage of clients for which the endpoint is drained; 0 without a partial drain. */
-export function cellDrainedPercent(cell: number): number {
-  const percent = cell >>> PARTIAL_SHIFT
-  return percent < 100 ? percent : 0
-}
-
-/** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
-export function partlyDrained(cell: number, percent: number): number {
-  // The clients that stay must not come to prefer it.
-  if (isUnreachedCell(cell)) return cell
-  const isFlagged = keepsClients(cell) || isUnreadyCell(cell)
-  return ((isFlagged ? cell & ~(0x7f << PARTIAL_SHIFT) : cell) | (percent << PARTIAL_SHIFT)) >>> 0
-}
-
-export function cellRamp(cell: number): RampStep {
-  return (cell & Verdict.up && (cell >>> RAMP_SHIFT) & 0b11) as RampStep
-}
-
-/** The percentage of clients for which an endpoint that is up also ranks so. */
-export function cellOpenPercent(cell: number): number {
-  return (cell & FLAPPING) === 0 ? rampPercent(cellRamp(cell)) : 25 * cellRamp(cell)
-}
-
-/** Seconds before checks can change the verdict; Infinity when they never can. */
-export function cellStability(cell: number): number {
-  const seconds = (cell >>> 8) & STABILITY_MAX
-  return seconds === STABILITY_MAX ? Number.POSITIVE_INFINITY : seconds
-}
-
-/** Whether two cells differ at most in their stability, which changes only the TTL. */
-export function isSameState(a: number, b: number): boolean {
-  return ((a ^ b) & ~(STABILITY_MAX << 8)) === 0
+function unpackDrain(code: number): Drain | undefined {
+  if (code === 0) return undefined
+  if (code === HOLD) return { owner: 'hold', percent: 100 }
+  return code > 100 ? { owner: 'team', percent: code - 100 } : { owner: 'platform', percent: code }
 }

@@ -1,6 +1,8 @@
 import type { Decision } from '../decision.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
-import { cellAt, DRAINED, FLAPPING, type HealthTable } from './health-table.ts'
+import { isDrained } from './endpoint-health.ts'
+import type { HealthTable } from './health-table.ts'
+import { healthOf } from './health-table.ts'
 import {
   type ByHealth,
   countNeverUp,
@@ -94,7 +96,7 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
  * fails the pool over, nor sends all its clients to the last machine that has not restarted yet.
  */
 function readWithReserve(whole: PoolState, { service, view, health, ramped }: PoolQuestion, warmed: number): PoolState {
-  const reading: Reading = { view, health, ramped, warmed, usesReserve: false, ignored: 0 }
+  const reading: Reading = { view, health, ramped, warmed, usesReserve: false }
   const state = readPool(whole, service, reading)
   const isEnough = state.reserve === 0 || (state.condition === 'ok' && sumWeights(state.inService.up) >= state.reserve)
   return isEnough ? state : readPool(whole, service, { ...reading, usesReserve: true })
@@ -110,9 +112,9 @@ export function readPresent(
 ): PoolState | undefined {
   const whole = wellPools(service)[family][position]
   if (whole === undefined) return undefined
-  const reading: Reading = { view, health, ramped: 0, warmed: 0, usesReserve: false, ignored: FLAPPING }
+  const reading: Reading = { view, health, ramped: 0, warmed: 0, usesReserve: false, ignoresLimits: true }
   const state = readPool(whole, service, reading)
-  return state.considered.length > 0 ? state : readPool(whole, service, { ...reading, ignored: FLAPPING | DRAINED })
+  return state.considered.length > 0 ? state : readPool(whole, service, { ...reading, ignoresDrains: true })
 }
 
 function readPool(whole: PoolState, { panic }: Service, reading: Reading): PoolState {
@@ -180,8 +182,8 @@ const remembered = new WeakMap<Service, WellPools>()
 
 function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): boolean {
   for (const { index, standby } of candidates) {
-    const cell = cellAt(health, view, index)
-    if ((cell & DRAINED) !== 0 || standby === true || rankOf(cell, ramped) !== 'up') return false
+    const cell = healthOf(health, index, view)
+    if (isDrained(cell) || standby === true || rankOf(cell, ramped) !== 'up') return false
   }
   return true
 }

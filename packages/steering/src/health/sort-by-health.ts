@@ -1,26 +1,8 @@
 import type { Endpoint } from '../service.ts'
-import {
-  BY_TEAM,
-  cellAt,
-  cellOpenPercent,
-  cellResult,
-  DISPUTED,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  type HealthTable,
-  isAbsentCell,
-  isHeldCell,
-  isLivingCell,
-  isPassiveCell,
-  isRespondingCell,
-  isUnreachedCell,
-  isUnreadyCell,
-  keepsClients,
-  REJOINED,
-  Verdict,
-  WARMING,
-} from './health-table.ts'
+import type { EndpointHealth } from './endpoint-health.ts'
+import { isDrained, isForcedDown, isOnHold } from './endpoint-health.ts'
+import type { HealthTable } from './health-table.ts'
+import { healthOf } from './health-table.ts'
 
 /** Endpoints by rank, the best first. The present result decides; the past only orders endpoints with the same result. */
 export interface ByHealth {
@@ -106,12 +88,13 @@ export interface Reading {
   readonly warmed: number
   /** Whether the endpoints of `Sorted.reserve` count as up. */
   readonly usesReserve: boolean
-  /** The flags that do not count. */
-  readonly ignored: number
+  /** Endpoints that are up count as up, whatever their limits. */
+  readonly ignoresLimits?: boolean
+  readonly ignoresDrains?: boolean
 }
 
 export function sortByHealth(candidates: readonly Endpoint[], reading: Reading): Sorted {
-  const { view, health, ramped, warmed, usesReserve, ignored } = reading
+  const { view, health, ramped, warmed, usesReserve, ignoresLimits, ignoresDrains } = reading
   const considered: Endpoint[] = []
   const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING, drainedByTeam: NOTHING }
   const forcedDown: Endpoint[] = []
@@ -119,22 +102,22 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
   let isHeld = false
   let isPending = false
   for (const endpoint of candidates) {
-    const cell = cellAt(health, view, endpoint.index) & ~ignored
-    if ((cell & FORCED) !== 0 && cellResult(cell) === Verdict.down) {
+    const cell = healthOf(health, endpoint.index, view)
+    if (isForcedDown(cell)) {
       forcedDown.push(endpoint)
       continue
     }
-    const place = (cell & DRAINED) !== 0 ? 'drained' : endpoint.standby === true ? 'standby' : 'inService'
-    const rank = rankOf(cell, (cell & WARMING) === 0 ? ramped : warmed)
-    const isRejoined = cellResult(cell) === Verdict.up && (cell & REJOINED) !== 0 && !isUnreachedCell(cell)
-    const isReserve = place === 'inService' && rank !== 'up' && isRejoined
+    const isOut = !ignoresDrains && isDrained(cell)
+    const place = isOut ? 'drained' : endpoint.standby === true ? 'standby' : 'inService'
+    const isUp = cell.state === 'up' && !cell.isUnreached
+    const rank = isUp && ignoresLimits ? 'up' : rankOf(cell, ramped, warmed)
+    const isReserve = place === 'inService' && rank !== 'up' && isUp && cell.isRejoined
     if (isReserve && !usesReserve) reserve += endpoint.weight
     if (place === 'inService') considered.push(endpoint)
-    isHeld ||= isHeldCell(cell)
-    isPending ||= keepsClients(cell) && health.failsOverAtOnce !== true
+    isHeld ||= isOut && isOnHold(cell)
+    isPending ||= cell.state === 'down' && cell.isFailoverPending && !isOut && health.failsOverAtOnce !== true
     sorted[place] = withEndpoint(sorted[place], isReserve && usesReserve ? 'up' : rank, endpoint)
-    if (place === 'drained' && (cell & BY_TEAM) !== 0)
-      sorted.drainedByTeam = withEndpoint(sorted.drainedByTeam, rank, endpoint)
+    if (isOut && cell.drain?.owner === 'team') sorted.drainedByTeam = withEndpoint(sorted.drainedByTeam, rank, endpoint)
   }
   return { considered, ...sorted, forcedDown, reserve, isHeld, isPending }
 }
@@ -147,21 +130,23 @@ function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint
   return own
 }
 
-export function rankOf(cell: number, ramped: number): keyof ByHealth {
-  switch (cellResult(cell)) {
-    case Verdict.up:
-      if (isUnreachedCell(cell)) return 'unknown'
-      if (cellOpenPercent(cell) > ramped) return 'up'
-      if ((cell & FLAPPING) !== 0) return 'flapping'
-      return (cell & WARMING) === 0 ? 'down' : 'unknown'
-    case Verdict.down:
-      if (isPassiveCell(cell)) return 'passive'
-      if ((cell & DISPUTED) !== 0) return 'disputed'
-      if (isUnreadyCell(cell)) return 'unready'
-      return isAbsentCell(cell) ? 'unreachable' : 'down'
-    default:
-      if (isLivingCell(cell)) return 'living'
-      if (isRespondingCell(cell)) return 'responding'
-      return isAbsentCell(cell) ? 'neverUp' : 'unknown'
+/** The rank of a cell. An endpoint whose limit is at most `ramped` percent, or `warmed` for a new one, does not rank as up yet. */
+export function rankOf(cell: EndpointHealth, ramped: number, warmed: number = ramped): keyof ByHealth {
+  switch (cell.state) {
+    case 'up': {
+      const { limit } = cell
+      if (cell.isUnreached) return 'unknown'
+      if (limit === undefined || limit.percent > (limit.reason === 'warming' ? warmed : ramped)) return 'up'
+      return RANKS_BY_LIMIT[limit.reason]
+    }
+    case 'passive':
+      return 'passive'
+    case 'down':
+      return cell.isDisputed ? 'disputed' : cell.isOutranked ? 'unready' : cell.isSilent ? 'unreachable' : 'down'
+    case 'unknown':
+      return cell.failsWith === undefined ? 'unknown' : RANKS_BY_FAILURE[cell.failsWith]
   }
 }
+
+const RANKS_BY_LIMIT = { flapping: 'flapping', shedding: 'flapping', warming: 'unknown', recovering: 'down' } as const
+const RANKS_BY_FAILURE = { life: 'living', error: 'responding', silence: 'neverUp' } as const

@@ -1,5 +1,5 @@
 import type { ClientClass } from '../client-map.ts'
-import type { HealthTable } from '../health/health-table.ts'
+import { createHealthTable } from '../health/health-table.ts'
 import { emptyState } from '../health/pool-state.ts'
 import type { Pool, Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
@@ -32,10 +32,4 @@ export function poolsAfter({ steps, pools }: Service, client: ClientClass, posit
   return own < 0 ? [] : tiers.slice(own + 1).flatMap((tier) => tier.map(({ pool }) => pool))
 }
 
-const NO_HEALTH: HealthTable = {
-  cells: new Uint32Array(0),
-  endpoints: 0,
-  changesAt: new Float64Array(0),
-  roundTrips: new Uint32Array(0),
-  vantages: [],
-}
+const NO_HEALTH = createHealthTable(0)

@@ -1,5 +1,4 @@
 import { decide } from '../decide.ts'
-import { SHARING } from '../health/health-table.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 const NEAREST = { kind: 'nearest' }
@@ -10,7 +9,7 @@ const geo = (...areas) => ({ kind: 'geo', table: 0, areas: areas.map((one) => ({
 function decideFor(steps, sharing, client = placedAt(0, 1, 2), pools = { a: ['U'], b: ['U'], c: ['U'] }) {
   const { service, health } = fixture(pools, { steps })
   for (const { endpoints } of service.pools.filter(({ siteName }) => sharing.includes(siteName)))
-    for (const { index } of endpoints) health.cells[index] |= SHARING
+    for (const { index } of endpoints) markEndpoint(health, index, { isSharing: true })
   return decide(service, 'ipv4', client, health)
 }
 
@@ -39,7 +38,7 @@ test('a pool that flaps shares once it has rejoined', () => {
 
 test('a pool shares although its first endpoint is forced up, and so lacks the mark', () => {
   const { service, health } = fixture({ a: ['!U', 'U'], b: ['U'] }, { steps: [NEAREST] })
-  for (const index of [1, 2]) health.cells[index] |= SHARING
+  for (const index of [1, 2]) markEndpoint(health, index, { isSharing: true })
   expect(served(decide(service, 'ipv4', placedAt(0, 1), health))).toEqual(['a1', 'a2', 'b1'])
 })
 
@@ -47,13 +46,13 @@ test('while a pool shares, the TTL ends before a farther pool can come back and 
   const { service, health } = fixture({ a: ['U/40'], b: ['D/7'] }, { steps: [NEAREST], ttl: { min: 1, max: 60 } })
   const ttl = () => decide(service, 'ipv4', placedAt(0, 1), health).ttl
   expect(ttl()).toBe(40)
-  health.cells[0] |= SHARING
+  markEndpoint(health, 0, { isSharing: true })
   expect(ttl()).toBe(7)
 })
 
 test('pools that share do not shorten the TTL of clients that have a nearer one', () => {
   const pools = { a: ['U/40'], b: ['U/7'], c: ['U/7'] }
   const { service, health } = fixture(pools, { steps: [NEAREST], ttl: { min: 1, max: 60 } })
-  for (const index of [1, 2]) health.cells[index] |= SHARING
+  for (const index of [1, 2]) markEndpoint(health, index, { isSharing: true })
   expect(decide(service, 'ipv4', placedAt(0, 1, 2), health).ttl).toBe(40)
 })

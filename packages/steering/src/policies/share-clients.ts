@@ -1,4 +1,5 @@
-import { cellAt, isSharingCell } from '../health/health-table.ts'
+import { isSharing } from '../health/endpoint-health.ts'
+import { healthOf } from '../health/health-table.ts'
 import type { PoolState } from '../health/pool-state.ts'
 import type { Step } from '../service.ts'
 import { areaOf } from './geo.ts'
@@ -31,7 +32,7 @@ export function shareClients(
 
 /** One marked endpoint is enough, because an endpoint that is forced up has no mark. */
 export function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
-  return inService.up.some(({ index }) => isSharingCell(cellAt(health, client.view, index)))
+  return inService.up.some(({ index }) => isSharing(healthOf(health, index, client.view)))
 }
 
 /** Whether a step lets these pools have clients at the same time. */

@@ -8,6 +8,7 @@ import { chooseSites } from '../answers/whole-sites.ts'
 import type { Decision } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health/health-table.ts'
+import { countViews } from '../health/health-table.ts'
 import { type PoolState, readPools } from '../health/pool-state.ts'
 import type { Tier } from '../policies/tier.ts'
 import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
@@ -140,5 +141,5 @@ function spreadLoad(rule: SpreadRule, { tiers, choice, backup, trickle }: Load):
 
 /** Whether the client's vantage influences the decision: without a client map every client has the global view. */
 function hasViews(service: Service, health: HealthTable): boolean {
-  return service.clientMap >= 0 && health.cells.length > health.endpoints
+  return service.clientMap >= 0 && countViews(health) > 1
 }

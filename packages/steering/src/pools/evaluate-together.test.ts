@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
-import { RAMP_SHIFT, SHARING } from '../health/health-table.ts'
+import { mapHealth } from '../health/health-table.ts'
 import type { Service, Step } from '../service.ts'
 import { anyClient, anyFixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 
@@ -119,7 +119,7 @@ test('A and AAAA lead to different sites only if no site has both families up', 
   await fc.assert(
     fc.property(fixtures, anyClient, ({ service: any, health: table }, client) => {
       // Without ramps, because clients that wait for a site are answered as if it were down.
-      const health = { ...table, cells: table.cells.map((cell) => cell & ~(0b11 << RAMP_SHIFT)) }
+      const health = mapHealth(table, (cell) => (cell.limit?.percent > 0 ? { ...cell, limit: undefined } : cell))
       const service: Service = { ...any, missingFamily: 'same_site', minAnswers: 1, panic: 0 }
       const [ipv4, ipv6] = (['ipv4', 'ipv6'] as const).map((family) => decide(service, family, client, health))
       const sites = [ipv4, ipv6].map((decision) => new Set(siteOfEachBucket(decision!).replaceAll('-', '').split(' ')))
@@ -163,7 +163,7 @@ test('the TTL of AAAA counts a farther site if the site that fills it up shares 
   )
   const ttl = () => decide(service, 'ipv6', placedAt(0, 1, 2), health).ttl
   expect(ttl()).toBe(40)
-  health.cells[3] |= SHARING
+  markEndpoint(health, 3, { isSharing: true })
   expect(ttl()).toBe(7)
 })
 

@@ -4,16 +4,17 @@ import { BUCKETS } from '../answers/client-bucket.ts'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
-import { cellAt, DRAINED, type HealthTable, isHeldCell, partlyDrained } from '../health/health-table.ts'
+import { withFullDrain } from '../health/endpoint-health.ts'
+import type { HealthTable } from '../health/health-table.ts'
+import { healthOf, mapHealth } from '../health/health-table.ts'
 import type { Family } from '../service.ts'
+import { withPartialDrain } from '../testing/cells.ts'
 import { anyComposition } from '../testing/compositions.ts'
 import { anyClient, type Fixture, fixture, probabilities, SMALL_DECISION_MAX, served } from '../testing/fixtures.ts'
 
 /** Drains each endpoint for the percentage at its index. */
-const drain = (health: HealthTable, percents: readonly number[]): HealthTable => ({
-  ...health,
-  cells: health.cells.map((cell, i) => partlyDrained(cell, percents[i % health.endpoints] ?? 0)),
-})
+const drain = (health: HealthTable, percents: readonly number[]): HealthTable =>
+  mapHealth(health, (cell, row) => withPartialDrain(cell, percents[row] ?? 0))
 const decideWith = ({ service, health }: Fixture, ...percents: number[]) =>
   decide(service, 'ipv4', UNPLACED, drain(health, percents))
 const cohortsOf = ({ cohorts }: Decision) =>
@@ -78,8 +79,8 @@ test('in every composition of policies, a cohort gets the decision of full drain
     fc.constantFrom<Family>('ipv4', 'ipv6'),
     anyPercents,
     ({ service, health, shares }, client, family, drawn) => {
-      // The product never drains a cell partly while manual failback holds it: the two share their bits.
-      const percents = drawn.map((percent, index) => (isHeldCell(cellAt(health, client.view, index)) ? 0 : percent))
+      // A cell has one drain.
+      const percents = drawn.map((percent, index) => (healthOf(health, index, client.view).drain ? 0 : percent))
       const whole = decide(service, family, client, drain(health, percents), shares)
       const percentOf = (index: number) => percents[index % health.endpoints]!
       const { cohorts = [{ start: 0, end: BUCKETS, decision: whole }] } = whole
@@ -87,8 +88,7 @@ test('in every composition of policies, a cohort gets the decision of full drain
       assert.deepEqual([0, ...cohorts.map(({ end }) => end)], [...cohorts.map(({ start }) => start), BUCKETS])
       for (const { start, end, decision } of cohorts) {
         const reach = (index: number) => Math.round((percentOf(index) * BUCKETS) / 100)
-        // A partial drain takes the bits of the flag UNREADY.
-        const cells = drain(health, []).cells.map((cell, i) => (reach(i) >= end ? cell | DRAINED : cell))
+        const { cells } = mapHealth(health, (cell, row) => (reach(row) >= end ? withFullDrain(cell) : cell))
         assert.deepEqual(answersOf(decision), answersOf(decide(service, family, client, { ...health, cells }, shares)))
         // No drain of an answered endpoint ends in the middle of a cohort.
         const answered = decision.variants.flatMap(({ endpoints }) => endpoints)

@@ -2,7 +2,8 @@ import { BUCKETS, bucketSeed } from '../answers/client-bucket.ts'
 import { mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
 import type { Cohort } from '../decision.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellDrainedPercent } from '../health/health-table.ts'
+import { partialDrainPercent } from '../health/endpoint-health.ts'
+import { healthOf } from '../health/health-table.ts'
 import type { Endpoint } from '../service.ts'
 
 /*
@@ -29,7 +30,7 @@ export function nextPartialDrain({ outcome, witnesses }: Findings, { client, hea
   const applied = health.drainedFrom ?? 100
   let largest = 0
   const check = ({ index }: Endpoint): void => {
-    const percent = cellDrainedPercent(cellAt(health, client.view, index))
+    const percent = partialDrainPercent(healthOf(health, index, client.view))
     if (percent > largest && percent < applied) largest = percent
   }
   for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) check(endpoint)

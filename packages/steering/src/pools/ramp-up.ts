@@ -2,7 +2,8 @@ import { mixByClient } from '../answers/mix.ts'
 import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
 import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
-import { cellAt, cellOpenPercent, isSheddingCell } from '../health/health-table.ts'
+import { isShedding } from '../health/endpoint-health.ts'
+import { healthOf } from '../health/health-table.ts'
 import type { Ramping } from '../health/ramp.ts'
 import type { Endpoint } from '../service.ts'
 
@@ -65,9 +66,9 @@ function findRamping(
 ): readonly Ramping[] {
   const found: Ramping[] = []
   const check = (endpoint: Endpoint): void => {
-    const cell = cellAt(health, client.view, endpoint.index)
-    const percent = cellOpenPercent(cell)
-    if (percent < 100 && percent > ramped) found.push({ endpoint, percent, isShedding: isSheddingCell(cell) })
+    const cell = healthOf(health, endpoint.index, client.view)
+    if (cell.state === 'up' && cell.limit !== undefined && cell.limit.percent > ramped)
+      found.push({ endpoint, percent: cell.limit.percent, isShedding: isShedding(cell) })
   }
   for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) check(endpoint)
   for (const endpoint of witnesses) check(endpoint)

@@ -2,7 +2,9 @@ import assert from 'node:assert'
 import fc from 'fast-check'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
-import { BY_TEAM, DRAINED, healthCell, partlyDrained, Verdict } from '../health/health-table.ts'
+import { FULL_DRAIN, UP } from '../health/endpoint-health.ts'
+import { healthOf, mapHealth } from '../health/health-table.ts'
+import { TEAM_DRAIN, withPartialDrain } from '../testing/cells.ts'
 import { anyClient, anyFixture, fixture, probabilities, served } from '../testing/fixtures.ts'
 
 const ask = ({ service, health }) => decide(service, 'ipv4', UNPLACED, health)
@@ -42,7 +44,7 @@ test.each([
   ['U', '~^U', 0, { a1: 0.75, b1: 0.25 }],
 ])('a partial drain has an owner for the clients that it moves: %s and %s', (a, b, row, shares) => {
   const { service, health } = fixture({ a: [a], b: [b] })
-  health.cells[row] = partlyDrained(health.cells[row], 25)
+  setHealth(health, row, withPartialDrain(healthOf(health, row), 25))
   expect(probabilities(ask({ service, health }))).toEqual(shares)
 })
 
@@ -56,12 +58,12 @@ test('under no policy does a team send clients to what the platform has drained,
   await fc.assert(
     fc.property(kinds.chain(anyFixture), anyClient, fc.nat(), ({ service, health }, client, bits) => {
       const isPlatforms = (row) => ((bits >> (row % health.endpoints)) & 1) === 1
-      const under = (flags) => {
-        const cells = health.cells.map((_, row) => healthCell(Verdict.up, isPlatforms(row) ? DRAINED : flags, 60))
+      const under = (drain) => {
+        const { cells } = mapHealth(health, (_, row) => ({ ...UP, drain: isPlatforms(row) ? FULL_DRAIN : drain }))
         const { variants } = decide(service, 'ipv4', client, { ...health, cells })
         return variants.some(({ endpoints }) => endpoints.some(({ index }) => isPlatforms(index)))
       }
-      assert.equal(under(DRAINED | BY_TEAM), under(0))
+      assert.equal(under(TEAM_DRAIN), under(undefined))
     }),
     { numRuns: 500 },
   )

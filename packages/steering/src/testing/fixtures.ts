@@ -2,30 +2,12 @@ import fc from 'fast-check'
 import { wholeAnswer } from '../answers/circle.ts'
 import type { ClientClass } from '../client-map.ts'
 import type { Decision } from '../decision.ts'
-import {
-  ABSENT,
-  BY_TEAM,
-  DISPUTED,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  HELD,
-  type HealthTable,
-  healthCell,
-  KEEPS_CLIENTS,
-  PASSIVE,
-  RAMP_SHIFT,
-  REJOINED,
-  RESPONDS,
-  SHOWS_LIFE,
-  STABILITY_MAX,
-  UNREACHED,
-  UNREADY,
-  Verdict,
-  WARMING,
-} from '../health/health-table.ts'
+import type { EndpointHealth } from '../health/endpoint-health.ts'
+import { DOWN, FULL_DRAIN, PASSIVE, RAMP_PERCENTS, SHEDDING_PERCENTS, UNKNOWN, UP } from '../health/endpoint-health.ts'
+import type { HealthTable } from '../health/health-table.ts'
 import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
+import { FLAPPING, HOLD, TEAM_DRAIN } from './cells.ts'
 
 /** A service and the verdicts on its endpoints, written by hand or made at random for a test. */
 export interface Fixture {
@@ -51,7 +33,7 @@ export interface Fixture {
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
  */
 export function fixture(pools: Readonly<Record<string, readonly string[]>>, changes: Partial<Service> = {}): Fixture {
-  const cells: number[] = []
+  const cells: EndpointHealth[] = []
   const service: Service = {
     name: 'web',
     index: 0,
@@ -81,9 +63,9 @@ function vantagesOf(views: number): string[] {
   return Array.from({ length: Math.max(0, views - 1) }, (_, i) => `vantage-${i + 1}`)
 }
 
-export function table(cells: readonly number[], endpoints: number): HealthTable {
+export function table(cells: readonly EndpointHealth[], endpoints: number): HealthTable {
   return {
-    cells: Uint32Array.from(cells),
+    cells: Uint32Array.from(cells, packHealth),
     endpoints,
     changesAt: new Float64Array(endpoints).fill(Number.POSITIVE_INFINITY),
     roundTrips: new Uint32Array(cells.length),
@@ -130,27 +112,40 @@ export function makeEndpoint({ siteName, ...words }: EndpointWords): Endpoint {
   return { ...words, id: `web/${siteName}/${label}`, target }
 }
 
-function readEndpoint(text: string): { cell: number } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
+function readEndpoint(
+  text: string,
+): { cell: EndpointHealth } & Pick<Endpoint, 'kind' | 'weight' | 'standby' | 'group'> {
   const [, marks, letter, seconds, rest] = /^([!~^=+]*)([UDFLNXPR?])(?:\/(\d+))?(.*)$/.exec(text) ?? []
   if (marks === undefined || letter === undefined) throw new Error(`no endpoint: ${text}`)
   const group = / g(\d+)/.exec(rest!)?.[1]
-  const { up, down, flapping, unknown } = Verdict
-  const verdict = { U: up, D: down, F: flapping, L: down, N: unknown, X: down, P: down, R: down, '?': unknown }[letter]!
-  const ramp = (Number(/ [rn](\d)/.exec(rest!)?.[1] ?? 0) << RAMP_SHIFT) | (/ n\d/.test(rest!) ? WARMING : 0)
-  const flags =
-    (marks.includes('!') ? FORCED : 0) |
-    (marks.includes('~') ? DRAINED : 0) |
-    (marks.includes('^') ? BY_TEAM : 0) |
-    (marks.includes('=') ? HELD : 0) |
-    (/ k\b/.test(rest!) ? KEEPS_CLIENTS : 0) |
-    (/ responds\b/.test(rest!) ? RESPONDS : 0) |
-    (/ lives\b/.test(rest!) ? SHOWS_LIFE : 0) |
-    (/ unreached\b/.test(rest!) ? UNREACHED : 0) |
-    (/ j\b/.test(rest!) ? REJOINED : 0) |
-    ({ L: FLAPPING, N: ABSENT, X: ABSENT, P: PASSIVE, R: UNREADY }[letter] ?? 0) |
-    ramp
+  const has = (word: string): boolean => new RegExp(` ${word}\\b`).test(rest!)
+  const [, ramp, step] = / ([rn])([1-3])/.exec(rest!) ?? []
+  const reason = letter === 'F' ? 'shedding' : ramp === 'n' ? 'warming' : 'recovering'
+  const percent = (letter === 'F' ? SHEDDING_PERCENTS : RAMP_PERCENTS)[Number(step) - 1]
+  const limit = step === undefined ? (letter === 'F' ? FLAPPING : undefined) : { reason, percent }
+  const up = { ...UP, limit, isRejoined: has('j'), isUnreached: has('unreached') }
+  const down = { ...DOWN, isFailoverPending: has('k') }
+  const failsWith = has('responds') ? 'error' : has('lives') ? 'life' : letter === 'N' ? 'silence' : undefined
+  const state = {
+    U: up,
+    F: up,
+    D: down,
+    L: { ...down, isFlapping: true },
+    X: { ...down, isSilent: true },
+    R: { ...down, isOutranked: true },
+    P: PASSIVE,
+    N: { ...UNKNOWN, failsWith },
+    '?': { ...UNKNOWN, failsWith },
+  }[letter]
+  const drain = marks.includes('=')
+    ? HOLD
+    : marks.includes('^')
+      ? TEAM_DRAIN
+      : marks.includes('~')
+        ? FULL_DRAIN
+        : undefined
   return {
-    cell: healthCell(verdict, flags, seconds === undefined ? STABILITY_MAX : Number(seconds)),
+    cell: { ...state, isForced: marks.includes('!'), drain, stability: Number(seconds ?? Number.POSITIVE_INFINITY) },
     kind: / v6\b/.test(rest!) ? 'ipv6' : / cname\b/.test(rest!) ? 'name' : 'ipv4',
     weight: Number(/ w(\d+)/.exec(rest!)?.[1] ?? 1),
     ...(marks.includes('+') ? { standby: true } : {}),
@@ -179,42 +174,6 @@ export const anyClient: fc.Arbitrary<ClientClass> = fc.record({
   sites: fc.uniqueArray(fc.nat(SITES - 1), { maxLength: 3 }),
   areas: fc.tuple(fc.nat(2)),
 })
-
-const anyCell: fc.Arbitrary<number> = fc
-  .record({
-    verdict: fc.constantFrom(
-      ...[0, 0, 0].flatMap(() => [Verdict.up, Verdict.down]),
-      Verdict.unknown,
-      ...[Verdict.flapping, Verdict.flapping],
-    ),
-    flags: fc.constantFrom(
-      0,
-      0,
-      0,
-      0,
-      DRAINED,
-      FORCED,
-      DRAINED | FORCED,
-      DISPUTED,
-      DISPUTED,
-      FLAPPING,
-      HELD,
-      DRAINED | BY_TEAM,
-    ),
-    isRejoined: fc.constantFrom(false, false, true),
-    // Of an endpoint that is not up, an odd ramp is ABSENT. Of one that is down, a ramp of 2 or 3 is PASSIVE.
-    // Of an unknown one, 2 is SHOWS_LIFE.
-    ramp: fc.constantFrom(0, 0, 0, 0, 0, 1, 2, 3),
-    stability: fc.oneof(fc.nat(400), fc.constant(STABILITY_MAX)),
-  })
-  .map(({ verdict, flags, isRejoined, ramp, stability }) =>
-    healthCell(verdict, flags | (isRejoined ? rareFlagOf(verdict, flags) : 0) | (ramp << RAMP_SHIFT), stability),
-  )
-
-function rareFlagOf(verdict: Verdict, flags: number): number {
-  if (verdict & Verdict.up) return REJOINED
-  return verdict === Verdict.down && (flags & FORCED) === 0 ? UNREADY : 0
-}
 
 const anyWeight: fc.Arbitrary<number> = fc.oneof(
   { weight: 5, arbitrary: fc.constant(1) },
@@ -326,7 +285,7 @@ export function anyHealth(endpoints: number, views: number): fc.Arbitrary<Health
       roundTrips: fc.array(fc.constantFrom(0, 0, 5_000, 9_000, 20_000, 80_000), rows),
     })
     .map(({ cells, changesAt, roundTrips }) => ({
-      cells: Uint32Array.from(cells),
+      cells: Uint32Array.from(cells, packHealth),
       endpoints,
       changesAt: Float64Array.from(changesAt),
       roundTrips: Uint32Array.from(roundTrips),

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { healthCell, STABILITY_MAX, Verdict } from '../health/health-table.ts'
+import type { EndpointHealth } from '../health/endpoint-health.ts'
+import { DOWN, UP } from '../health/endpoint-health.ts'
 import type { Step } from '../service.ts'
 import { anyService, type Fixture, makeEndpoint, table } from './fixtures.ts'
 
@@ -18,14 +19,14 @@ export function anyLargeFixture(kinds: readonly Step['kind'][]): fc.Arbitrary<Fi
       missingFamily: fc.constantFrom('next_site' as const, 'same_site' as const),
     })
     .map(({ service, shapes, wanted, isDistinct, missingFamily }) => {
-      const cells: number[] = []
+      const cells: EndpointHealth[] = []
       const pools = service.pools.map((pool, position) => {
         const { size, isLost } = shapes[position]!
         const endpoints = Array.from({ length: size }, (_, i) => {
           const standby = i % 11 === 10
           const isDown = i % 7 === 6 || (isLost && !standby)
           return makeEndpoint({
-            index: cells.push(healthCell(isDown ? Verdict.down : Verdict.up, 0, STABILITY_MAX)) - 1,
+            index: cells.push(isDown ? DOWN : UP) - 1,
             siteName: pool.siteName,
             label: `${pool.siteName}-${i}`,
             kind: i % 2 === 0 ? 'ipv4' : 'ipv6',

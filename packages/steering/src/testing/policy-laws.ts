@@ -5,21 +5,9 @@ import type { ClientClass } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision, Stage } from '../decision.ts'
 import { FEW } from '../decision.ts'
-import {
-  ABSENT,
-  DISPUTED,
-  DRAINED,
-  FLAPPING,
-  FORCED,
-  isUnreadyCell,
-  PASSIVE,
-  RAMP_SHIFT,
-  REJOINED,
-  RESPONDS,
-  RESULT_MASK,
-  STABILITY_MAX,
-  Verdict,
-} from '../health/health-table.ts'
+import type { EndpointHealth } from '../health/endpoint-health.ts'
+import { Verdict } from '../health/endpoint-health.ts'
+import { healthOf, mapHealth } from '../health/health-table.ts'
 import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
@@ -37,7 +25,7 @@ import { anyLargeFixture } from './large-pools.ts'
 /**
  * Rules that hold for every policy, whatever its steps, over random services, verdicts and clients.
  *
- * The suite has its own code to read cells and pools, so that it does not share mistakes with the product.
+ * The suite has its own code to rank cells and read pools, so that it does not share mistakes with the product.
  */
 export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step['kind'][]>): void {
   const anyQuestion = fc.record({
@@ -46,8 +34,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     client: anyClient,
     shares: anyShares,
     other: anyClient,
-    verdicts: fc.iterator(fc.constantFrom(0, 1, 2, 3)),
-    words: fc.iterator(fc.nat(0xffffffff)),
+    anyCells: fc.infiniteStream(anyCell),
   })
 
   // Decisions take most of the time, so they are made once for all laws. If a law is broken, it is run again alone to find a
@@ -217,13 +204,12 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     })
 
     holds('keeps its decision within the TTL: no change of verdicts that could come sooner changes it', (facts) => {
-      const { service, family, client, health, shares, verdicts } = facts
+      const { service, family, client, health, shares, anyCells } = facts
       const unbounded = { ...service, ttl: { min: 0, max: 1e6 } }
       const before = decide(unbounded, family, client, health, shares)
-      const cells = health.cells.map((cell) => {
-        const stability = (cell >>> 8) & STABILITY_MAX
-        const couldChange = stability !== STABILITY_MAX && stability < before.ttl && (cell & FORCED) === 0
-        return couldChange ? (cell & ~RESULT_MASK) | verdicts.next().value! : cell
+      const { cells } = mapHealth(health, (cell) => {
+        const { stability, drain, isForced } = cell
+        return stability < before.ttl && !isForced ? { ...anyCells.next().value!, stability, drain, isForced } : cell
       })
       if (cells.join() === health.cells.join()) return
       const after = decide(unbounded, family, client, { ...health, cells }, shares)
@@ -231,9 +217,9 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     })
 
     holds('keeps its decision until `validUntil`: no override that ends sooner changes it', (facts) => {
-      const { service, family, client, health, shares, words, decision } = facts
-      const cells = health.cells.map((cell, i) =>
-        health.changesAt[i % health.endpoints]! < decision.validUntil ? words.next().value! : cell,
+      const { service, family, client, health, shares, anyCells, decision } = facts
+      const { cells } = mapHealth(health, (cell, row) =>
+        health.changesAt[row]! < decision.validUntil ? anyCells.next().value! : cell,
       )
       if (cells.join() === health.cells.join()) return
       const after = decide(service, family, client, { ...health, cells }, shares)
@@ -268,9 +254,7 @@ interface Question {
   readonly shares: SiteShares | undefined
   /** Another client. */
   readonly other: ClientClass
-  /** Random verdicts and health cells. */
-  readonly verdicts: IteratorObject<number>
-  readonly words: IteratorObject<number>
+  readonly anyCells: IteratorObject<EndpointHealth>
 }
 
 interface Facts extends Omit<Question, 'fixture'>, Fixture {
@@ -314,7 +298,7 @@ function readFacts({ fixture, ...question }: Question): Facts {
       return weight > 0 && (kind === one || kind === 'name') && isKnown(endpoint)
     })
   const isInService = ({ index, standby }: Endpoint) =>
-    standby !== true && (health.cells[view * health.endpoints + index]! & RESULT_MASK) !== Verdict.unknown
+    standby !== true && healthOf(health, index, view).state !== 'unknown'
   const lacksFamily =
     service.missingFamily === 'same_site' &&
     family === 'ipv6' &&
@@ -323,18 +307,15 @@ function readFacts({ fixture, ...question }: Question): Facts {
     (isOutside(position) ? [] : pool.endpoints)
       .filter((endpoint) => endpoint.weight > 0 && (endpoint.kind === family || endpoint.kind === 'name'))
       .map((endpoint): Row => {
-        const cell = health.cells[view * health.endpoints + endpoint.index]!
-        const result = (cell & Verdict.up) === 0 ? cell & RESULT_MASK : Verdict.up
-        const isForcedDown = (cell & FORCED) !== 0 && result === Verdict.down
-        const isDrained = (cell & DRAINED) !== 0
+        const cell = healthOf(health, endpoint.index, view)
+        const result = cell.state === 'passive' ? Verdict.down : Verdict[cell.state]
+        const isForcedDown = cell.isForced && result === Verdict.down
+        const isDrained = cell.drain !== undefined
         const isAside = isDrained || isForcedDown
         const isStandby = endpoint.standby === true && !isAside
         const isEligible = !isStandby && !isAside
-        // With a ramp it only sheds some clients, and these stay unless another endpoint is up.
-        const flaps =
-          result === Verdict.up &&
-          (cell & (FLAPPING | (0b11 << RAMP_SHIFT))) === FLAPPING &&
-          !(isEligible && (cell & REJOINED) !== 0)
+        // One that only sheds some clients keeps them, unless another endpoint is up.
+        const flaps = cell.limit?.reason === 'flapping' && !(isEligible && cell.isRejoined)
         const verdict = flaps ? Verdict.flapping : result
         const order = rankOf(verdict, cell)
         const rank =
@@ -345,10 +326,7 @@ function readFacts({ fixture, ...question }: Question): Facts {
   )
   // Where one site is for both families, clients wait for endpoints of either.
   const isRamping = inside.some(({ endpoints }) =>
-    endpoints.some(({ index }) => {
-      const cell = health.cells[view * health.endpoints + index]!
-      return (cell & Verdict.up) !== 0 && ((cell >>> RAMP_SHIFT) & 0b11) !== 0
-    }),
+    endpoints.some(({ index }) => healthOf(health, index, view).limit?.percent > 0),
   )
   const decision = decide(service, family, client, health, shares)
   return { ...question, service, health, rows, lacksFamily, isRamping, decision }
@@ -369,14 +347,13 @@ const RANKS = {
   unready: 12,
 }
 
-function rankOf(verdict: number, cell: number): number {
-  const isAbsent = (cell & ABSENT) !== 0
-  if (verdict === Verdict.unknown && (cell & RESPONDS) !== 0) return isAbsent ? RANKS.responding : RANKS.living
-  if (verdict === Verdict.unknown) return isAbsent ? RANKS.neverUp : RANKS.unknown
-  if (verdict !== Verdict.down) return verdict === Verdict.up ? RANKS.up : RANKS.flapping
-  if ((cell & PASSIVE) !== 0) return RANKS.passive
-  if ((cell & DISPUTED) === 0 && isUnreadyCell(cell)) return RANKS.unready
-  return (cell & DISPUTED) !== 0 ? RANKS.disputed : isAbsent ? RANKS.unreachable : RANKS.down
+function rankOf(verdict: number, cell: EndpointHealth): number {
+  if (cell.state === 'up') return verdict === Verdict.up ? RANKS.up : RANKS.flapping
+  if (cell.state === 'passive') return RANKS.passive
+  if (cell.state === 'unknown')
+    return { silence: RANKS.neverUp, error: RANKS.responding, life: RANKS.living }[cell.failsWith] ?? RANKS.unknown
+  if (cell.isDisputed) return RANKS.disputed
+  return cell.isOutranked ? RANKS.unready : cell.isSilent ? RANKS.unreachable : RANKS.down
 }
 
 function servedRows(decision: Decision, rows: readonly Row[]): readonly Row[] {
@@ -399,7 +376,7 @@ function checkShares(
   const buckets = decision.buckets?.length ?? Number.POSITIVE_INFINITY
   const isAlike = splitTiers(service.steps, [], { client, health }).draw === 'round_robin'
   const weigh = ({ weight }: Endpoint): number => (isAlike ? 1 : weight)
-  const stateOf = ({ kind, index, standby }: Endpoint): string => `${kind} ${health.cells[index]} ${standby}`
+  const stateOf = ({ kind, index, standby }: Endpoint): string => `${kind} ${healthOf(health, index)} ${standby}`
   for (const { endpoints } of service.pools) {
     for (const state of new Set(endpoints.filter(({ kind }) => kind === family).map(stateOf))) {
       const equals = endpoints.filter((endpoint) => stateOf(endpoint) === state).sort((a, b) => weigh(a) - weigh(b))

@@ -1,4 +1,5 @@
 import type { Family, Pool, Service } from '@windrose/steering'
+import { healthInViews, packHealth } from '@windrose/steering'
 import type { Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
@@ -52,13 +53,10 @@ function fingerprint(side: Side, { index: _, clientMap: __, pools, ...service }:
 
 /** The same for one pool, without the number of its site. */
 export function poolFingerprint(side: Side, { site: _, endpoints, nested, ...pool }: Pool): string {
-  const { cells, endpoints: rowLength, vantages } = side.snapshot.health
-  const cellsOf = (index: number): number[] =>
-    Array.from({ length: vantages.length + 1 }, (_cell, view) => cells[view * rowLength + index]!)
   const printed = endpoints.map(({ index, target: _target, addressOf, ...rest }) => [
     rest,
     addressOf?.id,
-    cellsOf(index),
+    healthInViews(side.snapshot.health, index).map(packHealth),
   ])
   return (
     JSON.stringify([pool, printed]) + (nested === undefined ? '' : nested.weight + fingerprint(side, nested.service))

@@ -1,6 +1,6 @@
 import type { PlannedLossBody } from '@windrose/api'
 import { type Loss, type LossPredictor, type MeasuredLoads, NO_LOSS, type UnservedClients } from '@windrose/guarantees'
-import { cellVerdict, FLAPPING, isCandidate, RAMP_SHIFT, RESULT_MASK, type Service, Verdict } from '@windrose/steering'
+import { cellVerdict, isCandidate, mapHealth, type Service, UP, Verdict } from '@windrose/steering'
 import { predictorOf, type Side } from '../side.ts'
 import type { SteeredPair } from './plan-names.ts'
 
@@ -105,11 +105,11 @@ function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly Unse
 
 /** An endpoint that flaps or has no verdict yet must not hide that a change takes it away. */
 function withoutDoubts(side: Side): Side {
-  const { health } = side.snapshot
-  const cells = health.cells.map((cell) =>
-    cellVerdict(cell) === Verdict.down ? cell : (cell & ~(RESULT_MASK | FLAPPING | (0b11 << RAMP_SHIFT))) | Verdict.up,
-  )
-  return { ...side, snapshot: { ...side.snapshot, health: { ...health, cells } } }
+  const health = mapHealth(side.snapshot.health, (cell) => {
+    if (cell.state === 'up') return { ...cell, limit: undefined, isRejoined: false }
+    return cellVerdict(cell) === Verdict.down ? cell : { ...UP, drain: cell.drain, stability: cell.stability }
+  })
+  return { ...side, snapshot: { ...side.snapshot, health } }
 }
 
 function lossesOf({ configuration: { sites } }: Side): ReadonlyMap<string, Loss> {

@@ -7,7 +7,6 @@ import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
 import { compileEverything, Geographies } from '@windrose/snapshot'
-import { UNREACHED } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
@@ -386,7 +385,7 @@ test('a check that only becomes more patient is not probed, and moves nobody', a
 
 test('an address that most vantages have never reached gets its clients back by "vantages: reached", not by a probe', async () => {
   const { health } = allUp((await presentOf(BASE)).compiled.configuration)
-  health.cells[0] |= UNREACHED
+  markEndpoint(health, 0, { isUnreached: true })
   expect((await planOf(TYPO, { health })).moves).toEqual([])
   const reached = BASE.replace('path: /healthz', 'path: /healthz, vantages: reached')
   expect((await planOf(reached, { health })).moves).toMatchObject([{ moves: [{ to: 'fra' }] }])

@@ -1,6 +1,6 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
 import { Geographies } from '@windrose/snapshot'
-import { isPassiveCell } from '@windrose/steering'
+import { someHealth } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
 import { allAlive } from '../verdict-tables.ts'
@@ -43,9 +43,10 @@ export async function runClients(
   const now = await compareStates(present, undefined, requested, geographies)
   if (!('before' in now)) return now
   const { compiled, aliases, nowMs } = present
-  const roles = present.health?.cells.some(isPassiveCell) && {
-    health: allAlive(compiled.configuration, present.health),
-  }
+  const roles = present.health &&
+    someHealth(present.health, ({ state }) => state === 'passive') && {
+      health: allAlive(compiled.configuration, present.health),
+    }
   const allWell: PresentState = {
     compiled,
     nowMs,

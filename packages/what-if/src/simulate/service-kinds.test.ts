@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { decide, outcomeOf, partlyDrained, SHARING } from '@windrose/steering'
+import { decide, healthOf, mapHealth, outcomeOf, setHealth } from '@windrose/steering'
+import { withPartialDrain } from '@windrose/steering/testing/cells'
 import fc from 'fast-check'
 import { anySteps } from '../../../steering/src/testing/compositions.ts'
 import {
@@ -38,7 +39,7 @@ test('services of one shape send the same shares of every class to the same site
     anyShares,
     anyPercent,
     ([service, health], client, shares, percent) => {
-      health.cells[0] = partlyDrained(health.cells[0], percent)
+      setHealth(health, 0, withPartialDrain(healthOf(health, 0), percent))
       const shapes = new Shapes(health)
       const all = [copyOf(service, 'a', 1), copyOf(service, 'b', 1), copyOf(service, 'c', 7)]
       const copies = all.filter((copy) => shapes.of(copy) === shapes.of(all[0]))
@@ -76,9 +77,9 @@ test('a verdict in any view, and a round trip under the policy latency, tell ser
 test('the weights of sites tell services apart only while these sites share an overload', () => {
   const { service, health } = fixture({ fra: ['U'], iad: ['U'] })
   const copies = [1, 7].map((weight) => copyOf({ ...service, steps: [{ kind: 'nearest' }] }, `w${weight}`, weight))
-  const countShapes = (flags) => {
-    const shapes = new Shapes({ ...health, cells: health.cells.map((cell) => cell | flags) })
+  const countShapes = (isSharing) => {
+    const shapes = new Shapes(mapHealth(health, (cell) => ({ ...cell, isSharing })))
     return new Set(copies.map((copy) => shapes.of(copy))).size
   }
-  expect([countShapes(0), countShapes(SHARING)]).toEqual([1, 2])
+  expect([countShapes(false), countShapes(true)]).toEqual([1, 2])
 })

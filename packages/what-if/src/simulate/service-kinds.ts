@@ -1,14 +1,14 @@
 import { shapeOf } from '@windrose/guarantees'
 import {
   allSteps,
-  cellDrainedPercent,
-  cellRamp,
   FEW,
-  FULL_RAMP,
   type HealthTable,
-  isSharingCell,
+  healthInViews,
+  isSharing,
+  partialDrainPercent,
+  roundTripAt,
   type Service,
-  STABILITY_MAX,
+  stateKey,
 } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
@@ -48,23 +48,23 @@ export class Shapes {
   }
 
   of(service: Service): number {
-    const { cells, roundTrips, endpoints: rowLength } = this.#health
+    const health = this.#health
     const readsRoundTrips = allSteps(service.steps).some(({ kind }) => kind === 'latency')
     let hasCohorts = false
-    let isSharing = false
+    let isShared = false
     for (const { index } of service.pools.flatMap(({ endpoints }) => endpoints)) {
       const state: number[] = []
-      for (let at = index; at < cells.length; at += rowLength) {
-        const cell = cells[at]!
-        hasCohorts ||= cellRamp(cell) !== FULL_RAMP || cellDrainedPercent(cell) > 0
-        isSharing ||= isSharingCell(cell)
-        state.push(cell & ~STABILITY, readsRoundTrips ? roundTrips[at]! : 0)
+      for (const [view, cell] of healthInViews(health, index).entries()) {
+        hasCohorts ||= (cell.state === 'up' && (cell.limit?.percent ?? 0) > 0) || partialDrainPercent(cell) > 0
+        isShared ||= isSharing(cell)
+        state.push(stateKey(cell), readsRoundTrips ? roundTripAt(health, view, index) : 0)
       }
       this.#states[index] = this.#number(`state ${state}`)
     }
+    const stateOf = (row: number): number => this.#states[row]!
     // Pools that share an overload join one tier, whatever the steps are.
-    if (separatesSites(service) && !isSharing) return this.#number(shapeOf(withoutSiteWeights(service), this.#states))
-    return this.#number(isSampled(service, hasCohorts) ? service.name : shapeOf(service, this.#states))
+    if (separatesSites(service) && !isShared) return this.#number(shapeOf(withoutSiteWeights(service), stateOf))
+    return this.#number(isSampled(service, hasCohorts) ? service.name : shapeOf(service, stateOf))
   }
 
   #number(text: string): number {
@@ -72,9 +72,6 @@ export class Shapes {
     return this.#numbers.get(text)!
   }
 }
-
-/** These bits of a cell change only the TTL. */
-const STABILITY = STABILITY_MAX << 8
 
 /** Whether every tier has one pool: ties between endpoints then stay within a site. */
 function separatesSites({ steps, pools }: Service): boolean {

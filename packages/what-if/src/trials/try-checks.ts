@@ -11,7 +11,7 @@ import {
   type ProbeTarget,
   TargetState,
 } from '@windrose/health'
-import { isDeadCell, isPassiveCell, isUnreachedCell, Verdict } from '@windrose/steering'
+import { healthOf, isUnreachedEndpoint, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
@@ -72,12 +72,12 @@ export async function tryChecks(
     if (!isTried && JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
     const state = evaluateRule(rule, stateOf)
     if (state !== TargetState.none) verdicts.set(endpoint.id, state === TargetState.down ? Verdict.down : Verdict.up)
-    const cell = carried.health.cells[endpoint.index]!
+    const cell = healthOf(carried.health, endpoint.index)
     // The present states have a passive target as down, so only a new failure shows that a passive endpoint is dead.
-    const staysPassive = isPassiveCell(cell) && !targets.some((id) => results.get(id)?.outcome === 'failure')
+    const staysPassive = cell.state === 'passive' && !targets.some((id) => results.get(id)?.outcome === 'failure')
     if (state === TargetState.down && (staysPassive || isUpState(evaluateRule(rule, aliveStateOf))))
       passive.add(endpoint.id)
-    const isDownNow = isDeadCell(cell)
+    const isDownNow = cell.state === 'down'
     for (const id of targets)
       if (users.get(id)?.isDownNow !== false) users.set(id, { endpoint: endpoint.id, isDownNow })
   }
@@ -85,7 +85,8 @@ export async function tryChecks(
   // A probe from here cannot show that the other vantages reach an address, so only `vantages: reached` gives it its rank back.
   const lenient = new Set(after.checks.flatMap(({ name, isAnyVantageEnough }) => (isAnyVantageEnough ? name : [])))
   for (const { endpoint, rule } of after.endpoints) {
-    if (!isUnreachedCell(carried.health.cells[endpoint.index]!) || verdicts.get(endpoint.id) === Verdict.down) continue
+    if (!isUnreachedEndpoint(healthOf(carried.health, endpoint.index)) || verdicts.get(endpoint.id) === Verdict.down)
+      continue
     if (leavesOf(rule).every(({ check }) => lenient.has(check))) verdicts.set(endpoint.id, Verdict.up)
     else verdicts.delete(endpoint.id)
   }

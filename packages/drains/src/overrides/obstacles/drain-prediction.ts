@@ -1,9 +1,10 @@
 import type { ClientsBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
-import { isHealthy, LossPredictor, type PredictedState, type printOverload, takesLoad } from '@windrose/guarantees'
+import { LossPredictor, type PredictedState, type printOverload } from '@windrose/guarantees'
 import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/overrides'
-import { DRAINED, type Endpoint, type HealthTable, isSheddingCell } from '@windrose/steering'
+import type { Endpoint, HealthTable } from '@windrose/steering'
+import { copyHealth, healthOf, isHealthy, isShedding, setHealth, takesLoad, withFullDrain } from '@windrose/steering'
 
 export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof printOverload>[0]
@@ -42,15 +43,15 @@ export class DrainPrediction {
   ) {
     const { configuration, maps } = fleet.endpointIndex
     const state = stateBeforeLoss(fleet, maps)
-    const cells = (health ?? state.health).cells.slice()
+    const copied = { ...state.health, cells: copyHealth(health ?? state.health).cells }
     this.#configuration = configuration
-    this.#state = { ...state, health: { ...state.health, cells } }
+    this.#state = { ...state, health: copied }
     this.#target = target
     this.#how = how
     this.#applied = new Set(fleet.overrides.inForce.map(({ id }) => id))
     this.#healthy = [target, ...alsoDrained]
       .flatMap((one) => this.#match(one))
-      .filter(({ index }) => isHealthy(cells[index]!))
+      .filter(({ index }) => isHealthy(healthOf(copied, index)))
     const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOf(members[0]!.id)))
     this.#serving = this.#healthy.filter((one) => !isInReserve(fleet, one) && !failsByItself(fleet, one, failing))
     const own = new Set(this.#serving.map(({ id }) => poolOf(id)))
@@ -92,9 +93,10 @@ export class DrainPrediction {
     // The rest of the target counts as gone already, so that only the excess that its serving endpoints add is found.
     const rivals = overrides.filter(({ id, deploy }) => deploy !== undefined && !this.#applied.has(id))
     const gone = [...this.#healthy, ...rivals.flatMap(({ target }) => this.#match(target))]
-    const [rows, cells] = [rowsOf(this.#serving), state.health.cells.slice()]
-    for (const { index } of gone) if (!rows.has(index)) cells[index]! |= DRAINED
-    const predictor = new LossPredictor(configuration, { ...state, health: { ...state.health, cells } })
+    const rows = rowsOf(this.#serving)
+    const health = copyHealth(state.health)
+    for (const { index } of gone) if (!rows.has(index)) setHealth(health, index, withFullDrain(healthOf(health, index)))
+    const predictor = new LossPredictor(configuration, { ...state, health })
     return predictor.exceedCapacity({ how: this.#how, sites: [], rows })
   }
 
@@ -114,7 +116,7 @@ function isInReserve(
   if (!standby) return false
   const { service, site } = configuration.endpoints[index]!
   const isRegular = (one: Endpoint): boolean =>
-    !one.standby && one.weight > 0 && takesLoad(table.health.cells[one.index]!)
+    !one.standby && one.weight > 0 && takesLoad(healthOf(table.health, one.index))
   return configuration.services[service]!.pools.some((pool) => pool.site === site && pool.endpoints.some(isRegular))
 }
 
@@ -124,12 +126,12 @@ function failsByItself(
   endpoint: Endpoint,
   failing: ReadonlySet<string>,
 ): boolean {
-  if (!takesLoad(endpointIndex.table.health.cells[endpoint.index]!)) return true
+  if (!takesLoad(healthOf(endpointIndex.table.health, endpoint.index))) return true
   const own = poolOf(endpoint.id)
   if (!failing.has(own)) return unreliable.endpoints.has(endpoint.id)
   const overload = unreliable.overloads.find(({ pools }) => pools.includes(own))
   // If a pool still fails after it has shed clients, load may not be the cause, and the deploy may be the repair.
-  if (isSheddingCell(endpointIndex.table.health.cells[endpoint.index]!))
+  if (isShedding(healthOf(endpointIndex.table.health, endpoint.index)))
     return unreliable.pools.some(({ members, isFailing }) => isFailing && members.includes(endpoint))
   return (
     overload === undefined || (overload.taker !== own && !overload.pools.some((one) => one !== own && failing.has(one)))

@@ -2,6 +2,7 @@ import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
 import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/overrides'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
+import { changeRow, copyHealth } from '@windrose/steering'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
@@ -29,7 +30,7 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
   const scope = SCOPES.get(index)!.get(target) ?? findScope(index, target)
   SCOPES.get(index)!.set(target, scope)
   const { health } = index.table
-  const checked = { ...health, cells: health.cells.slice(), changesAt: health.changesAt.slice() }
+  const checked = { ...copyHealth(health), changesAt: health.changesAt.slice() }
   verdicts.writeChecked(index, scope.nearby, checked)
   const records = new Map([...scope.nearby].map((row) => [row, verdicts.records.rows[row]!]))
   return { ...scope, index, records, checked, reliability: new Reliability(fleet) }
@@ -42,12 +43,12 @@ export function tableUnder(
   timeMs: number,
 ): HealthTable {
   const overrideOf = rankOverrides(overrides, timeMs, teamsIn(index.configuration))
-  const cells = checked.cells.slice()
+  const health = copyHealth(checked)
   for (const row of nearby) {
     const override = overrideOf(index.endpoints[row]!.id)
-    for (let at = row; at < cells.length; at += checked.endpoints) cells[at] = underOverride(cells[at]!, override)
+    changeRow(health, row, (cell) => underOverride(cell, override))
   }
-  return { ...checked, cells }
+  return health
 }
 
 type Scope = Pick<DrainedTarget, 'rows' | 'services' | 'nearby' | 'nearbyOf'>

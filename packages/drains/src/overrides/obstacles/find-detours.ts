@@ -2,12 +2,12 @@ import type { DetourBody } from '@windrose/api'
 import { classesOf, listDependants } from '@windrose/guarantees'
 import {
   type ClientClass,
-  cellAt,
-  cellResult,
-  DRAINED,
   decide,
   type Family,
   type HealthTable,
+  healthOf,
+  isDrained,
+  presentResult,
   type Service,
   Verdict,
 } from '@windrose/steering'
@@ -54,13 +54,15 @@ function listFates(
   return variants.flatMap((variant): { kind: Kind; site?: string }[] => {
     if (variant.endpoints.length === 0) return [{ kind: 'no_address' }]
     return variant.endpoints.flatMap(({ index: row }) => {
-      const cell = cellAt(health, client.view, row)
+      const cell = healthOf(health, row, client.view)
       const site = sites[endpoints[row]!.site]?.name ?? ''
-      if (cellResult(cell) === Verdict.down)
-        return variant.endpoints.every((one) => cellResult(cellAt(health, client.view, one.index)) === Verdict.down)
+      if (presentResult(cell) === Verdict.down)
+        return variant.endpoints.every(
+          (one) => presentResult(healthOf(health, one.index, client.view)) === Verdict.down,
+        )
           ? { kind: 'down', site }
           : []
-      return rows.has(row) ? { kind: 'stays', site } : (cell & DRAINED) === 0 ? [] : { kind: 'drained', site }
+      return rows.has(row) ? { kind: 'stays', site } : !isDrained(cell) ? [] : { kind: 'drained', site }
     })
   })
 }

@@ -1,11 +1,11 @@
-import { FAMILIES, isHealthy, kindsAt } from '@windrose/guarantees'
-import { decide, type Service } from '@windrose/steering'
+import { FAMILIES, kindsAt } from '@windrose/guarantees'
+import { decide, healthOf, isHealthy, type Service } from '@windrose/steering'
 import type { DrainedTarget } from './drained-target.ts'
 
 /** Names the services whose answers have a healthy endpoint of the target, and the nested services that own these endpoints. */
 export function findServing({ index, rows, services, nearbyOf }: DrainedTarget): readonly string[] {
   const { configuration, maps, table } = index
-  const works = (row: number): boolean => rows.has(row) && isHealthy(table.health.cells[row]!)
+  const works = (row: number): boolean => rows.has(row) && isHealthy(healthOf(table.health, row))
   const answeredBy = (service: Service): readonly number[] => {
     const working = nearbyOf.get(service.index)!.filter(works)
     const sites = new Set(working.map((row) => configuration.endpoints[row]!.site))

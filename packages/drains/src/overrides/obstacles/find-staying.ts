@@ -3,19 +3,20 @@ import { teamsIn } from '@windrose/config'
 import { poolOf } from '@windrose/fleet'
 import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
 import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/overrides'
+import type { EndpointHealth } from '@windrose/steering'
 import {
-  cellAt,
-  cellResult,
-  DISPUTED,
-  DRAINED,
+  changeRow,
+  copyHealth,
   decide,
   type Endpoint,
   type Family,
-  FORCED,
   type HealthTable,
-  isAbsentCell,
+  healthOf,
   isAllDown,
-  isPassiveCell,
+  isDisputed,
+  isDrained,
+  isNeverUp,
+  presentResult,
   Verdict,
 } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
@@ -86,14 +87,13 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
   const all = pools.flatMap((reached) => reached[family])
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
-  const isUnchecked = all.every((one) => cellResult(checked.cells[one.index]!) === Verdict.unknown)
+  const isUnchecked = all.every((one) => healthOf(checked, one.index).state === 'unknown')
   const kinds = kindsOf(service, index.maps)
   const canLeave = sites
     .flatMap((site) => kindsAt(service, index.maps, site).filter((_, i) => clients.includes(kinds[i]!)))
     .every((client) => {
       const works = ({ index: row }: Endpoint): boolean =>
-        (health.cells[row]! & DRAINED) === 0 &&
-        (isUnchecked || cellResult(cellAt(checked, client.view, row)) === Verdict.up)
+        !isDrained(healthOf(health, row)) && (isUnchecked || healthOf(checked, row, client.view).state === 'up')
       const { variants, basis } = decide(service, family, client, health, index.table.shares)
       if (variants.length === 0) return !isAllDown(basis)
       return variants.every(({ endpoints }) => !endpoints.some(isTarget) && endpoints.some(works))
@@ -108,12 +108,11 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
 function movesToWorse({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
   const { index, rows, health, checked, reliability } = situation
   const all = pools.flatMap((reached) => reached[family])
-  const serving = all.filter((one) => rows.has(one.index) && cellResult(health.cells[one.index]!) === Verdict.up)
+  const serving = all.filter((one) => rows.has(one.index) && healthOf(health, one.index).state === 'up')
   const worse = new Set(all.flatMap((one) => (reliability.isWorse(one, serving) ? one.index : [])))
   if (worse.size === 0) return false
-  const undrained = { ...health, cells: health.cells.slice() }
-  for (const one of serving)
-    for (let at = one.index; at < health.cells.length; at += health.endpoints) undrained.cells[at] = checked.cells[at]!
+  const undrained = copyHealth(health)
+  for (const one of serving) changeRow(undrained, one.index, (cell) => cell, checked)
   return clients.some((client) => {
     const answered = (table: HealthTable): readonly Endpoint[] =>
       decide(service, family, client, table, index.table.shares).variants.flatMap(({ endpoints }) => endpoints)
@@ -126,24 +125,24 @@ function movesToWorse({ service, clients, pools }: Dependants, family: Family, s
 /** Whether the target is dead, or half works just like another endpoint that stays in service. `all` are those that a client can get. */
 function hasNothingToLose(all: readonly Endpoint[], situation: Situation): boolean {
   const { rows, health, reliability, runningOf, forcedUpOf } = situation
-  const cellOf = ({ index }: Endpoint): number => health.cells[index]!
+  const cellOf = ({ index }: Endpoint): EndpointHealth => healthOf(health, index)
   const others = all.filter(({ index }) => !rows.has(index))
   // The checks may be wrong about a whole service, so its sites are repaired one at a time.
   if (others.some(({ id }) => runningOf(id) !== undefined)) return false
   // An operator knows better than the checks.
   if (all.some(({ id, index }) => rows.has(index) && forcedUpOf(id) !== undefined)) return false
   const living = all.filter((one) => rows.has(one.index) && !isDead(cellOf(one)))
-  const halfWorks = (one: Endpoint): boolean => (cellOf(one) & FORCED) === 0 && reliability.halfWorks(one, cellOf(one))
+  const halfWorks = (one: Endpoint): boolean => !cellOf(one).isForced && reliability.halfWorks(one, cellOf(one))
   // An endpoint that fails most probes is down for minutes. Beside a better target, it may as well have died.
   const isEqual = (one: Endpoint): boolean =>
     halfWorks(one) && (reliability.showsLife(one, cellOf(one)) || living.every((own) => reliability.failsMost(own)))
-  const inService = others.filter((one) => (cellOf(one) & DRAINED) === 0)
+  const inService = others.filter((one) => !isDrained(cellOf(one)))
   return living.length === 0 || (living.every(halfWorks) && inService.some(isEqual))
 }
 
 /** No vantage sees it up, or none ever has. */
-function isDead(cell: number): boolean {
-  return cellResult(cell) === Verdict.down ? (cell & DISPUTED) === 0 : isAbsentCell(cell)
+function isDead(cell: EndpointHealth): boolean {
+  return presentResult(cell) === Verdict.down ? !isDisputed(cell) : isNeverUp(cell)
 }
 
 function explain({ service, area, families, pools }: Dependants, family: Family, situation: Situation): Staying {
@@ -151,18 +150,18 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
   const endpoints = pools.flatMap((reached) => reached[family])
   const others = endpoints.filter(({ index }) => !rows.has(index))
   const lastResorts = others.filter(
-    ({ id, index }) => cellResult(checked.cells[index]!) === Verdict.up && isFullDrain(overrideOf(id)),
+    ({ id, index }) => healthOf(checked, index).state === 'up' && isFullDrain(overrideOf(id)),
   )
   const reasons = endpoints.flatMap((endpoint) => {
     const { id, index } = endpoint
     const [override, pool] = [overrideOf(id), poolOf(id)]
     if (rows.has(index)) return override?.action === 'up' ? `${pool} ${describe(override)}` : []
-    const result = cellResult(checked.cells[index]!)
+    const result = presentResult(healthOf(checked, index))
     // A failback would not help a pool that is still down.
     const isStillDown = override !== undefined && isDrainAfterFall(override) && result === Verdict.down
     if (override !== undefined && override.action !== 'up' && !isStillDown) return `${pool} ${describe(override)}`
     if (result === Verdict.up) return reliability.isUnreliable(endpoint) ? `${id} is unreliable` : []
-    if (isPassiveCell(checked.cells[index]!)) return `${id} is passive`
+    if (healthOf(checked, index).state === 'passive') return `${id} is passive`
     return `${id} ${result === Verdict.down ? 'is down' : 'has no check result'}`
   })
   const clients = `${service.name}${family === families[0] ? '' : ' over IPv6'}${area === undefined ? '' : ` in ${area}`}`

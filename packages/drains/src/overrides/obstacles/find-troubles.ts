@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { printUse } from '@windrose/guarantees'
-import { DRAINED, isDeadCell, poolHealth } from '@windrose/steering'
+import { healthOf, isDrained, poolHealth } from '@windrose/steering'
 import { printList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
@@ -15,12 +15,12 @@ export function findTroubles(
     const pools = poolHealth(service, health)
     for (const [position, { siteName, endpoints, nested }] of service.pools.entries()) {
       if (siteName === site || nested !== undefined) continue
-      const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))
+      const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? healthOf(health, index) : []))
       if (cells.length === 0) continue
       // A pool that is forced down is out of service, not troubled.
-      const isDown = pools[position]!.state !== 'ok' || cells.every(isDeadCell)
+      const isDown = pools[position]!.state !== 'ok' || cells.every(({ state }) => state === 'down')
       if (isDown) down.push(`${service.name}/${siteName}`)
-      else if (cells.every((cell) => (cell & DRAINED) !== 0)) drained.push(`${service.name}/${siteName}`)
+      else if (cells.every((cell) => isDrained(cell))) drained.push(`${service.name}/${siteName}`)
     }
   }
   const full = capacity.sites(endpointIndex).filter((use) => use.site !== site && use.excess > 0)

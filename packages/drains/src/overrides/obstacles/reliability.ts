@@ -1,5 +1,6 @@
 import { type Fleet, ScoreVotes } from '@windrose/fleet'
-import { cellResult, DISPUTED, type Endpoint, FLAPPING, isAliveCell, Verdict } from '@windrose/steering'
+import type { Endpoint, EndpointHealth, HealthTable } from '@windrose/steering'
+import { healthOf, isDisputed, isShownFlapping, isWorking } from '@windrose/steering'
 
 /** What the failure scores of the vantages say about endpoints at one moment. It reads them only when it is asked. */
 export class Reliability {
@@ -40,9 +41,9 @@ export class Reliability {
   }
 
   /** Whether it has failed many probes, but not all. Such an endpoint is up at one moment and down at the next. */
-  halfWorks({ index }: Endpoint, cell: number): boolean {
+  halfWorks({ index }: Endpoint, cell: EndpointHealth): boolean {
     const grade = this.votes.gradeOf(index)
-    return grade === 'unreliable' || (grade !== 'clean' && (cell & FLAPPING) !== 0)
+    return grade === 'unreliable' || (grade !== 'clean' && isShownFlapping(cell))
   }
 
   failsMost({ index }: Endpoint): boolean {
@@ -50,16 +51,16 @@ export class Reliability {
   }
 
   /** Whether some vantage sees it up, or most did a moment ago. A score does not change once all probes fail. */
-  showsLife({ id }: Endpoint, cell: number): boolean {
+  showsLife({ id }: Endpoint, cell: EndpointHealth): boolean {
     const { verdicts, clock } = this.#fleet
-    const isSeenUp = cellResult(cell) === Verdict.up || (cell & DISPUTED) !== 0
+    const isSeenUp = cell.state === 'up' || isDisputed(cell)
     return isSeenUp || clock.now() - verdicts.memoryOf(id).fellAt < LATELY_MS
   }
 
   /** The percentage of the probes that fail at the living ones among these endpoints; 100 if all are dead. */
-  percentOf(endpoints: readonly Endpoint[], cells: Uint32Array): number {
+  percentOf(endpoints: readonly Endpoint[], health: HealthTable): number {
     const percents = endpoints
-      .filter(({ index }) => isAliveCell(cells[index]!))
+      .filter(({ index }) => isWorking(healthOf(health, index)))
       .map((one) =>
         this.#fleet.verdicts.records.find(one.id)?.scoreExcusedUntil !== undefined || this.#isClean(one)
           ? 0

@@ -1,6 +1,7 @@
 import type { Endpoint } from '@windrose/steering'
+import { healthOf } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
-import { comparableCells, comparedBits } from '../../table/comparable-cells.ts'
+import { comparedBits, countComparable } from '../../table/comparable-cells.ts'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 
 /**
@@ -23,11 +24,11 @@ export class SourceDigest {
   update(endpointIndex: EndpointIndex, now: number): void {
     const { configuration, table } = endpointIndex
     const sums = new Int32Array(GROUPS)
-    for (let row = comparableCells(endpointIndex).length; row < configuration.endpoints.length; row++) {
+    for (let row = countComparable(configuration.endpoints); row < configuration.endpoints.length; row++) {
       const { endpoint, service } = configuration.endpoints[row]!
       // All servers must sum the same: neither standby endpoints nor ramps are compared.
       if (endpoint.source === undefined || endpoint.standby) continue
-      const cell = table.health.cells[row]!
+      const cell = healthOf(table.health, row)
       sums[service % GROUPS]! += mix(hashOf(endpoint), comparedBits(cell))
     }
     const words = [...sums].map((sum, group) => {

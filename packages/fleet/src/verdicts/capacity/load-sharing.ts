@@ -1,6 +1,6 @@
-import { type MeasuredLoads, takesLoad } from '@windrose/guarantees'
+import type { MeasuredLoads } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
-import { WHOLE } from '@windrose/steering'
+import { healthOf, takesLoad, WHOLE } from '@windrose/steering'
 import * as z from 'zod'
 import type { ServerBody, SiteFlow } from '../../replication/entries/server-body.ts'
 import type { Peer } from '../../replication/peers.ts'
@@ -224,7 +224,7 @@ function addFlow(sum: SiteFlow, flow: SiteFlow | undefined): SiteFlow {
 function findUpSites({ configuration, table }: EndpointIndex): ReadonlySet<string> {
   const up = new Set<string>()
   for (const { endpoint, site } of configuration.endpoints) {
-    const cell = table.health.cells[endpoint.index]!
+    const cell = healthOf(table.health, endpoint.index)
     if (takesLoad(cell)) up.add(configuration.sites[site]!.name)
   }
   return up

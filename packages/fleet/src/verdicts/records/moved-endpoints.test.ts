@@ -1,4 +1,4 @@
-import { cellRamp } from '@windrose/steering'
+import { healthOf } from '@windrose/steering'
 import { indexEndpoints, reindexChanged } from '../../table/endpoint-index.ts'
 import { createTable } from '../../table/table.ts'
 import { configurationFor, EPOCH, TCP, TestServer } from '../../testing/fleet.ts'
@@ -59,7 +59,10 @@ test('a good machine that leaves an unreliable pool for a new site gets all its 
   expect(server.answeredSite()).toBe('iad')
   reload({ muc: [3], fra: [1, 2], iad: [4] })
   await server.pass(4)
-  expect([server.answeredSite(), cellRamp(server.fleet.endpointIndex.table.health.cells[0])]).toEqual(['muc', 0])
+  expect([server.answeredSite(), healthOf(server.fleet.endpointIndex.table.health, 0).limit]).toEqual([
+    'muc',
+    undefined,
+  ])
 })
 
 test.each([

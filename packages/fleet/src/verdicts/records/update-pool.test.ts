@@ -1,5 +1,5 @@
 import { TargetState } from '@windrose/health'
-import { FORCED, healthCell, Verdict } from '@windrose/steering'
+import { FORCED_DOWN, setHealth } from '@windrose/steering'
 import { NO_END } from '@windrose/system'
 import { fixture } from '../../../../steering/src/testing/fixtures.ts'
 import { newEndpoint } from './endpoint-record.ts'
@@ -63,10 +63,10 @@ test.each([
 })
 
 test('a pool remembers that an operator has ended its service, until it serves again', () => {
-  const change = ([row], step, { cells }) => {
+  const change = ([row], step, health) => {
     if (step !== 1) return
     row.memory = { verdict: TargetState.up }
-    cells[0] = healthCell(Verdict.down, FORCED, 0)
+    setHealth(health, 0, FORCED_DOWN)
   }
   const records = play([['U'], ['U'], ['D'], ['U'], ['D']], { change })
   expect(records.map(({ ipv4 }) => ipv4.wasForcedDown)).toEqual([false, true, true, false, false])

@@ -1,21 +1,19 @@
 import { FAMILIES } from '@windrose/guarantees'
 import { isUpState, remember, TargetState } from '@windrose/health'
+import type { EndpointHealth } from '@windrose/steering'
 import {
   allSteps,
-  cellResult,
   type Endpoint,
   type Family,
-  FORCED,
   type HealthTable,
-  isAbsentCell,
-  isAliveCell,
+  healthOf,
   isCandidate,
-  isDeadCell,
-  isHeldCell,
+  isNeverUp,
+  isOnHold,
+  isWorking,
   poolFailure,
   presentState,
   type Service,
-  Verdict,
 } from '@windrose/steering'
 import { type LivedTime, NO_END, trueUntil } from '@windrose/system'
 import { type EndpointRecord, isInMaintenance } from './endpoint-record.ts'
@@ -49,7 +47,7 @@ export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolea
   const weighted = pool.endpoints.filter(({ weight }) => weight > 0)
   const isKeptOut = isAll(weighted, ({ index }) => rows[index]!.keptOutUntil === NO_END)
   record.keptOutUntil = trueUntil(isKeptOut, record.keptOutUntil, now)
-  const dead = weighted.filter(({ index }) => isDeadCell(health.cells[index]!))
+  const dead = weighted.filter(({ index }) => healthOf(health, index).state === 'down')
   record.isInMaintenance = isAll(dead, ({ index }) => isInMaintenance(rows[index]!))
 }
 
@@ -58,12 +56,12 @@ function nextFamily(before: FamilyRecord, present: PresentState, family: Family,
   if (candidates.length === 0 && before.state === 'empty') return before
   const hasOnlyOther = candidates.length === 0 && sight.service.pools[sight.position]!.endpoints.length > 0
   if (hasOnlyOther && before === UNSEEN_FAMILY) return NEVER_LISTED
-  const cells = candidates.map(({ index }) => health.cells[index]!)
+  const cells = candidates.map(({ index }) => healthOf(health, index))
   const best = bestOf(cells)
   const state = candidates.length === 0 ? 'empty' : nextState(before, present, best)
-  const serves = cells.some((cell) => cellResult(cell) === Verdict.up)
+  const serves = cells.some((cell) => cell.state === 'up')
   const passing = candidates.filter(({ index }) => isUpState(rows[index]!.memory.verdict))
-  const isForced = ({ index }: Endpoint): boolean => (health.cells[index]! & FORCED) !== 0
+  const isForced = ({ index }: Endpoint): boolean => healthOf(health, index).isForced
   return {
     ...before,
     state,
@@ -83,14 +81,9 @@ function nextState(before: FamilyRecord, present: PresentState, best: FamilyReco
   return wasStarting && present !== 'ok' && !hasLostAll ? 'starting' : (present ?? 'open')
 }
 
-function bestOf(cells: readonly number[]): FamilyRecord['best'] {
-  if (cells.some(isAliveCell)) return 'alive'
+function bestOf(cells: readonly EndpointHealth[]): FamilyRecord['best'] {
+  if (cells.some(isWorking)) return 'alive'
   return isAll(cells, isNeverUp) ? 'never up' : 'not up'
-}
-
-/** Whether an endpoint has failed every probe. */
-export function isNeverUp(cell: number): boolean {
-  return cellResult(cell) === Verdict.unknown && isAbsentCell(cell)
 }
 
 /** Counts a fall or a recovery in each view. Returns the endpoints whose cells may change by that. */
@@ -112,7 +105,7 @@ export function countFalls(record: PoolRecord, sight: PoolSight, hasManualFailba
 
 /** Of a pool with manual failback. If a later tier had taken its clients, it would be held. */
 function mayHaveLostClients({ service: { pools, steps }, position, health }: PoolSight): boolean {
-  if (pools[position]!.endpoints.some(({ index }) => isHeldCell(health.cells[index]!))) return true
+  if (pools[position]!.endpoints.some(({ index }) => isOnHold(healthOf(health, index)))) return true
   const tiers = allSteps(steps).flatMap((step) => (step.kind === 'failover' ? step.tiers : []))
   return tiers.some((tier) => tier.length > 1 && tier.includes(position))
 }

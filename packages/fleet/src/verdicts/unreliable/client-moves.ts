@@ -1,14 +1,19 @@
 import { classesOf, kindsAt, leafPools } from '@windrose/guarantees'
+import type { EndpointHealth } from '@windrose/steering'
 import {
   type ClientClass,
+  copyGlobalView,
+  DOWN,
   decide,
   type Endpoint,
   type HealthTable,
-  healthCell,
-  isKeptOutCell,
+  healthOf,
+  isTakenOut,
+  packHealth,
   type Service,
-  SHARING,
-  Verdict,
+  setHealth,
+  stateKey,
+  UP,
 } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
@@ -28,48 +33,52 @@ export class ClientMoves {
   /** Whether no client would get a pool even if it worked, as with a standby. A full site may spill to any pool. */
   isIdle(pool: Members): boolean {
     if (servicesOf(this.#index, pool).some(({ capacity }) => capacity)) return false
-    return !this.#ask(pool, [pool], WELL).some((keys) => gets(keys, pool))
+    return !this.#ask(pool, [pool], UP).some((keys) => gets(keys, pool))
   }
 
   /** Whether some clients get the pool `taker`, while it works, only because the pool `left` is out. An idle pool gives and takes none. */
   hasTakenClients(taker: Members, left: Members): boolean {
-    const isDrained = taker.every(({ index }) => isKeptOutCell(this.#index.table.health.cells[index]!))
-    const [present, repaired] = [this.#ask(left, [taker], WELL), this.#ask(left, [taker, left], WELL)]
+    const isDrained = taker.every(({ index }) => isTakenOut(healthOf(this.#index.table.health, index)))
+    const [present, repaired] = [this.#ask(left, [taker], UP), this.#ask(left, [taker, left], UP)]
     return !isDrained && repaired.some((keys, i) => gets(keys, left) && gets(present[i]!, taker))
   }
 
   /** Whether the policy lets the clients of one pool be shared with another. */
   canShare(pool: Members, other: Members): boolean {
-    return this.#ask(pool, [pool, other], WELL | SHARING).some((keys) => gets(keys, pool) && gets(keys, other))
+    return this.#ask(pool, [pool, other], { ...UP, isSharing: true }).some(
+      (keys) => gets(keys, pool) && gets(keys, other),
+    )
   }
 
   /** Those of the `others` that the clients of the first pool would get if all the `pools` were down. */
   findRefuges(pools: readonly Members[], others: readonly Members[]): readonly Members[] {
-    const keys = new Set(this.#ask(pools[0]!, pools, healthCell(Verdict.down, 0, 0)).flatMap((some) => [...some]))
+    const keys = new Set(this.#ask(pools[0]!, pools, DOWN).flatMap((some) => [...some]))
     return others.filter((one) => !pools.includes(one) && keys.delete(keyOf(one[0]!)))
   }
 
   /** For some clients that are nearest to `home`: the keys of the pools that they get if the `changed` ones have this cell. */
-  #ask(home: Members, changed: readonly Members[], cell: number): Answers {
+  #ask(home: Members, changed: readonly Members[], cell: EndpointHealth): Answers {
     const { table, maps } = this.#index
-    const question = `${cell} ${[home, ...changed].map(([first]) => keyOf(first!))}`
+    const question = `${stateKey(cell)} ${[home, ...changed].map(([first]) => keyOf(first!))}`
     return servicesOf(this.#index, home).flatMap((service) => {
-      const cells = leafPools(service).map(({ endpoints }) => endpoints.map(({ index }) => table.health.cells[index]))
+      const cells = leafPools(service).map(({ endpoints }) =>
+        endpoints.map(({ index }) => packHealth(healthOf(table.health, index))),
+      )
       const known = ANSWERS.of(service, [maps, cells.join()], () => new Map())
       if (!known.has(question)) known.set(question, this.#decide(service, home[0]!, changed.flat(), cell))
       return known.get(question)!
     })
   }
 
-  #decide(service: Service, home: Endpoint, changed: Members, cell: number): Answers {
+  #decide(service: Service, home: Endpoint, changed: Members, cell: EndpointHealth): Answers {
     const { table, configuration } = this.#index
-    this.#health ??= { ...table.health, cells: table.health.cells.slice(0, table.health.endpoints) }
+    this.#health ??= copyGlobalView(table.health)
     const health = this.#health
-    for (const { index } of changed) health.cells[index] = cell
+    for (const { index } of changed) setHealth(health, index, cell)
     const answers = this.#classesAt(service, configuration.endpoints[home.index]!.site)
       .map((client) => decide(service, familyOf(home), client, health).variants)
       .map((variants) => new Set(variants.flatMap(({ endpoints }) => endpoints.map(keyOf))))
-    for (const { index } of changed) health.cells[index] = table.health.cells[index]!
+    for (const { index } of changed) setHealth(health, index, healthOf(table.health, index))
     return answers
   }
 
@@ -92,6 +101,5 @@ type Answers = readonly ReadonlySet<string>[]
 
 /** Each look asks the same questions, and the cells of a service seldom change. */
 const ANSWERS = new LastResult<Map<string, Answers>>()
-const WELL = healthCell(Verdict.up, 0, 0)
 /** A site seldom has more neighbours. */
 const ORDERS_MAX = 6

@@ -1,18 +1,18 @@
-import { classesOf, isHealthy, listDependants, takesLoad } from '@windrose/guarantees'
+import { classesOf, listDependants } from '@windrose/guarantees'
+import type { EndpointHealth } from '@windrose/steering'
 import {
   canSpare,
-  cellResult,
   type Endpoint,
-  FORCED,
+  healthOf,
   isCandidate,
-  isDeadCell,
-  isHeldCell,
-  isKeptOutCell,
-  isSheddingCell,
+  isHealthy,
+  isOnHold,
+  isShedding,
+  isTakenOut,
   presentState,
   type Service,
   sumWeights,
-  Verdict,
+  takesLoad,
 } from '@windrose/steering'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { familyOf } from '../../table/endpoint-index.ts'
@@ -60,15 +60,15 @@ export class PoolGrades {
 
   /** The endpoints that get the clients of a pool, if it has any. */
   serving(members: Members): Members {
-    const up = members.filter((one) => cellResult(this.#cellOf(one)) === Verdict.up)
-    const undrained = up.filter((one) => !isKeptOutCell(this.#cellOf(one)))
+    const up = members.filter((one) => this.#cellOf(one).state === 'up')
+    const undrained = up.filter((one) => !isTakenOut(this.#cellOf(one)))
     return [undrained.filter(({ standby }) => standby !== true), undrained].find(({ length }) => length > 0) ?? up
   }
 
   /** Whether the rest of their pool can serve without these endpoints. */
   canSpare(spared: Members): boolean {
     const { question, position } = this.#locate(spared)
-    return !spared.some((one) => (this.#cellOf(one) & FORCED) !== 0) && canSpare(question, position, spared)
+    return !spared.some((one) => this.#cellOf(one).isForced) && canSpare(question, position, spared)
   }
 
   /** `answered` are the endpoints that the pool hands out. */
@@ -78,32 +78,32 @@ export class PoolGrades {
 
   /** Whether a pool of several machines has at most one bad one. Spare addresses are no machines. */
   hasOneBadMachine(members: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
-    const machines = members.filter((one) => one.standby !== true && cellResult(this.#cellOf(one)) !== Verdict.unknown)
+    const machines = members.filter((one) => one.standby !== true && this.#cellOf(one).state !== 'unknown')
     return machines.length > 1 && members.filter((one) => gradeOf(one) === 'unreliable').length < 2
   }
 
   hasKeptOut(members: Members): boolean {
-    return members.some((one) => isKeptOutCell(this.#cellOf(one)))
+    return members.some((one) => isTakenOut(this.#cellOf(one)))
   }
 
   isKeptOut(members: Members): boolean {
-    return members.every((one) => isKeptOutCell(this.#cellOf(one)))
+    return members.every((one) => isTakenOut(this.#cellOf(one)))
   }
 
   isHeld(members: Members): boolean {
-    return members.some((one) => isHeldCell(this.#cellOf(one)))
+    return members.some((one) => isOnHold(this.#cellOf(one)))
   }
 
   /** A bad machine that is forced up keeps the clients. Avoiding its neighbours would give it all of them. */
   isPinned(serving: Members): boolean {
-    return !this.isClean(serving.filter((one) => (this.#cellOf(one) & FORCED) !== 0 && isHealthy(this.#cellOf(one))))
+    return !this.isClean(serving.filter((one) => this.#cellOf(one).isForced && isHealthy(this.#cellOf(one))))
   }
 
   /** It is no recovery if some of the bad machines go down. */
   hasRecovered(members: Members, answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const isBad = (one: Endpoint): boolean => ['open', 'unreliable'].includes(gradeOf(one))
     if (!answered.some(isBad)) return answered.length > 0
-    const fallen = members.filter((one) => isDeadCell(this.#cellOf(one)) && isBad(one))
+    const fallen = members.filter((one) => this.#cellOf(one).state === 'down' && isBad(one))
     return !isMost([...answered, ...fallen], isBad)
   }
 
@@ -142,7 +142,7 @@ export class PoolGrades {
   }
 
   takesClients(members: Members): boolean {
-    const hasRoom = (one: Endpoint): boolean => takesLoad(this.#cellOf(one)) && !isSheddingCell(this.#cellOf(one))
+    const hasRoom = (one: Endpoint): boolean => takesLoad(this.#cellOf(one)) && !isShedding(this.#cellOf(one))
     return members.some(hasRoom) && (this.#stateOf(members) ?? 'ok') === 'ok'
   }
 
@@ -164,8 +164,8 @@ export class PoolGrades {
     return { question: { service, family: familyOf(first!), view: 0, health: table.health }, position }
   }
 
-  #cellOf({ index }: Endpoint): number {
-    return this.#index.table.health.cells[index]!
+  #cellOf({ index }: Endpoint): EndpointHealth {
+    return healthOf(this.#index.table.health, index)
   }
 }
 

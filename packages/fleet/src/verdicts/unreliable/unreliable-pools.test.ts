@@ -1,4 +1,4 @@
-import { cellRamp } from '@windrose/steering'
+import { healthOf } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { readSavedFleet } from '../../state/read-saved-fleet.ts'
 import { EPOCH, passTogether, TCP, TestServer } from '../../testing/fleet.ts'
@@ -190,7 +190,7 @@ test('a repaired pool returns with a ramp', async () => {
   const { fleet, score } = await open({ rampMs: 120_000 })
   await score(BAD)
   await score()
-  expect(cellRamp(fleet.endpointIndex.table.health.cells[0])).toBe(1)
+  expect(healthOf(fleet.endpointIndex.table.health, 0).limit).toEqual({ reason: 'recovering', percent: 10 })
 })
 
 test('with manual failback, clients do not return to a repaired pool by themselves', async () => {

@@ -1,5 +1,6 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { cellResult, type Endpoint, isDeadCell, isSameState, Verdict } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import { type Endpoint, healthOf, isSameState } from '@windrose/steering'
 import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { RecentSamples } from '../../votes/samples/recent-samples.ts'
@@ -104,9 +105,9 @@ export class UnreliablePools {
   }
 
   /** Call it with the old and the new cell of an endpoint. Overload can take a pool down before it has a score. */
-  noteChange(endpoint: Endpoint, was: number, is: number): void {
+  noteChange(endpoint: Endpoint, was: EndpointHealth, is: EndpointHealth): void {
     const { pool, family } = this.#records.of(endpoint)
-    if (cellResult(was) === Verdict.up && isDeadCell(is)) this.#fallen.add(familyKey(pool, family))
+    if (was.state === 'up' && is.state === 'down') this.#fallen.add(familyKey(pool, family))
     // A machine that is left out must return in the same step in which its neighbour leaves, and so may clients that are shed.
     if (!isSameState(was, is) && this.#neighbours.has(pool.name)) this.#restsUntil = this.#dueAt = LONG_AGO
   }
@@ -118,10 +119,10 @@ export class UnreliablePools {
     const records = this.#records
     const [excuses, samples] = [this.#excuses, this.#samples]
     const look = openLook({ index, records, reports: scores(), global: states[0]!, excuses, samples, now })
-    const { cells } = index.table.health
+    const { health } = index.table
     const bad = [...look.votes.listSuspects('most')]
       .map((one) => index.configuration.endpoints[one.index]!.endpoint)
-      .filter((one) => cellResult(cells[one.index]!) === Verdict.up && look.early(one) === 'unreliable')
+      .filter((one) => healthOf(health, one.index).state === 'up' && look.early(one) === 'unreliable')
     this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
     this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
     const keys = new Set([

@@ -4,22 +4,24 @@ import {
   episodeOf,
   type Fleet,
   isEarly,
-  isNeverUp,
   type PoolRecord,
   type UnservedSubject,
 } from '@windrose/fleet'
-import { isHealthy, leafPools } from '@windrose/guarantees'
+import { leafPools } from '@windrose/guarantees'
+import type { EndpointHealth } from '@windrose/steering'
 import {
-  cellResult,
   cellVerdict,
-  DRAINED,
   type Endpoint,
   type HealthTable,
-  isAliveCell,
-  isDeadCell,
-  isPassiveCell,
+  healthOf,
+  isDrained,
+  isHealthy,
+  isNeverUp,
+  isShownFlapping,
+  isWorking,
   type PoolHealth,
   poolHealth,
+  presentResult,
   type Service,
   Verdict,
 } from '@windrose/steering'
@@ -55,7 +57,7 @@ export function findAvoided(service: Service, reading: Reading): readonly Avoide
   const troubles = new Map(findTroubles(service, reading))
   for (const [site, pools] of bySite) {
     if (!isReplaced(pools)) continue
-    const isKeptOut = endpointsAt(service, site)!.every(({ index }) => (reading.unheld().cells[index]! & DRAINED) !== 0)
+    const isKeptOut = endpointsAt(service, site)!.every(({ index }) => isDrained(healthOf(reading.unheld(), index)))
     troubles.set(site, { hasFailed: true, isKeptOut })
   }
   // A drain is an excuse only while no client gets the pool (A2).
@@ -127,25 +129,25 @@ function ownPoolAt({ pools }: Service, site: string): Service['pools'][number] |
 
 /** A pool that is merely too small has no failure to report: it is the problem `pool_too_small`. */
 function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
-  const { cells } = fleet.endpointIndex.table.health
+  const { health } = fleet.endpointIndex.table
   const troubles = new Map<string, Trouble>()
   const ill = [...service.pools.entries()].filter(([, pool]) =>
-    pool.endpoints.some(({ index }) => isIll(cells[index]!)),
+    pool.endpoints.some(({ index }) => isIll(healthOf(health, index))),
   )
   if (ill.length === 0) return troubles
   const byChecks = poolHealth(service, unforced())
   if (!byChecks.some(isTroubled)) return troubles
   const inService = poolHealth(service, unheld())
-  const isDrained = ({ index }: Endpoint): boolean => (unheld().cells[index]! & DRAINED) !== 0
+  const isOut = ({ index }: Endpoint): boolean => isDrained(healthOf(unheld(), index))
   for (const [position, { siteName, endpoints }] of ill) {
     const pool = byChecks[position]!
     if (pool.state === 'avoided' && isOnlySuspected(endpoints, fleet)) continue
     const { state } = inService[position]!
     // A pool is also avoided if only drains have left it below its `min_healthy`.
-    const flaps = endpoints.some((one) => cellVerdict(cells[one.index]!) === Verdict.flapping && !isDrained(one))
-    const isKeptOut = state !== 'failed' && (state !== 'avoided' || (!flaps && endpoints.some(isDrained)))
+    const flaps = endpoints.some((one) => isShownFlapping(healthOf(health, one.index)) && !isOut(one))
+    const isKeptOut = state !== 'failed' && (state !== 'avoided' || (!flaps && endpoints.some(isOut)))
     // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
-    const isServing = isKeptOut && endpoints.some(({ index }) => isHealthy(unheld().cells[index]!))
+    const isServing = isKeptOut && endpoints.some(({ index }) => isHealthy(healthOf(unheld(), index)))
     if (isTroubled(pool) && !isServing) troubles.set(siteName, { hasFailed: pool.state === 'failed', isKeptOut })
   }
   return troubles
@@ -198,16 +200,16 @@ function describePool(
   const { at, turns, repaired, causeOf } = reading
   const { endpointIndex } = reading.fleet
   const endpoints = endpointsAt(service, site) ?? []
-  const cellOf = ({ index }: Endpoint): number => endpointIndex.table.health.cells[index]!
+  const cellOf = ({ index }: Endpoint): EndpointHealth => healthOf(endpointIndex.table.health, index)
   const cells = endpoints.filter(({ weight }) => weight > 0).map(cellOf)
   const failures = endpoints
-    .filter((one) => isDeadCell(cellOf(one)))
+    .filter((one) => cellOf(one).state === 'down')
     .map((endpoint) => ({ endpoint, at: turns.firstFailureOf(endpoint) }))
     .sort((a, b) => a.at - b.at)
   // An endpoint that was down for days is not the start of this incident.
   const first = failures.find((one) => at - one.at < TOGETHER_MS)
   // Passive endpoints are no help to clients that have no address.
-  const failure = cells.some((cell) => (unserved.length === 0 ? isAliveCell(cell) : cellResult(cell) === Verdict.up))
+  const failure = cells.some((cell) => (unserved.length === 0 ? isWorking(cell) : cell.state === 'up'))
     ? 'partial'
     : 'down'
   const siteIndex = indexOfSite(site, reading)
@@ -216,7 +218,7 @@ function describePool(
     service: service.name,
     site,
     isKeptOut,
-    isPartial: isPartial(cells) || (failure === 'partial' && cells.some(isPassiveCell)),
+    isPartial: isPartial(cells) || (failure === 'partial' && cells.some(({ state }) => state === 'passive')),
     failure: hasFailed ? failure : undefined,
     firstFailureAt: first?.at ?? at,
     began,
@@ -224,7 +226,7 @@ function describePool(
     get cause() {
       const failed = first ?? failures.at(-1)
       if (failed !== undefined) return causeOf(failed.endpoint)
-      if (hasFailed && cells.some(isPassiveCell))
+      if (hasFailed && cells.some(({ state }) => state === 'passive'))
         return { reason: 'its endpoints are passive, and no other is active', awaitsReason: false }
       const successor = hasFailed && endpoints.find((one) => isNeverUp(cellOf(one)))
       if (successor)
@@ -255,13 +257,13 @@ export function endpointsAt(service: Service, site: string): readonly Endpoint[]
 }
 
 /** Whether some of a pool's endpoints are left. A pool that flaps as a whole has not failed in part, also while it is up. */
-function isPartial(cells: readonly number[]): boolean {
-  const read = cells.some((cell) => cellResult(cell) === Verdict.down) ? cellResult : cellVerdict
+function isPartial(cells: readonly EndpointHealth[]): boolean {
+  const read = cells.some((cell) => presentResult(cell) === Verdict.down) ? presentResult : cellVerdict
   return cells.some((cell) => read(cell) === Verdict.up)
 }
 
-export function isIll(cell: number): boolean {
-  return isDeadCell(cell) || cellVerdict(cell) === Verdict.flapping
+export function isIll(cell: EndpointHealth): boolean {
+  return cell.state === 'down' || isShownFlapping(cell)
 }
 
 const TOGETHER_MS = 300_000

@@ -1,5 +1,6 @@
 import { leafPools } from '@windrose/guarantees'
-import { cellStability, type HealthTable, type Service } from '@windrose/steering'
+import type { HealthTable, Service } from '@windrose/steering'
+import { healthOf } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { AvoidedPool } from '../step-incidents.ts'
 
@@ -36,7 +37,7 @@ export function followCacheTimes(
     const site = pool.siteName
     // A nested service has bounds of its own.
     const stability = service.pools.includes(pool)
-      ? maxOf(pool.endpoints.map(({ index }) => cellStability(health.cells[index]!)))
+      ? maxOf(pool.endpoints.map(({ index }) => healthOf(health, index).stability))
       : max
     const isOut = avoided.some((one) => one.site === site && one.reach === 0)
     const ttlMs = Math.max(isOut ? 0 : 1000 * Math.max(1, min, Math.min(max, stability)), times.get(site)?.ttlMs ?? 0)

@@ -2,18 +2,17 @@ import { hasSameSettings } from '@windrose/config'
 import { type Contact, createReporter, type Fleet, isInMaintenance, isKeptOut, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import { isAlive } from '@windrose/health'
+import type { Endpoint, EndpointHealth, HealthTable, Service } from '@windrose/steering'
 import {
-  DRAINED,
-  type Endpoint,
-  FORCED,
-  HELD,
-  type HealthTable,
-  healthCell,
-  isAliveCell,
-  isHeldCell,
+  copyGlobalView,
+  healthOf,
+  isOnHold,
+  isWorking,
+  mapHealth,
   PASSIVE,
-  type Service,
-  Verdict,
+  UP,
+  withFullDrain,
+  withoutFullDrain,
 } from '@windrose/steering'
 import { elapsedMs, laterOf, PROCESS_START } from '@windrose/system'
 import type { ChangedServer } from '../incident.ts'
@@ -149,32 +148,28 @@ function tablesOf({
 }: Fleet): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
   const { rows } = verdicts.records
   const { health } = table
-  const changed = (change: (cell: number, row: number) => number): (() => HealthTable) => {
+  const changed = (change: (cell: EndpointHealth, row: number) => EndpointHealth): (() => HealthTable) => {
     let made: HealthTable | undefined
-    const make = (): HealthTable => ({ ...health, cells: health.cells.subarray(0, health.endpoints).map(change) })
+    const make = (): HealthTable => mapHealth(copyGlobalView(health), change)
     return () => (made ??= overrides.inForce.length > 0 || rows.some(isInMaintenance) ? make() : health)
   }
-  const unhold = (cell: number, row: number): number => {
-    if (isInMaintenance(rows[row]!) && (cell & FORCED) === 0) return cell | DRAINED
-    return isHeldCell(cell) && !isKeptOut(rows[row]!) ? cell & ~HELD : cell
+  const unhold = (cell: EndpointHealth, row: number): EndpointHealth => {
+    if (isInMaintenance(rows[row]!) && !cell.isForced) return withFullDrain(cell)
+    return isOnHold(cell) && !isKeptOut(rows[row]!) ? withoutFullDrain(cell) : cell
   }
   const bySite = new Map<number, HealthTable>()
-  const wellCell = (row: number): number =>
-    verdicts.memoryOf(configuration.endpoints[row]!.endpoint.id).passive === undefined
-      ? healthCell(Verdict.up, 0, 0)
-      : healthCell(Verdict.down, PASSIVE, 0)
+  const wellCell = (row: number): EndpointHealth =>
+    verdicts.memoryOf(configuration.endpoints[row]!.endpoint.id).passive === undefined ? UP : PASSIVE
   const repaired = (site: number): HealthTable => {
-    const repair = (cell: number, row: number): number =>
-      isIll(cell) && configuration.endpoints[row % health.endpoints]?.site === site
-        ? wellCell(row % health.endpoints)
-        : cell
-    if (!bySite.has(site)) bySite.set(site, { ...health, cells: health.cells.map(repair) })
+    const repair = (cell: EndpointHealth, row: number): EndpointHealth =>
+      isIll(cell) && configuration.endpoints[row]?.site === site ? wellCell(row) : cell
+    if (!bySite.has(site)) bySite.set(site, mapHealth(health, repair))
     return bySite.get(site)!
   }
   return {
     repaired,
     unheld: changed(unhold),
-    unforced: changed((cell) => cell & ~(DRAINED | FORCED)),
+    unforced: changed((cell) => ({ ...withoutFullDrain(cell), isForced: false })),
   }
 }
 
@@ -185,10 +180,11 @@ function stateOfEndpoints(
   { endpointIndex, verdicts }: Fleet,
   endpoints: readonly Endpoint[],
 ): 'up' | 'unknown' | 'forced' {
-  const { cells } = endpointIndex.table.health
-  const up = endpoints.filter(({ index }) => isAliveCell(cells[index]!))
+  const { health } = endpointIndex.table
+  const up = endpoints.filter(({ index }) => isWorking(healthOf(health, index)))
   if (up.length === 0) return 'unknown'
-  const isSeen = ({ index, id }: Endpoint): boolean => (cells[index]! & FORCED) === 0 || isAlive(verdicts.memoryOf(id))
+  const isSeen = ({ index, id }: Endpoint): boolean =>
+    !healthOf(health, index).isForced || isAlive(verdicts.memoryOf(id))
   return up.some(isSeen) ? 'up' : 'forced'
 }
 

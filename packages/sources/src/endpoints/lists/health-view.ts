@@ -2,7 +2,17 @@ import { teamsIn, templateOf } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { rankOverrides } from '@windrose/overrides'
 import { indexServices, PoolNeeds } from '@windrose/snapshot'
-import { cellResult, cellVerdict, DRAINED, type Endpoint, isCandidate, Verdict } from '@windrose/steering'
+import type { EndpointHealth } from '@windrose/steering'
+import {
+  cellVerdict,
+  type Endpoint,
+  healthOf,
+  isCandidate,
+  isDrained as isDrainedCell,
+  presentResult,
+  UNKNOWN,
+  Verdict,
+} from '@windrose/steering'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
@@ -50,8 +60,8 @@ export function viewHealth(
     (service: string) => new Map(poolsOf(service).flatMap(({ endpoints }) => endpoints.map((one) => [one.label, one]))),
   )
   const find = (list: SourceList, address: string): Endpoint | undefined => byAddress(list.service).get(address)
-  const cellOf = (endpoint: Endpoint | undefined): number =>
-    endpoint ? table.health.cells[endpoint.index]! : Verdict.unknown
+  const cellOf = (endpoint: Endpoint | undefined): EndpointHealth =>
+    endpoint ? healthOf(table.health, endpoint.index) : UNKNOWN
   const isHeld = ({ id, source, label }: Endpoint): boolean => {
     if (source === undefined) return false
     const [service, site] = id.split('/') as [string, string]
@@ -75,10 +85,10 @@ export function viewHealth(
     if (!counted.has(key)) {
       const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}
       const usable = endpoints.filter(
-        (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || (cellOf(one) & DRAINED) === 0),
+        (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || !isDrainedCell(cellOf(one))),
       )
       const count = (verdict: Verdict, isStandby: boolean): number =>
-        usable.filter((one) => cellResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
+        usable.filter((one) => presentResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
       counted.set(key, {
         up: count(Verdict.up, false),
         standbyUp: count(Verdict.up, true),
@@ -93,7 +103,7 @@ export function viewHealth(
     now,
     hasVerdicts: true,
     isHealthy: (list, address) => prober.isCut || HEALTHY.includes(cellVerdict(cellOf(find(list, address)))),
-    isDown: (list, address) => !prober.isCut && cellResult(cellOf(find(list, address))) === Verdict.down,
+    isDown: (list, address) => !prober.isCut && presentResult(cellOf(find(list, address))) === Verdict.down,
     isHost: ({ service }) => templateOf(configuration.templates, service) !== undefined,
     hasChecks: (list, address) => {
       const endpoint = find(list, address)
