@@ -1,4 +1,4 @@
-import { DOWN, UNPLACED, UP } from '@windrose/steering'
+import { DOWN, setHealth, UNPLACED, UP } from '@windrose/steering'
 import { fixture, table } from '@windrose/steering/testing/fixtures'
 import { ServiceProblems } from './service-problems.ts'
 

@@ -127,18 +127,18 @@ test('5,000 zones add under 400 octets to a beat, and a server that has any one 
 })
 
 test('a zone counts in any case of letters, and before its first transfer', () => {
-  const served = new FleetZones({ saved: undefined }, { zones: [{ apex: 'GSLB.example.' }] })
-  const awaited = new FleetZones(
-    { saved: undefined },
-    { zones: [], transfers: [{ apex: Buffer.from('\x04gslb\x07example\0') }] },
-  )
+  const served = new FleetZones(undefined, undefined, { zones: [{ apex: 'GSLB.example.' }] })
+  const awaited = new FleetZones(undefined, undefined, {
+    zones: [],
+    transfers: [{ apex: Buffer.from('\x04gslb\x07example\0') }],
+  })
   expect(awaited.marks).toHaveLength(1)
   expect(awaited.marks).toEqual(served.marks)
 })
 
 test('with keys, a listed server is of the fleet whatever its zones; malformed marks match nothing', () => {
   const keys = new Map([['server:fra/ns2', [generateKeyPairSync('ed25519').publicKey]]])
-  const open = (trust) => new FleetZones({ saved: { zones: 7 }, trust }, { zones: [{ apex: 'gslb.example.' }] })
+  const open = (trust) => new FleetZones(trust, 7, { zones: [{ apex: 'gslb.example.' }] })
   const body = { zones: ['12345678', null, {}, 'x'.repeat(1000)] }
   expect([open(() => keys).admit(body), open(undefined).admit(body)]).toEqual([true, false])
 })

@@ -85,7 +85,8 @@ function isPassedOver(service: Service, position: number, family: Family, endpoi
 
 /**
  * What each kind of client gets that prefers the pool at `position`, and the part of it that is from later tiers. `on_all_down` is
- * left out, because a last resort is no tier. So are the clients for which the pool is in the last tier.
+ * left out, because a last resort is no tier. So are the clients for which the pool is in the last tier, and those that a
+ * partial drain moves anyway.
  */
 export function answersFor(
   service: Service,
@@ -103,7 +104,8 @@ export function answersFor(
     const pools = leafPools({ ...service, pools: poolsAfter(tiered, client, position) })
     if (pools.length === 0) return []
     const rows = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
-    const answered = decide(tiered, family, client, health).variants.flatMap(({ endpoints }) => endpoints)
+    const decision = decide(tiered, family, client, health)
+    const answered = (decision.cohorts?.at(-1)?.decision ?? decision).variants.flatMap(({ endpoints }) => endpoints)
     return { answered, later: answered.filter(({ index }) => rows.has(index)) }
   })
 }
