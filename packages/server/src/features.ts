@@ -49,8 +49,8 @@ import {
 } from '@windrose/sources'
 
 /**
- * All that a server does, in the order of the start. Each feature is a folder in `features/`, gets what it needs of earlier ones as
- * arguments, and stops before them. `features` are for tests. Throws a StartRefused.
+ * All that a server does, in the order of the start. Each feature is a folder in the package of its subject, gets what it needs of
+ * earlier ones as arguments, and stops before them. `features` are for tests. Throws a StartRefused.
  */
 export function startFeatures(options: ServerOptions): { readonly run: ServerRun; readonly features: object } {
   const base = openBase(options)

@@ -1,8 +1,7 @@
 /**
- * A server and an agent: it joins all other packages.
+ * The processes of a server and of an agent.
  *
- * Read `features.ts` first: it lists what a server does. `core/` answers queries by health, `features/` has all the rest,
- * `control/` guards and serves their routes, and `host/` is the real machine and process.
+ * Read `features.ts` first: it lists what a server does. `host/` is the real machine and process, and `agent/` is an agent.
  */
 
 export type { SavedAgent } from './agent/start-agent.ts'
