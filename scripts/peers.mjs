@@ -23,14 +23,18 @@ export const PEERS = {
 /** Which programs the tests of a package use; the other packages use none. test/test-suites.test.ts compares it with the tests. */
 export const PEERS_OF_PACKAGES = {
   agent: ['ip', 'openssl', 'redis-server'],
+  changes: ['redis-server'],
   cli: ['git', 'openssl', 'redis-server'],
   config: ['openssl'],
+  core: ['promtool'],
   geo: ['mmdblookup'],
   importers: ['curl', 'openssl'],
   kubernetes: ['openssl'],
+  monitoring: ['openssl', 'redis-server'],
   provisioning: ['git'],
-  server: ['openssl', 'promtool', 'redis-server'],
+  server: ['openssl', 'redis-server'],
   store: ['openssl', 'redis-server'],
+  system: ['openssl'],
 }
 
 /**

@@ -22,7 +22,7 @@ export const TEST_FILES = listFiles('packages', 'bench/src', 'test').filter((fil
 
 /** The tests of modules, of the rules and of the main job. */
 const MODULES = /^(packages\/(?!simulator\/)|bench\/|test\/[^/]+$)/
-const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams|sick-fleet)\.ts'/
+const IMPORTS_WHOLE_SERVER = /\/testing\/(server|control-api|teams|sick-fleet)(\.ts)?'/
 const OF_SERVER = /^packages\/(core|sources|history|monitoring|drains|changes|server)\//
 
 /** The part of MODULES that belongs to the slow suite. */

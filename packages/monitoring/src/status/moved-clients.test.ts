@@ -1,4 +1,4 @@
-import { DOWN, UP } from '@windrose/steering'
+import { DOWN, fillHealth, UP } from '@windrose/steering'
 import { fixture, placedAt, table } from '@windrose/steering/testing/fixtures'
 import { MovedClients } from './moved-clients.ts'
 

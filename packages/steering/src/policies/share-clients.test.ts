@@ -1,4 +1,5 @@
 import { decide } from '../decide.ts'
+import { markEndpoint } from '../testing/cells.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 const NEAREST = { kind: 'nearest' }

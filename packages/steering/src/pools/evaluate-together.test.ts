@@ -3,6 +3,7 @@ import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import { mapHealth } from '../health/health-table.ts'
 import type { Service, Step } from '../service.ts'
+import { markEndpoint } from '../testing/cells.ts'
 import { anyClient, anyFixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 
 const NEAREST: Partial<Service> = { steps: [{ kind: 'nearest' }], missingFamily: 'same_site' }

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import { FULL_DRAIN, UP } from '../health/endpoint-health.ts'
-import { healthOf, mapHealth } from '../health/health-table.ts'
+import { healthOf, mapHealth, setHealth } from '../health/health-table.ts'
 import { TEAM_DRAIN, withPartialDrain } from '../testing/cells.ts'
 import { anyClient, anyFixture, fixture, probabilities, served } from '../testing/fixtures.ts'
 

@@ -5,9 +5,10 @@ import type { Decision } from '../decision.ts'
 import type { EndpointHealth } from '../health/endpoint-health.ts'
 import { DOWN, FULL_DRAIN, PASSIVE, RAMP_PERCENTS, SHEDDING_PERCENTS, UNKNOWN, UP } from '../health/endpoint-health.ts'
 import type { HealthTable } from '../health/health-table.ts'
+import { packHealth } from '../health/health-table.ts'
 import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
-import { FLAPPING, HOLD, TEAM_DRAIN } from './cells.ts'
+import { anyCell, FLAPPING, HOLD, TEAM_DRAIN } from './cells.ts'
 
 /** A service and the verdicts on its endpoints, written by hand or made at random for a test. */
 export interface Fixture {

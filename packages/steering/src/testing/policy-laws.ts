@@ -11,6 +11,7 @@ import { healthOf, mapHealth } from '../health/health-table.ts'
 import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
+import { anyCell } from './cells.ts'
 import {
   anyClient,
   anyFixture,
@@ -34,7 +35,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     client: anyClient,
     shares: anyShares,
     other: anyClient,
-    anyCells: fc.infiniteStream(anyCell),
+    anyCells: fc.iterator(anyCell),
   })
 
   // Decisions take most of the time, so they are made once for all laws. If a law is broken, it is run again alone to find a
