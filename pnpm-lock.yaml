@@ -1084,6 +1084,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone

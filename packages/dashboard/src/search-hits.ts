@@ -1,6 +1,7 @@
 import type { FoundBody } from '@windrose/api'
 import { countryCodes } from '@windrose/geo'
 import { nameCountry } from '@windrose/messages'
+import { serviceOfId } from '@windrose/text'
 import { linkTo } from './route.ts'
 
 /** A search result. */
@@ -44,7 +45,7 @@ function hitsOfServer({ sites, services, names, otherNames, endpoints }: FoundBo
     ...endpoints.map(({ id, verdict, isDown, isPassive }) => ({
       kind: 'endpoint',
       text: `${id}, ${isPassive ? 'passive' : isDown ? 'down' : verdict}`,
-      link: linkTo('service', { name: id.split('/')[0]!, endpoint: id }),
+      link: linkTo('service', { name: serviceOfId(id), endpoint: id }),
     })),
   ]
 }

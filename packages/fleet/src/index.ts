@@ -76,7 +76,6 @@ export {
 } from './verdicts/records/endpoint-record.ts'
 export { backoffAt, type Move, Shed } from './verdicts/records/move.ts'
 export { type FamilyRecord, isEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
-export { poolOf } from './verdicts/records/records.ts'
 export type { UnreliablePool } from './verdicts/unreliable/episodes.ts'
 export { describeOverload, type Overload } from './verdicts/unreliable/overloads.ts'
 export type { VerdictChange } from './verdicts/verdict-change.ts'

@@ -1,5 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import type { Endpoint, Pool, Service } from '@windrose/steering'
+import { formatPoolId, serviceOfId } from '@windrose/text'
 
 /** The service and all services that are nested in it. */
 export function treeOf(service: Service): readonly Service[] {
@@ -21,10 +22,10 @@ export function isFed({ declaredSources, updates }: Configuration, service: Serv
   if (pool.nested !== undefined) return false
   if (pool.endpoints.length === 0 || updates.some(({ site }) => site === pool.siteName)) return true
   if (!fed.has(declaredSources)) {
-    fed.set(declaredSources, new Set([...declaredSources.values()].map(({ service, site }) => `${service}/${site}`)))
+    fed.set(declaredSources, new Set([...declaredSources.values()].map(formatPoolId)))
   }
   // `web/fra` has a pool of `web`.
-  return fed.get(declaredSources)!.has(`${service.name.split('/')[0]}/${pool.siteName}`)
+  return fed.get(declaredSources)!.has(`${serviceOfId(service.name)}/${pool.siteName}`)
 }
 
 const fed = new WeakMap<Configuration['declaredSources'], ReadonlySet<string>>()

@@ -1,5 +1,5 @@
 import type { AreaExplanationBody, DecisionBody, ExplainedDecisionBody, ExplanationBody } from '@windrose/api'
-import { printFraction, printList } from '@windrose/text'
+import { parsePoolId, printFraction, printList } from '@windrose/text'
 import { clock } from './clock.ts'
 import { nameCountry } from './countries.ts'
 
@@ -72,7 +72,7 @@ function findReason(decided: ExplainedDecisionBody, titleOf: TitleOf): string {
   const [nearest = ''] = clientClass?.sites ?? []
   const leftOut = sites.includes(nearest)
     ? undefined
-    : decision.leftOut.find(({ endpoint }) => siteOf(endpoint) === nearest)
+    : decision.leftOut.find(({ endpoint }) => parsePoolId(endpoint).site === nearest)
   return leftOut === undefined ? '' : `. Nearest is ${titleOf(nearest)}: ${leftOut.reason}`
 }
 
@@ -92,12 +92,12 @@ export function answersOf({ decision, picked }: Decided): DecisionBody['variants
 
 /** The sites that the client gets. */
 export function sitesOf(decided: Decided): readonly string[] {
-  return [...new Set(answersOf(decided).flatMap(({ endpoints }) => endpoints.map(siteOf)))]
+  return [...new Set(answersOf(decided).flatMap(({ endpoints }) => endpoints.map((id) => parsePoolId(id).site)))]
 }
 
 /** `down` or `drained` if that is why the client gets no endpoint of a site, otherwise empty. */
 export function stateOf(decided: Decided & Pick<ExplainedDecisionBody, 'down'>, site: string): string {
-  const atSite = decided.decision.leftOut.filter(({ endpoint }) => siteOf(endpoint) === site)
+  const atSite = decided.decision.leftOut.filter(({ endpoint }) => parsePoolId(endpoint).site === site)
   // An endpoint that is forced down may work, so its site is not called down.
   const [state = '', ...others] = new Set(
     atSite.map(({ endpoint, state }) => (decided.down?.includes(endpoint) ? 'down' : state === 'drained' ? state : '')),
@@ -106,10 +106,6 @@ export function stateOf(decided: Decided & Pick<ExplainedDecisionBody, 'down'>, 
 }
 
 function isAllDown(decided: ExplainedDecisionBody, site: string): boolean {
-  const answered = answersOf(decided).flatMap(({ endpoints }) => endpoints.filter((one) => siteOf(one) === site))
-  return answered.every((endpoint) => decided.down?.includes(endpoint))
-}
-
-function siteOf(endpoint: string): string {
-  return endpoint.split('/')[1] ?? ''
+  const answered = answersOf(decided).flatMap(({ endpoints }) => endpoints)
+  return answered.every((id) => parsePoolId(id).site !== site || decided.down?.includes(id))
 }

@@ -1,5 +1,5 @@
 import type { EndpointBody, OverrideBody, RolloutBody, SiteBody, StatusBody } from '@windrose/api'
-import { printList, printNumber, printWholePercent } from '@windrose/text'
+import { parsePoolId, printList, printNumber, printWholePercent } from '@windrose/text'
 import { isDown } from './incident-extent.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
@@ -105,5 +105,6 @@ export function repeatsIncident(
   { kind, level, subject }: StatusBody['problems'][number],
   incidents: StatusBody['incidents'],
 ): boolean {
-  return kind === 'pool_unreliable' && level === 'warn' && incidents.some(({ site }) => subject.endsWith(`/${site}`))
+  const pool = parsePoolId(subject)
+  return kind === 'pool_unreliable' && level === 'warn' && incidents.some(({ site }) => site === pool.site)
 }

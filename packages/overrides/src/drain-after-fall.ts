@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
+import { formatPoolId, type PoolId } from '@windrose/text'
 import { type Override, type OverrideTarget, printOverrideTarget } from './override.ts'
 
 /**
@@ -8,7 +9,7 @@ import { type Override, type OverrideTarget, printOverrideTarget } from './overr
  * `isElsewhere` tells a drain that has followed its addresses to another pool, and so no longer holds this one.
  */
 export function drainAfterFall(
-  { service, site }: { readonly service: string; readonly site: string },
+  { service, site }: PoolId,
   { made, cleared }: GrowingSet<Override>,
   timeMs: number,
   isElsewhere: (drain: Override) => boolean = () => false,
@@ -43,7 +44,7 @@ function reasonFor(target: OverrideTarget): string {
 
 /** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
 export function printHeldPool(target: OverrideTarget): string {
-  return target.kind === 'endpoint' ? `${target.service}/${target.site}` : printOverrideTarget(target)
+  return target.kind === 'endpoint' ? formatPoolId(target) : printOverrideTarget(target)
 }
 
 export function isDrainAfterFall(override: Override): boolean {

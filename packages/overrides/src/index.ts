@@ -6,15 +6,7 @@
 
 export { drainAfterFall, isDrainAfterFall, movedTo, printHeldPool } from './drain-after-fall.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
-export {
-  compileTarget,
-  differInShare,
-  findUnmatched,
-  matchesOverride,
-  matchOverrides,
-  rankOverrides,
-  splitEndpointId,
-} from './match.ts'
+export { compileTarget, differInShare, findUnmatched, matchesOverride, matchOverrides, rankOverrides } from './match.ts'
 export type { FiringAlert, Override, OverrideTarget, TeamOf } from './override.ts'
 export { announcedOutages, printOverrideTarget } from './override.ts'
 export { isOfPlatform, ownerOf } from './owner.ts'

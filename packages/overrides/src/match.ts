@@ -1,5 +1,13 @@
 import { isExpired } from '@windrose/store'
-import { compileGlob, isGlob } from '@windrose/text'
+import {
+  compileGlob,
+  type EndpointId,
+  formatEndpointId,
+  formatPoolId,
+  isGlob,
+  parseEndpointId,
+  parseEndpointLabel,
+} from '@windrose/text'
 import { isDrainAfterFall } from './drain-after-fall.ts'
 import { type Override, type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
 import { isOfPlatform } from './owner.ts'
@@ -61,17 +69,18 @@ export function matchOverrides(
 ): (endpointId: string) => readonly Override[] {
   if (overrides.length === 0) return () => NONE
   const byTarget = new Map<string, number[]>()
-  const patterns: { readonly position: number; readonly matches: (endpoint: EndpointParts) => boolean }[] = []
+  const patterns: { readonly position: number; readonly matches: (endpoint: EndpointId) => boolean }[] = []
   for (const [position, { target }] of overrides.entries()) {
     const text = printOverrideTarget(target)
     if (isGlob(text) || target.kind === 'team') patterns.push({ position, matches: compileTarget(target, teamOf) })
     else byTarget.set(text, [...(byTarget.get(text) ?? []), position])
   }
   return (endpointId) => {
-    const parts = splitEndpointId(endpointId)
+    const parts = parseEndpointId(endpointId)
     const { service, site, endpoint } = parts
-    const targets = [`site:${site}`, `service:${service}`, `${service}/${site}`, endpointId]
-    if (endpoint.includes('/')) targets.push(aliasOf(endpointId))
+    const targets = [`site:${site}`, `service:${service}`, formatPoolId(parts), endpointId]
+    const { listed } = parseEndpointLabel(endpoint)
+    if (listed !== endpoint) targets.push(formatEndpointId({ service, site, endpoint: listed }))
     const positions: number[] = []
     for (const text of targets) for (const position of byTarget.get(text) ?? []) positions.push(position)
     for (const { position, matches } of patterns) if (matches(parts)) positions.push(position)
@@ -83,21 +92,17 @@ const NONE: readonly Override[] = []
 
 /** Whether an override applies to an endpoint, given as `service/site/target`. */
 export function matchesOverride(target: OverrideTarget, endpointId: string, teamOf: TeamOf): boolean {
-  return compileTarget(target, teamOf)(splitEndpointId(endpointId))
+  return compileTarget(target, teamOf)(parseEndpointId(endpointId))
 }
 
-export function compileTarget(target: OverrideTarget, teamOf: TeamOf): (endpoint: EndpointParts) => boolean {
+export function compileTarget(target: OverrideTarget, teamOf: TeamOf): (endpoint: EndpointId) => boolean {
   const service = 'service' in target ? compileGlob(target.service) : isAny
   const site = 'site' in target ? compileGlob(target.site) : isAny
   if (target.kind === 'team') return (endpoint) => site(endpoint.site) && teamOf(endpoint.service) === target.team
   const address = 'endpoint' in target ? compileGlob(target.endpoint) : isAny
-  const isNamed = (text: string): boolean => address(text) || (text.includes('/') && address(aliasOf(text)))
+  // What applies to an alias applies to its addresses.
+  const isNamed = (label: string): boolean => address(label) || address(parseEndpointLabel(label).listed)
   return (endpoint) => service(endpoint.service) && site(endpoint.site) && isNamed(endpoint.endpoint)
-}
-
-/** The addresses of an alias are `NAME/ADDRESS`, and what applies to the alias applies to them. */
-function aliasOf(address: string): string {
-  return address.slice(0, address.lastIndexOf('/'))
 }
 
 function isAny(): boolean {
@@ -114,18 +119,6 @@ export function findUnmatched(
   const byTarget = new Map(overrides.map((one) => [printOverrideTarget(one.target), one]))
   const matched = new Set(endpointIds.flatMap(matchOverrides([...byTarget.values()], teamOf)))
   return overrides.filter(({ target }) => !matched.has(byTarget.get(printOverrideTarget(target))!))
-}
-
-export interface EndpointParts {
-  readonly service: string
-  readonly site: string
-  readonly endpoint: string
-}
-
-/** The parts of `service/site/target`; missing parts are empty. */
-export function splitEndpointId(id: string): EndpointParts {
-  const [service = '', site = '', ...endpoint] = id.split('/')
-  return { service, site, endpoint: endpoint.join('/') }
 }
 
 function strongestFirst(a: Override, b: Override): number {

@@ -1,4 +1,5 @@
 import type { Instruction } from '@windrose/store'
+import { formatEndpointId, formatPoolId } from '@windrose/text'
 
 /** A state that an operator forces, with author, reason and expiry. */
 export interface Override extends Instruction {
@@ -74,9 +75,9 @@ export function printOverrideTarget(target: OverrideTarget): string {
     case 'service':
       return `service:${target.service}`
     case 'pool':
-      return `${target.service}/${target.site}`
+      return formatPoolId(target)
     case 'endpoint':
-      return `${target.service}/${target.site}/${target.endpoint}`
+      return formatEndpointId(target)
   }
 }
 

@@ -1,5 +1,5 @@
-import { isGlob, matchGlob, suggestName } from '@windrose/text'
-import { compileTarget, splitEndpointId } from './match.ts'
+import { isGlob, matchGlob, parseEndpointId, parseServiceReference, serviceOfId, suggestName } from '@windrose/text'
+import { compileTarget } from './match.ts'
 import { type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
 
 /** The names that an override may refer to. */
@@ -82,10 +82,10 @@ function readNested(
   { inner, endpoint }: { readonly inner: string; readonly endpoint: string | undefined },
   known: OverridableNames,
 ): OverrideTargetRead {
-  const [service = '', site] = inner.split('/')
+  const { service, site } = parseServiceReference(inner)
   if (endpoint !== undefined) {
     const own = known.endpoints
-      .map(splitEndpointId)
+      .map(parseEndpointId)
       .find((id) => id.service === service && id.site === (site ?? id.site) && id.endpoint === endpoint)
     const hint = `${service}/${own?.site ?? site ?? 'SITE'}/${own?.endpoint ?? 'ADDRESS'}`
     return { problem: `"${text}" is in the service "${service}"; write ${hint}` }
@@ -100,7 +100,7 @@ function readNested(
 /** Refuses a service without endpoints of its own: overriding it would have no effect. */
 function refuseOuter(service: string, known: OverridableNames): { readonly problem: string } | undefined {
   if (isMatched({ kind: 'service', service }, known)) return undefined
-  const pools = [...(known.nested?.keys() ?? [])].filter((pool) => pool.startsWith(`${service}/`))
+  const pools = [...(known.nested?.keys() ?? [])].filter((pool) => serviceOfId(pool) === service)
   if (pools.length === 0) return undefined
   return { problem: `service "${service}" consists of other services; name one of its pools: ${pools.join(', ')}` }
 }
@@ -108,7 +108,7 @@ function refuseOuter(service: string, known: OverridableNames): { readonly probl
 function checkPool(target: OverrideTarget & { kind: 'pool' }, known: OverridableNames): OverrideTargetRead {
   const { service, site } = target
   if (isGlob(service) || isGlob(site) || isMatched(target, known)) return warnOfNothing(target, known)
-  const sites = new Set(known.endpoints.map(splitEndpointId).flatMap((id) => (id.service === service ? [id.site] : [])))
+  const sites = new Set(known.endpoints.map(parseEndpointId).flatMap((id) => (id.service === service ? [id.site] : [])))
   return { problem: `service "${service}" has no pool at site "${site}"; it has ${[...sites].join(', ') || 'none'}` }
 }
 
@@ -118,7 +118,7 @@ function checkEndpoint(target: OverrideTarget & { kind: 'endpoint' }, known: Ove
   const pool = checkPool({ kind: 'pool', service, site }, known)
   if ('problem' in pool) return pool
   const siblings = known.endpoints
-    .map(splitEndpointId)
+    .map(parseEndpointId)
     .flatMap((id) => (id.service === service && id.site === site ? [id.endpoint] : []))
   return { problem: `pool "${service}/${site}" has no endpoint "${endpoint}"${didYouMean(endpoint, siblings)}` }
 }
@@ -132,7 +132,7 @@ function isMatched(target: OverrideTarget, known: OverridableNames): boolean {
   // A notification may name thousands of endpoints, and comparing whole ids is much quicker.
   if (target.kind === 'endpoint' && known.endpoints.includes(printOverrideTarget(target))) return true
   const matches = compileTarget(target, known.teamOf)
-  return known.endpoints.some((id) => matches(splitEndpointId(id)))
+  return known.endpoints.some((id) => matches(parseEndpointId(id)))
 }
 
 /** An error message if a name without `*` is unknown. */

@@ -1,6 +1,6 @@
 /**
- * Prints durations, shares, numbers and lists for people, in English, reads the cells of tables, and finds characters
- * that do not belong in a file. No I/O, so it also runs in the browser.
+ * Prints durations, shares, numbers and lists for people, in English, reads the cells of tables and the ids of
+ * endpoints, and finds characters that do not belong in a file. No I/O, so it also runs in the browser.
  *
  * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
  */
@@ -8,6 +8,18 @@
 export { type DecimalMark, isFillerLine, readCellNumber } from './cells.ts'
 export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
 export { compileGlob, isGlob, matchGlob } from './glob.ts'
+export type { EndpointId, PoolId } from './ids.ts'
+export {
+  formatEndpointId,
+  formatPoolId,
+  isPoolReference,
+  parseEndpointId,
+  parseEndpointLabel,
+  parsePoolId,
+  parseServiceReference,
+  poolOfId,
+  serviceOfId,
+} from './ids.ts'
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
 export { printableText } from './printable-text.ts'

@@ -12,6 +12,7 @@ import {
   UP,
   wholeAnswer,
 } from '@windrose/steering'
+import { parsePoolId } from '@windrose/text'
 
 /**
  * What a decision does not tell by itself. If all endpoints are down, it answers them like healthy ones. And a site that it leaves out
@@ -29,7 +30,7 @@ export function explainHealth(
     return cell.state === 'down' && !cell.isForced
   })
   const usual = decide(service, family, classOf, allUpLike(health), createSiteShares(shares.keeps.length))
-  const usualSites = new Set(usual.variants.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!)))
+  const usualSites = new Set(usual.variants.flatMap(({ endpoints }) => endpoints.map(({ id }) => parsePoolId(id).site)))
   return { usualSites: [...usualSites], ...(down.length > 0 && { down: down.map(({ id }) => id) }) }
 }
 

@@ -1,6 +1,7 @@
 import { type Configuration, teamsIn } from '@windrose/config'
 import { type OverridableNames, readOverrideTarget } from '@windrose/overrides'
 import type { Service } from '@windrose/steering'
+import { formatPoolId, parseEndpointId } from '@windrose/text'
 
 /** The names that targets can refer to. */
 export interface TargetNames extends OverridableNames {
@@ -10,10 +11,10 @@ export interface TargetNames extends OverridableNames {
 
 /** Like `readOverrideTarget`, which knows pools only by their endpoints, but also for pools that sources have yet to fill. */
 export function readKnownTarget(text: string, known: TargetNames): ReturnType<typeof readOverrideTarget> {
-  const [service = '', site = '', ...rest] = text.split('/')
-  const endpoint = rest.join('/')
-  if (!known.emptyPools.includes(`${service}/${site}`) || endpoint.includes('*')) return readOverrideTarget(text, known)
-  if (rest.length > 0) return { problem: `pool "${service}/${site}" has no endpoints now` }
+  const { service, site, endpoint } = parseEndpointId(text)
+  const pool = formatPoolId({ service, site })
+  if (!known.emptyPools.includes(pool) || endpoint.includes('*')) return readOverrideTarget(text, known)
+  if (text !== pool) return { problem: `pool "${pool}" has no endpoints now` }
   return { target: { kind: 'pool', service, site }, warning: `${text} matches no endpoint now` }
 }
 

@@ -3,7 +3,7 @@ import { type Configuration, findOtherTeam, type Grant, teamsIn, templateOf } fr
 import { findUnmatched, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
 import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { isGlob, printFirst } from '@windrose/text'
+import { formatEndpointId, isGlob, parseEndpointLabel, printFirst } from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {
@@ -48,8 +48,8 @@ export function findIneffective(configuration: Configuration, referrers: Referre
 
 /** The endpoint that a target names as a configuration would: an alias for one of its addresses. Undefined for a pattern. */
 export function namedEndpoint(target: OverrideTarget): string | undefined {
-  const text = printOverrideTarget(target)
-  return target.kind !== 'endpoint' || isGlob(text) ? undefined : text.split('/', 3).join('/')
+  if (target.kind !== 'endpoint' || isGlob(formatEndpointId(target))) return undefined
+  return formatEndpointId({ ...target, endpoint: parseEndpointLabel(target.endpoint).listed })
 }
 
 const IDS = new WeakMap<Configuration['endpoints'], ReadonlySet<string>>()

@@ -1,4 +1,5 @@
 import { countLoadCells, countPools, type Snapshot } from '@windrose/nameserver'
+import { formatPoolId } from '@windrose/text'
 import type { Layout } from './thread-cells.ts'
 
 /** The parts of a snapshot that determine the layout of the load cells. */
@@ -52,7 +53,8 @@ function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
   // Cells of sites that no service uses have no name.
   const names: string[] = new Array(countLoadCells(services, sites)).fill('')
   let cell = 0
-  for (const { name, pools } of services) for (const { siteName } of pools) names[cell++] = poolName(name, siteName)
+  for (const { name: service, pools } of services)
+    for (const { siteName: site } of pools) names[cell++] = formatPoolId({ service, site })
   const siteNames = siteNamesOf(services)
   for (const [from, fromName] of siteNames) {
     for (const [to, toName] of siteNames) names[pairs + from * sites + to] = moveName(fromName, toName)
@@ -69,8 +71,4 @@ function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string
 /** Cannot be the name of a pool, because a site's name has no space. */
 function moveName(from: string, to: string): string {
   return `${from} ${to}`
-}
-
-function poolName(service: string, site: string): string {
-  return `${service}/${site}`
 }

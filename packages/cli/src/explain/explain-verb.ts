@@ -9,7 +9,7 @@ import type {
 } from '@windrose/api'
 import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/messages'
 import { paint, print, printJson } from '@windrose/terminal'
-import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
+import { parseEndpointId, printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { printTime, readMoment } from '../times.ts'
@@ -112,7 +112,7 @@ function leftOutTexts(leftOut: ExplainedDecisionBody['decision']['leftOut']): st
 
 /** Prints only addresses; the variants above show the whole ids, `service/site/target`. */
 function pickText({ client, bucket, buckets, endpoints }: PickBody): string {
-  const targets = endpoints.map((id) => id.split('/').slice(2).join('/'))
+  const targets = endpoints.map((id) => parseEndpointId(id).endpoint)
   return `by client ${client}: bucket ${bucket} of ${printNumber(buckets)} -> ${targets.join(', ')}`
 }
 

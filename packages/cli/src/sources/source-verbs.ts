@@ -1,6 +1,7 @@
 import type { SourceListBody } from '@windrose/api'
 import { shownVerdict } from '@windrose/messages'
 import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
+import { parseEndpointId, parseEndpointLabel, serviceOfId } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { printTime, readDurationOption } from '../times.ts'
 import type { ENDPOINT_ADD, ENDPOINT_LIST, ENDPOINT_REMOVE, SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
@@ -90,12 +91,11 @@ export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Pr
 }
 
 function readEndpoint(id: string): { service: string; site: string; address: string } {
-  const parts = id.split('/')
-  if (parts.length !== 3 || parts.some((part) => /^\.*$/.test(part))) {
+  const { service, site, endpoint: address } = parseEndpointId(id)
+  if (parseEndpointLabel(address).listed !== address || [service, site, address].some((part) => /^\.*$/.test(part))) {
     const message = `invalid endpoint "${id}": expected service/site/address, such as web/fra/192.0.2.12`
     throw new CommandFailure(message, ExitCode.usage)
   }
-  const [service = '', site = '', address = ''] = parts
   return { service, site, address }
 }
 
@@ -113,7 +113,7 @@ interface ListedEndpoint {
 export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
   const client = clientOf(input)
   const { pool, json } = input
-  const service = pool?.split('/')[0]
+  const service = pool && serviceOfId(pool)
   const [{ endpoints }, { lists }] = await Promise.all([
     client.call('GET /api/v1/status', { endpoints: 'all', service }),
     client.call('GET /api/v1/sources', { service }),

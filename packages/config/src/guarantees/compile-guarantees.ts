@@ -1,7 +1,7 @@
 import { printName } from '@windrose/dns'
 import { type AreaMatcher, areaProblem, type Database, readAreaKey } from '@windrose/geo'
 import type { Service } from '@windrose/steering'
-import { printPlainCount } from '@windrose/text'
+import { isPoolReference, printPlainCount, serviceOfId } from '@windrose/text'
 import { type Compilation, isLeftOut, reportError, reportUnchecked } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
@@ -43,7 +43,7 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
       const own = new Set(compilation.teams?.all.find(({ name }) => name === team)?.services)
       const services = findServices(
         entry,
-        team === undefined ? steered : steered.filter(({ name }) => own.has(name.split('/')[0]!)),
+        team === undefined ? steered : steered.filter(({ name }) => own.has(serviceOfId(name))),
       )
       const clients = readClients(entry)
       const claim = readClaim(entry, services)
@@ -99,7 +99,7 @@ function findServices(
   }
   const found = services.filter((service) => service.name === name)
   if (found.length === 0 && !isLeftOut(compilation, 'services', name)) {
-    const { message, hint } = name.includes('/')
+    const { message, hint } = isPoolReference(name)
       ? { message: `no name is steered to "${name}"`, hint: 'name the whole service' }
       : noService(services, name)
     reportError(compilation, [...path, 'service'], message, hint)

@@ -1,3 +1,4 @@
+import { serviceOfId } from '@windrose/text'
 import type { Configuration } from '../configuration.ts'
 import { templateOf } from '../values/template.ts'
 import type { Team } from './team.ts'
@@ -8,7 +9,7 @@ type Served = Pick<Configuration, 'teams' | 'templates' | 'services' | 'hosts'>
 export function teamOfService(served: Served, service: string): Team | undefined {
   const { teams, templates, services } = served
   if (teams === undefined) return undefined
-  const [name = ''] = service.split('/')
+  const name = serviceOfId(service)
   const owners = ownersOf(served)
   // The platform may have a service that is named like a host.
   if (owners.has(name)) return owners.get(name)

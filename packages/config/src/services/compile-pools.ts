@@ -2,7 +2,7 @@ import { printName, readName } from '@windrose/dns'
 import { type Check, type CheckLeaf, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Endpoint, Pool } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { formatEndpointId, printFirst } from '@windrose/text'
 import { checkForAddress } from '../checks/inherit-defaults.ts'
 import { compileCheckRules, refuseBadChecks } from '../checks/rules.ts'
 import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
@@ -121,7 +121,7 @@ function addEndpoint(inventory: Inventory, added: NewEndpoint): Endpoint {
   const index = inventory.endpoints.length
   const endpoint: Endpoint = {
     index,
-    id: `${service.name}/${siteName}/${text}`,
+    id: formatEndpointId({ service: service.name, site: siteName, endpoint: text }),
     kind,
     target,
     label: text,

@@ -1,5 +1,6 @@
 import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
 import { allSteps, type Family, type Service } from '@windrose/steering'
+import { isPoolReference } from '@windrose/text'
 import { compileCheckRules } from '../checks/rules.ts'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { JoinRule } from '../configuration.ts'
@@ -135,7 +136,7 @@ const LINGER_MS = 70_000
 /** Services for names that are steered to a single site of a service: `web/fra`. */
 function steeredParts(steered: ReadonlySet<string>, drafts: readonly DraftService[]): DraftService[] {
   const byName = new Map(drafts.map((draft) => [draft.name, draft]))
-  const names = [...steered].filter((name) => name.includes('/') && findService(byName, name))
+  const names = [...steered].filter((name) => isPoolReference(name) && findService(byName, name))
   return names.map((name, i) => {
     const found = findService(byName, name)!
     const [{ site, siteName }] = found.pools as [DraftPool]

@@ -1,4 +1,5 @@
 import type { Service, Step } from '@windrose/steering'
+import { isPoolReference, parsePoolId, parseServiceReference } from '@windrose/text'
 import { type Hint, suggest } from '../problems/hint.ts'
 import type { DraftPool } from './compile-pools.ts'
 
@@ -19,8 +20,8 @@ interface NoService {
 
 /** Finds the service that `web` or `web/fra` names. The second form is a service with only this pool. */
 export function findService(byName: ReadonlyMap<string, DraftService>, reference: string): DraftService | undefined {
-  const [name, site] = reference.split('/')
-  const draft = byName.get(name!)
+  const { service, site } = parseServiceReference(reference)
+  const draft = byName.get(service)
   if (site === undefined || draft === undefined) return draft
   const position = draft.pools.findIndex(({ siteName }) => siteName === site)
   return position < 0 ? undefined : withOnePool(draft, position)
@@ -35,11 +36,11 @@ export function noService(
   services: readonly NamedService[] | ReadonlyMap<string, NamedService>,
   reference: string,
 ): NoService {
-  const [name, site = ''] = reference.split('/') as [string, string?]
+  const { service: name, site } = parsePoolId(reference)
   const service = 'get' in services ? services.get(name) : services.find((each) => each.name === name)
   if (service === undefined) {
     const names = (): string[] =>
-      [...services.values()].map((each) => each.name).filter((known) => !known.includes('/'))
+      [...services.values()].map((each) => each.name).filter((known) => !isPoolReference(known))
     const hint = suggest(name, () => [...names(), 'whoami'], 'give it an entry in "services"')
     return { message: `there is no service "${name}"`, hint }
   }

@@ -1,4 +1,5 @@
 import type { Pool, Service } from '@windrose/steering'
+import { isPoolReference, serviceOfId } from '@windrose/text'
 import { type Compilation, isLeftOut, reportError, reportMistake } from '../compilation.ts'
 import type { ConfiguredEndpoint } from '../configuration.ts'
 import { withTablesFrom } from '../geo/compile-map-spec.ts'
@@ -28,7 +29,7 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
       const path = ['services', draft.name, ...end]
       const child = findService(byName, service)
       if (child === undefined) {
-        if (chain.length === 1 && !isLeftOut(compilation, 'services', service.split('/')[0]!)) {
+        if (chain.length === 1 && !isLeftOut(compilation, 'services', serviceOfId(service))) {
           const words = pool.isLastResort ? didYouMean(service, ['serve_all', 'nodata', 'servfail']) : undefined
           const { message, hint } = noService(drafts, service)
           reportError(compilation, path, message, words ?? hint)
@@ -55,7 +56,7 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
     return withImpliedSettings({ ...rest, steps, pools })
   }
   // A service for a single pool is named after its reference: `web/fra`.
-  return drafts.map((draft) => nest(draft, [draft.name.includes('/') ? '' : draft.name], { next: 0, nested: 0 }))
+  return drafts.map((draft) => nest(draft, [isPoolReference(draft.name) ? '' : draft.name], { next: 0, nested: 0 }))
 }
 
 /** Refuses references to single pools that lead from the pool `start` back to it. It then has no endpoints. */
@@ -67,7 +68,7 @@ function refusePoolCircle(
 ): void {
   const seen = new Set<string>()
   let next: string | undefined = start
-  while (next?.includes('/') && !seen.has(next) && seen.size <= NESTED_MAX) {
+  while (next !== undefined && isPoolReference(next) && !seen.has(next) && seen.size <= NESTED_MAX) {
     seen.add(next)
     next = findService(byName, next)?.pools[0]?.standsFor?.service
   }

@@ -1,5 +1,6 @@
 import { type Name, printName, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
+import { isPoolReference } from '@windrose/text'
 import { Found, linkZones, lookupName, rdataOf, type Zone, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { servicesWithin } from './nest-services.ts'
@@ -19,7 +20,7 @@ export function reportCircles(compilation: Compilation, services: readonly Servi
   const isLongName = chainMeter(endpoints, serviceAt)
   for (const [i, { name: service }] of services.entries()) {
     // `web/fra` has the endpoints of `web`.
-    if (service.includes('/')) continue
+    if (isPoolReference(service)) continue
     const alias = aliases[i]!.find(({ target }) => isLongAlias(target, ALIASES_MAX))
     const name = alias ?? endpoints[i]!.find(({ target }) => isLongName(target, CNAMES_MAX))
     if (name === undefined) continue

@@ -1,3 +1,4 @@
+import { parseServiceReference } from '@windrose/text'
 import type { GeoAreaSettings } from '../schema/geo-step.ts'
 import type { StepSettings, TierSettings } from '../schema/policy.ts'
 import type { ServiceSettings } from '../schema/service.ts'
@@ -25,12 +26,10 @@ export function dropSites(
   const closed: { service: string; area: string }[] = []
   const isGone = (site: string, pool: ServiceSettings['pools'][string]): boolean => {
     if (!('service' in pool)) return !isSite(site)
-    const [service = '', inner] = pool.service.split('/')
-    const target =
-      inner !== undefined && Object.hasOwn(settings.services, service)
-        ? settings.services[service]!.pools[inner]
-        : undefined
-    return target !== undefined && !('service' in target) && !isSite(inner!)
+    const { service, site: inner } = parseServiceReference(pool.service)
+    if (inner === undefined || !Object.hasOwn(settings.services, service)) return false
+    const target = settings.services[service]!.pools[inner]
+    return target !== undefined && !('service' in target) && !isSite(inner)
   }
   const services = Object.entries(settings.services).map(([service, own]): [string, ServiceSettings] => {
     const gone = new Set(Object.entries(own.pools).flatMap(([site, pool]) => (isGone(site, pool) ? site : [])))

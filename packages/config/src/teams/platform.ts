@@ -1,4 +1,5 @@
 import { type Name, nameKey, readName } from '@windrose/dns'
+import { serviceOfId } from '@windrose/text'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { TeamGrant } from '../ownership/team.ts'
 import { findLocalThings } from '../revision/local-things.ts'
@@ -41,7 +42,7 @@ export class Platform {
         this.#steered.set(keyOf('steer', text, apex), service)
       for (const [text, service] of Object.entries(zone.templates ?? {}))
         this.#steered.set(keyOf('templates', text, apex), service)
-      for (const name of new Set(listed.map(([, service]) => service.split('/')[0]!))) {
+      for (const name of new Set(listed.map(([, service]) => serviceOfId(service)))) {
         this.#usedServices.push({ path: ['zones', key, 'steer_file'], name })
       }
     }

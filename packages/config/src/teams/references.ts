@@ -1,3 +1,4 @@
+import { serviceOfId } from '@windrose/text'
 import { type CheckRuleSettings, checkNamesIn } from '../schema/check-rule.ts'
 import type { EndpointSettings, ServiceSettings } from '../schema/service.ts'
 import type { TeamSettings } from '../schema/team.ts'
@@ -26,7 +27,7 @@ export function listUsedServices({ services, zones, guarantees = [] }: Shared): 
       name === undefined ? [] : { path: ['guarantees', i, 'service'], name },
     ),
   ]
-  return all.map(({ path, name }) => ({ path, name: name.split('/')[0]! }))
+  return all.map(({ path, name }) => ({ path, name: serviceOfId(name) }))
 }
 
 /** The services within one. */

@@ -1,5 +1,4 @@
-import type { Problem } from '@windrose/text'
-import { printDuration, printNumber } from '@windrose/text'
+import { type Problem, printDuration, printNumber, serviceOfId } from '@windrose/text'
 import { checkNamesIn } from '../schema/check-rule.ts'
 import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -61,7 +60,7 @@ function countUse({ services }: TeamSettings): Record<keyof typeof COUNTED, numb
   // It stops at the limit, so circles and doubling chains end too.
   const count = (name: string, chain: readonly string[]): void => {
     if (!Object.hasOwn(services, name) || chain.includes(name) || counts.services++ > TEAM_LIMITS.services) return
-    for (const nested of listNested(name, services[name]!)) count(nested.name.split('/')[0]!, [...chain, name])
+    for (const nested of listNested(name, services[name]!)) count(serviceOfId(nested.name), [...chain, name])
   }
   for (const [name, service] of Object.entries(services)) {
     count(name, [])

@@ -1,5 +1,6 @@
 import { type CheckRule, leavesOf, makeProbeTarget, mapLeaves, type ProbeTarget } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
+import { formatEndpointId, parseEndpointId } from '@windrose/text'
 import { withHost } from '../checks/implied-hosts.ts'
 import type { Configuration, ConfiguredEndpoint } from '../configuration.ts'
 import { withServedBy } from '../services/nest-services.ts'
@@ -26,8 +27,8 @@ export function copyServices(configuration: Configuration, hosts: readonly strin
 
   function copyEndpoint({ index: row }: Endpoint, host: string, service: number): Endpoint {
     const original = endpoints[row]!
-    const { id } = original.endpoint
-    const endpoint = { ...original.endpoint, index: endpoints.length, id: host + id.slice(id.indexOf('/')) }
+    const id = formatEndpointId({ ...parseEndpointId(original.endpoint.id), service: host })
+    const endpoint = { ...original.endpoint, index: endpoints.length, id }
     const rule = probeForHost(original.rule, host, probes)
     const targets = [...new Set(leavesOf(rule).map(({ target }) => target))]
     endpoints.push({ ...withoutOuter(original), endpoint, service, rule, targets })

@@ -1,3 +1,4 @@
+import { serviceOfId } from '@windrose/text'
 import { type Compilation, reportAtKey, reportMistake } from '../compilation.ts'
 import { type CheckRuleSettings, checkNamesIn } from '../schema/check-rule.ts'
 import type { PoolSettings, ServiceSettings } from '../schema/service.ts'
@@ -27,7 +28,7 @@ export function warnOfUnused(compilation: Compilation): void {
   const steered = steeredServices(compilation)
   const lastResorts = services.map((service) => service.on_all_down)
   const templates = Object.values(settings.zones).flatMap((zone) => Object.values(zone.templates ?? {}))
-  const usedServices = new Set([...steered, ...nested, ...lastResorts, ...templates].map((name) => name.split('/')[0]!))
+  const usedServices = new Set([...steered, ...nested, ...lastResorts, ...templates].map((name) => serviceOfId(name)))
   // The platform keeps sites and checks for its teams, whose files may not be at hand.
   const isShared = settings.teams !== undefined
   if (!hasNetworkFiles && !isShared) warn(compilation, 'sites', usedSites, 'no service has a pool here')

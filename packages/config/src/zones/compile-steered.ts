@@ -1,6 +1,7 @@
 import { type Name, Rtype, readName } from '@windrose/dns'
 import { WHOAMI_SERVICE } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
+import { serviceOfId } from '@windrose/text'
 import type { SteeredName } from '@windrose/zone'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
@@ -45,6 +46,6 @@ export function steeringBy(
 ): Pick<SteeredName, 'service' | 'answers'> & { readonly problem?: ReturnType<typeof noService> } {
   if (reference === 'whoami') return { service: WHOAMI_SERVICE, answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] }
   const service = byName.get(reference)?.index ?? -1
-  if (service >= 0 || isLeftOut(compilation, 'services', reference.split('/')[0]!)) return { service }
+  if (service >= 0 || isLeftOut(compilation, 'services', serviceOfId(reference))) return { service }
   return { service, problem: noService(byName, reference) }
 }

@@ -10,7 +10,7 @@ import {
   titlesOf,
   withCountry,
 } from '@windrose/messages'
-import { printCount, printPercent } from '@windrose/text'
+import { parseEndpointId, printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -220,13 +220,13 @@ function EndpointTable({ decided, sites }: EndpointTableProps): JSX.Element {
         </thead>
         <tbody>
           {shown.map(({ id, share, reason }) => {
-            const [, site = '', ...target] = id.split('/')
+            const { site, endpoint } = parseEndpointId(id)
             const isDown = down.includes(id)
             return (
               <tr key={id}>
                 <td>
                   <Chip colour={isDown ? undefined : colours.get(site)} />
-                  <b>{site}</b> <span class="mono">{target.join('/')}</span>
+                  <b>{site}</b> <span class="mono">{endpoint}</span>
                 </td>
                 <td data-label="Distance">{routes.get(site)}</td>
                 <td data-label="Outcome" class={isDown ? 'harm' : ''}>

@@ -10,7 +10,7 @@ import {
   stagesOf,
   targetName,
 } from '@windrose/messages'
-import { printCount, printList } from '@windrose/text'
+import { parsePoolId, printCount, printList } from '@windrose/text'
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
@@ -69,7 +69,8 @@ export function listChanges(
 /** An endpoint that fails for the second time is flapping, and is called down only later. Its incident has told of that failure. */
 function confirmsOutage({ endpoint, from, to, at }: TransitionBody, incidents: readonly IncidentBody[]): boolean {
   if (from !== 'flapping' || to !== 'down') return false
-  const [[name, site], time] = [endpoint.split('/'), Date.parse(at)]
+  const { service: name, site } = parsePoolId(endpoint)
+  const time = Date.parse(at)
   return incidents.some(
     (one) =>
       one.site === site &&
@@ -91,7 +92,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
   for (const { endpoint, from, at, reason, ...turn } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
     const to = turn.isPassive ? 'passive' : turn.to
     if (from === 'unknown' && (to === 'up' || to === 'passive')) continue
-    const site = endpoint.split('/')[1] ?? ''
+    const { site } = parsePoolId(endpoint)
     const time = Date.parse(at)
     const group = groups.findLast((one) => one.site === site && one.to === to && time - one.at < TOGETHER_MS)
     if (group === undefined) groups.push({ site, to, at: time, endpoints: new Set([endpoint]), reason })

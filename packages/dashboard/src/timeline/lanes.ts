@@ -1,6 +1,6 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
 import { outagesOf, stagesOf, targetName } from '@windrose/messages'
-import { printList } from '@windrose/text'
+import { parsePoolId, printList } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
@@ -45,7 +45,7 @@ export function layLanes(
     if (!isKnown) add(site, { from, to, kind: 'full', text: 'over capacity' })
   }
   for (const { endpoint, from, to } of downtimes(transitions, start)) {
-    add(endpoint.split('/')[1] ?? '', { from, to: to ?? (isDown(endpoint) ? end : from), kind: 'part' })
+    add(parsePoolId(endpoint).site, { from, to: to ?? (isDown(endpoint) ? end : from), kind: 'part' })
   }
   for (const incident of incidents) {
     const { site, full } = incident

@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { clock, hourMinute, rangeWords } from '@windrose/messages'
+import { parsePoolId } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { markOf, progressOf, useResponse } from '../client/use-response.ts'
@@ -133,7 +134,7 @@ function downIn({ endpoints, endpointsLeftOut, sites }: StatusBody): (endpoint: 
   return (id) =>
     endpointsLeftOut === 0
       ? listed.has(id)
-      : sites.some((site) => site.name === id.split('/')[1] && site.endpoints.down > 0)
+      : sites.some((site) => site.name === parsePoolId(id).site && site.endpoints.down > 0)
 }
 
 interface LanesProps {

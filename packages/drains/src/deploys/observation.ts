@@ -1,10 +1,11 @@
 import type { DeployCheckBody } from '@windrose/api'
-import { type Fleet, ProbeTally, poolOf } from '@windrose/fleet'
+import { type Fleet, ProbeTally } from '@windrose/fleet'
 import { type Check, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import type { Override } from '@windrose/overrides'
 import type { Endpoint } from '@windrose/steering'
 import { healthOf, isHealthy, isShownFlapping, isTakenOut } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
+import { poolOfId } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
 
@@ -93,15 +94,15 @@ export class Observation {
     const returning = listReturning(this.#fleet, this.drain, target)
     for (const { id, index } of returning) {
       const isUp = healthOf(target.checked, index).state === 'up'
-      const isEarly = now < checkedAt + OBSERVE_MS || !this.#pools.has(poolOf(id))
+      const isEarly = now < checkedAt + OBSERVE_MS || !this.#pools.has(poolOfId(id))
       if (!isUp && isEarly && !this.#hasRisen.has(id)) this.#hasRisen.set(id, false)
       if (!isUp || this.#hasRisen.get(id) !== false) continue
       this.#hasRisen.set(id, true)
-      this.#pools.delete(poolOf(id))
+      this.#pools.delete(poolOfId(id))
     }
     const settlesAt = Math.max(checkedAt, now) + OBSERVE_MS
     const started = returning.filter(({ id }) => this.#hasRisen.get(id) !== false)
-    return [...Map.groupBy(started, ({ id }) => poolOf(id))].map(([pool, members]) => {
+    return [...Map.groupBy(started, ({ id }) => poolOfId(id))].map(([pool, members]) => {
       if (!this.#pools.has(pool)) this.#pools.set(pool, { tallies: new Map(), settlesAt })
       return [pool, members, this.#pools.get(pool)!]
     })

@@ -4,6 +4,7 @@ import { findClass, type Prefix } from '@windrose/ip'
 import { addressesIn } from '@windrose/monitoring'
 import { namesByService, type Served } from '@windrose/snapshot'
 import { type ClientClass, decide, type Family, type HealthTable, type Service, UNPLACED } from '@windrose/steering'
+import { parseEndpointLabel } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 
 export interface Question {
@@ -25,7 +26,7 @@ export function listSurveys({ compiled, snapshot }: Served['current'], target: D
   const { zones, configuration } = compiled
   const readsSubnets = snapshot.settings.clientSubnet && snapshot.settings.subnetResolvers === undefined
   const names = namesByService(zones, configuration.services.length, 1)
-  const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(label.split('/').at(-1)!)))
+  const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(parseEndpointLabel(label).answered)))
   const hasTarget = ({ answers }: Message): boolean => {
     const hosts = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.CNAME ? [nameInRdata(rtype, rdata)!] : []))
     return [...addressesIn(answers), ...hosts.map((one) => printName(one))].some((one) => labels.has(bare(one)))

@@ -6,7 +6,7 @@ import { compileTarget, type Override, printOverrideTarget } from '@windrose/ove
 import type { EndpointHealth } from '@windrose/steering'
 import { type Endpoint, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
-import { isGlob } from '@windrose/text'
+import { isGlob, isPoolReference } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
@@ -95,8 +95,7 @@ function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
 function listSickPools({ target }: Override, { index: { configuration }, checked }: DrainedTarget): readonly string[] {
   if (target.kind === 'endpoint') return []
   const matches = compileTarget(target, teamsIn(configuration))
-  // `web/fra` is a pool of `web` that another service uses.
-  const services = configuration.services.filter(({ name }) => !name.includes('/'))
+  const services = configuration.services.filter(({ name }) => !isPoolReference(name))
   return services.flatMap((service) =>
     service.pools.flatMap((pool, position) => {
       if (pool.nested !== undefined || !matches({ service: service.name, site: pool.siteName, endpoint: '' })) return []

@@ -18,7 +18,7 @@ import {
   Verdict,
   withFullDrain,
 } from '@windrose/steering'
-import { printFirst, printPlainCount } from '@windrose/text'
+import { parsePoolId, printFirst, printPlainCount } from '@windrose/text'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
@@ -233,7 +233,7 @@ function printAnswered(groups: readonly UnservedGroup[], health: HealthTable): s
   const spare = new Set(pools.flatMap(({ isLastResort, pool }) => (isLastResort ? pool.endpoints : [])))
   if (answered.every((endpoint) => spare.has(endpoint))) return 'answering with the service of on_all_down'
   if (pools.length > 1 && all.some(({ sites, areas }) => sites.length + areas.length > 0)) return 'answering anyway'
-  return `answering ${[...new Set(answered.map(({ id }) => id.split('/')[1]))].join(', ')} anyway`
+  return `answering ${[...new Set(answered.map(({ id }) => parsePoolId(id).site))].join(', ')} anyway`
 }
 
 function findSmallPools(service: Service, health: HealthTable): readonly FoundProblem[] {

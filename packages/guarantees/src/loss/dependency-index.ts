@@ -1,5 +1,6 @@
 import type { Configuration } from '@windrose/config'
-import type { ClientMap, Pool } from '@windrose/steering'
+import type { ClientMap } from '@windrose/steering'
+import { serviceOfId } from '@windrose/text'
 import { spills, treeOf } from '../pools.ts'
 import { classesOf, type Dependants, listDependants } from './dependants.ts'
 import { noticesFailure } from './loss.ts'
@@ -54,12 +55,13 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
         if (ipv4.length + ipv6.length === 0) continue
         bySite[pool.site]!.add(dependants)
         if (pool.endpoints.some(({ index }) => rows.has(index))) unchecked.users.add(dependants)
-        const own = pools.get(ownerOf(pool)) ?? new Map<string, UsedPool>()
+        const owner = serviceOfId(pool.endpoints[0]!.id)
+        const own = pools.get(owner) ?? new Map<string, UsedPool>()
         const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false, spillsFreely: true }
         used.users.push(dependants)
         used.spills ||= spillsAtAll
         used.spillsFreely &&= spills(service) && !dependants.mixesSites
-        pools.set(ownerOf(pool), own.set(pool.siteName, used))
+        pools.set(owner, own.set(pool.siteName, used))
       }
     }
   }
@@ -84,7 +86,3 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
 }
 
 const indexed = new WeakMap<PredictedConfiguration, { maps: readonly ClientMap[]; index: DependencyIndex }>()
-
-function ownerOf({ endpoints: [first] }: Pool): string {
-  return first!.id.slice(0, first!.id.indexOf('/'))
-}

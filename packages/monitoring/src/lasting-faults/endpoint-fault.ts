@@ -1,5 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { splitEndpointId } from '@windrose/overrides'
+import { parseEndpointId } from '@windrose/text'
 
 export interface EndpointFault {
   /** `web/fra/192.0.2.1`, or `web/fra/192.0.2.1 from sin`. It is the same on all servers. */
@@ -22,7 +22,7 @@ export function faultAt(
   vantage?: string,
 ): EndpointFault {
   const { endpoint, servedBy } = configuration.endpoints[row]!
-  const { service, site, endpoint: target } = splitEndpointId(endpoint.id)
+  const { service, site, endpoint: target } = parseEndpointId(endpoint.id)
   return {
     name: vantage === undefined ? endpoint.id : `${endpoint.id} from ${vantage}`,
     text:

@@ -1,4 +1,5 @@
 import type { Kind } from '@windrose/api'
+import { serviceOfId } from '@windrose/text'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Finding } from './alert.ts'
 import { harmKey } from './harms.ts'
@@ -24,7 +25,7 @@ export class AlarmFindings {
     )
     const alarmed = new Set(alarms.map(({ service }) => service))
     this.#keyOfPool = new Map([
-      ...[...this.#keyOfPool].filter(([pool]) => alarmed.has(pool.split('/')[0]!)),
+      ...[...this.#keyOfPool].filter(([pool]) => alarmed.has(serviceOfId(pool))),
       ...unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key] as const),
     ])
     const ofAlarms = alarms.map((alarm): Found => {

@@ -2,6 +2,7 @@ import { KINDS, NOTE_KINDS, type NoteKind } from '@windrose/api'
 import type { Note } from '@windrose/core'
 import { type Fleet, isInMinority, Problems, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
 import { minOf, SILENCE_MS } from '@windrose/system'
+import { parsePoolId } from '@windrose/text'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { AlarmFindings, type Found } from './alarm-findings.ts'
@@ -100,7 +101,7 @@ export class Findings {
     const stuckAt = ({ subject, level }: Problem): number | undefined =>
       this.#stuckAt.get(subject) ?? (level === 'error' ? clock.timeMs() : undefined)
     this.#stuckAt = new Map(all.map((one) => [one.subject, stuckAt(one)]))
-    const siteOf = ({ subject }: Problem): string => subject.slice(subject.indexOf('/') + 1)
+    const siteOf = ({ subject }: Problem): string => parsePoolId(subject).site
     const firstAt = new Map(
       [...Map.groupBy(all, siteOf)].map(([site, some]) => [site, minOf(some.map(({ since }) => since))]),
     )

@@ -1,6 +1,7 @@
 import type { EndpointIndex, Fleet } from '@windrose/fleet'
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { LastResult } from '@windrose/system'
+import { poolOfId } from '@windrose/text'
 
 const KEPT = 60
 
@@ -55,7 +56,7 @@ function listPools({ endpoints }: EndpointIndex): ReadonlyMap<string, readonly n
   const pools = new Map<string, number[]>()
   for (const { id, counting } of endpoints) {
     if (counting.length === 0) continue
-    const pool = id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
+    const pool = poolOfId(id)
     if (!pools.has(pool)) pools.set(pool, [])
     for (const position of counting) pools.get(pool)!.push(position)
   }

@@ -2,7 +2,7 @@ import type { SetupBody } from '@windrose/api'
 import { type Configuration, findServicesProblem, receivesService, teamOfService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { leavesOf } from '@windrose/health'
-import { matchGlob } from '@windrose/text'
+import { isPoolReference, matchGlob } from '@windrose/text'
 import type { ReadEnds } from '../credentials/credentials.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 import { listGaps } from './fleet.ts'
@@ -55,9 +55,8 @@ function listUnnotified(configuration: Configuration): readonly string[] {
         (team === undefined || teamOfService(configuration, services[service]!.name)?.name === team),
     )
   const copied = templates.filter(coversHosts).map(({ service }) => service)
-  // `web/fra` is a pool of `web` that another service uses.
   return services
-    .filter(({ name, index }) => !name.includes('/') && !isCovered(name) && !copied.includes(index))
+    .filter(({ name, index }) => !isPoolReference(name) && !isCovered(name) && !copied.includes(index))
     .map(({ name }) => name)
 }
 

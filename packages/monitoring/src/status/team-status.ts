@@ -3,7 +3,8 @@ import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { chooseServices, countEndpointsBySite, printOverride, type ServiceChoice } from '@windrose/core'
 import { describeLosses } from '@windrose/fleet'
-import { compileTarget, type Override, splitEndpointId } from '@windrose/overrides'
+import { compileTarget, type Override } from '@windrose/overrides'
+import { parseEndpointId } from '@windrose/text'
 import type { Incident } from '../incidents/incident.ts'
 import { printWithCourse } from '../incidents/incident-course.ts'
 import { limitTo } from '../incidents/limit-incident.ts'
@@ -113,5 +114,5 @@ function covers({ target }: Override, { team, isOwn, endpoints }: Share): boolea
   // Only a site and a pattern need a look at each endpoint, and alerts may have drained thousands of single ones.
   if (target.kind !== 'site' && !target.service.includes('*')) return isOwn(target.service)
   const matches = compileTarget(target, () => team)
-  return endpoints.some(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
+  return endpoints.some(({ endpoint }) => matches(parseEndpointId(endpoint.id)))
 }

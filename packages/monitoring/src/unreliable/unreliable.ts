@@ -8,14 +8,13 @@ import {
   type FoundProblem,
   type Move,
   type Overload,
-  poolOf,
   Shed,
   type UnreliablePool,
 } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import type { Service } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, LastResult } from '@windrose/system'
-import { printList } from '@windrose/text'
+import { parsePoolId, poolOfId, printList, serviceOfId } from '@windrose/text'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
 export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
@@ -37,7 +36,7 @@ export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
 
 /** One sentence for each pool of a service that is unreliable, has an endpoint that is, or was overloaded. */
 export function explainUnreliable(fleet: Fleet, service: Service): readonly string[] {
-  const own = new Set(leafPools(service).flatMap(({ endpoints: [first] }) => (first ? poolOf(first.id) : [])))
+  const own = new Set(leafPools(service).flatMap(({ endpoints: [first] }) => (first ? poolOfId(first.id) : [])))
   const pools = listPools(fleet).map((pool) => [pool.name, describePool(pool)] as const)
   const remarks = [
     ...new Map([...describeEndpoints(fleet, false), ...pools]),
@@ -65,7 +64,7 @@ interface NamedPool extends UnreliablePool {
 
 /** Each address family of a pool is judged alone. People hear of the one that harms clients most. */
 function listPools({ verdicts, endpointIndex: { configuration } }: Fleet): readonly NamedPool[] {
-  return [...Map.groupBy(verdicts.unreliable.pools, ({ members }) => poolOf(members[0]!.id))].map(
+  return [...Map.groupBy(verdicts.unreliable.pools, ({ members }) => poolOfId(members[0]!.id))].map(
     ([name, families]) => {
       const service = configuration.services[configuration.endpoints[families[0]!.members[0]!.index]?.service ?? -1]
       // With `same_site`, the clients of both families leave if those of one do.
@@ -87,7 +86,7 @@ function whyClientsStay(pool: UnreliablePool): string | undefined {
   if (reaction === 'followed')
     return `its clients stay, because the failures followed them when they last moved; ${ADVICE}`
   if (isNeeded) return `${reaction === 'avoided' ? 'some of ' : ''}its clients stay, because they have no reliable pool`
-  if (waitsFor !== undefined) return `its clients stay, because probes of ${poolOf(waitsFor[0]!.id)} have failed too`
+  if (waitsFor !== undefined) return `its clients stay, because probes of ${poolOfId(waitsFor[0]!.id)} have failed too`
   if (reaction === 'avoided') return undefined
   if (!pool.isFailing) return 'its clients stay, because its latest probes have passed'
   if (pool.isSpared) return 'its clients stay, because failback is manual; drain the pool to move them'
@@ -114,7 +113,7 @@ function describeEndpoints(
   const { unreliable } = verdicts
   const some = [...unreliable.endpoints].filter(([id]) => unreliable.isLeftOut(id) === isOut && only?.has(id) !== false)
   return new Map(
-    [...Map.groupBy(some, ([id]) => poolOf(id))].map(([name, [first, ...others]]) => {
+    [...Map.groupBy(some, ([id]) => poolOfId(id))].map(([name, [first, ...others]]) => {
       const [id, percent] = first!
       const more = others.length === 0 ? '' : ` (and ${others.length} more of this pool)`
       const effect = isOut ? '; clients get the rest of the pool' : ''
@@ -154,7 +153,7 @@ function problemOf(pool: NamedPool): readonly FoundProblem[] {
 }
 
 function aboutPool(subject: string, message: string): Pick<FoundProblem, 'subject' | 'service' | 'about' | 'message'> {
-  const { service } = labelsOf(subject)
+  const service = serviceOfId(subject)
   return { subject, service, about: { services: [service] }, message }
 }
 
@@ -184,14 +183,9 @@ const MOVES = new LastResult<readonly (readonly [string, Move])[]>()
 function toNotes(messages: ReadonlyMap<string, string>): readonly FoundNote[] {
   return [...messages].map(([name, message]) => ({
     subject: name,
-    about: { services: [labelsOf(name).service] },
+    about: { services: [serviceOfId(name)] },
     message,
   }))
-}
-
-function labelsOf(pool: string): { readonly service: string; readonly site: string } {
-  const [service = '', site = ''] = pool.split('/')
-  return { service, site }
 }
 
 const UNRELIABLE_METRICS: readonly Metric<Fleet>[] = [
@@ -202,7 +196,7 @@ const UNRELIABLE_METRICS: readonly Metric<Fleet>[] = [
     help: 'Fraction of failed probes of an unreliable pool. Other pools have no sample.',
     collect: (fleet) =>
       listPools(fleet).flatMap(({ name, percent, isEarly }) =>
-        isEarly ? [] : { labels: labelsOf(name), value: percent / 100 },
+        isEarly ? [] : { labels: { ...parsePoolId(name) }, value: percent / 100 },
       ),
   },
 ]

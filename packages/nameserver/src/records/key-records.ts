@@ -1,5 +1,6 @@
 import { equalNames, type Name, nameKey, printName, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
+import { parseServiceReference } from '@windrose/text'
 import { APEX, Found, type Lookup, lookupName, nodeName, nodeRrsetCount } from '@windrose/zone'
 import { isSameKey, type TsigKey } from '../protection/tsig.ts'
 import type { SiteKey } from '../settings.ts'
@@ -31,8 +32,9 @@ export function grantedHost({ templates }: Pick<SiteKey, 'templates'>, owner: Na
  */
 export function listOfName(snapshot: Snapshot, rule: SiteKey, owner: Name, found: Lookup): string | undefined {
   const { kind, image, node, wildcard } = found
-  const [service, site = rule.site] = wildcard ? [] : (snapshot.services[found.service]?.name.split('/') ?? [])
-  if (service !== undefined && site === rule.site && rule.names?.includes(nameKey(owner)) !== false) return service
+  const { service, site = rule.site } = parseServiceReference(snapshot.services[found.service]?.name ?? '')
+  if (!wildcard && service !== '' && site === rule.site && rule.names?.includes(nameKey(owner)) !== false)
+    return service
   const host = grantedHost(rule, owner)
   if (host === undefined) return undefined
   const isFree = wildcard || kind === Found.nxdomain || (kind === Found.nodata && nodeRrsetCount(image, node) === 0)

@@ -3,6 +3,7 @@ import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { EndpointHealth } from '@windrose/steering'
 import { type Family, healthOf, isDrained, presentResult, UNKNOWN, Verdict } from '@windrose/steering'
+import { parsePoolId } from '@windrose/text'
 import type { CompiledEndpoint } from '../compiled-endpoint.ts'
 import { FAILING_MS, PoolNeeds } from '../pool-needs.ts'
 
@@ -59,9 +60,8 @@ export function keepFormerAddresses(
     const since = before.lastResorts.get(aliasId) ?? now
     const isBridge = awaitsSuccessor && failedAt === undefined
     if (!isBridge) {
-      const [service, site] = id.split('/') as [string, string]
       if (now - since >= LAST_RESORT_MS || now - (failedAt ?? now) >= FAILING_MS) return false
-      if (!pools.needs({ service, site, family, isDrained: isDrained(cellOf(id)) })) return false
+      if (!pools.needs({ ...parsePoolId(id), family, isDrained: isDrained(cellOf(id)) })) return false
     }
     if (!isBridge || before.lastResorts.has(aliasId)) lastResorts.set(aliasId, since)
     kept.set(id, failedAt)

@@ -2,9 +2,9 @@ import type { ProblemKind } from '@windrose/api'
 import type { Metric, Server } from '@windrose/core'
 import { nameKey } from '@windrose/dns'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
-import { splitEndpointId } from '@windrose/overrides'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
+import { serviceOfId } from '@windrose/text'
 import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
 
 /**
@@ -27,7 +27,7 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
   const lastResorts = new Set(served.lastResortAliases)
   const failing = [...lastResorts].map((subject): FoundProblem => {
     const message = `alias ${subject} has no healthy address: its former ones are used for a day at most`
-    return { level: 'error', subject, about: { services: [splitEndpointId(subject).service] }, message }
+    return { level: 'error', subject, about: { services: [serviceOfId(subject)] }, message }
   })
   const states = aliases.states.filter(({ failure }) => failure !== '')
   const { endpoints, services } = served.current.compiled.configuration

@@ -1,4 +1,5 @@
 import { findOverflow, type Log } from '@windrose/system'
+import { parseEndpointId } from '@windrose/text'
 import { isSiteReport, latestReport } from './lists/site-report.ts'
 import { listKey, type SourceList } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
@@ -81,7 +82,7 @@ export class SourceFailures {
 
 /** `source asg of web/fra`, from the key of a list. */
 export function printSource(key: string): string {
-  const [service = '', site, source] = key.split('/')
+  const { service, site, endpoint: source } = parseEndpointId(key)
   if (!isSiteReport(service)) return `source ${source} of ${service}/${site}`
   const [, team] = service.split(':')
   return `source ${source} ${team === undefined ? '' : `of team ${team} `}at ${site}`

@@ -3,7 +3,7 @@ import { templateOf } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import { indexServices, type Served } from '@windrose/snapshot'
 import { findOverflow, teamOfAuthor } from '@windrose/system'
-import { printFirst, printPlainCount, printSpan } from '@windrose/text'
+import { parsePoolId, printFirst, printPlainCount, printSpan, serviceOfId } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
 import { answeredOf, isEmptied, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
@@ -41,7 +41,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
   for (const [key, { reason, author, isSpare, isPartial }] of failures.all) {
-    const kept = isSiteReport(key.split('/')[0]!)
+    const kept = isSiteReport(serviceOfId(key))
       ? 'keeping the lists that it has'
       : printKept(registry.stateOf(key), now)
     if (!isSpare)
@@ -49,7 +49,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
   const failing = [...found].map(([subject, { author, text, afterMs = 0 }]): FoundProblem => {
-    const [service = '', site] = subject.split('/')
+    const { service, site } = parsePoolId(subject)
     const about = { ...(isSiteReport(service) ? { site } : { services: [service] }), team: teamOfAuthor(author) }
     return {
       level: 'warn',

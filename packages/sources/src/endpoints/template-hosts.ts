@@ -3,6 +3,7 @@ import { readName } from '@windrose/dns'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { findOpenPool, indexServices, type Served, type TemplateCompiler } from '@windrose/snapshot'
 import { findOveruse, holderOf } from '@windrose/system'
+import { isPoolReference } from '@windrose/text'
 import { findName, nodeService } from '@windrose/zone'
 import type { SourceRegistry } from './lists/source-registry.ts'
 
@@ -23,7 +24,8 @@ export function serviceOfHost(
   }
   const found = findName(zones, name)
   const steered = found === undefined || found.node < 0 ? undefined : services[nodeService(found.image, found.node)]
-  if (steered?.name.includes('/')) return { problem: `${host} is steered to the single pool ${steered.name}` }
+  if (steered && isPoolReference(steered.name))
+    return { problem: `${host} is steered to the single pool ${steered.name}` }
   if (steered !== undefined) return { service: steered.name }
   const template = templateOf(templates, host)
   if (template === undefined) {

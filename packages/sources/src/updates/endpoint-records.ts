@@ -2,6 +2,7 @@ import { type Name, printName, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/
 import { containsAddress, printAddress } from '@windrose/ip'
 import { grantedHost, hostNameOf, templateOf } from '@windrose/nameserver'
 import { findOpenPool, indexServices } from '@windrose/snapshot'
+import { parseServiceReference } from '@windrose/text'
 import { lookupName } from '@windrose/zone'
 import type { Edit } from '../endpoints/lists/edits.ts'
 import { type ListedEndpoint, listKey, SOURCE_LIMITS } from '../endpoints/lists/source-list.ts'
@@ -61,7 +62,7 @@ export class EndpointRecords implements KeyRecords {
     // The addresses would be those of all names below the wildcard.
     if (found.wildcard)
       return prohibited(`${printName(owner)} is steered only by a wildcard: update the wildcard itself`)
-    const [service = '', site = this.#site] = reference.split('/')
+    const { service, site = this.#site } = parseServiceReference(reference)
     if (site !== this.#site)
       return prohibited(`${printName(owner)} is steered to ${reference}, and the key is for ${this.#site}`)
     const pool = findOpenPool(compiled.configuration, service, site)

@@ -3,7 +3,7 @@ import { ROOT, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
-import { suggestName } from '@windrose/text'
+import { isPoolReference, suggestName } from '@windrose/text'
 import type { Side } from '../side.ts'
 import type { ComparedSides } from './measure-demand.ts'
 import type { ComparedService } from './simulate-service.ts'
@@ -32,7 +32,7 @@ export function compareServices(
   }
   // Nested services such as `web/fra` are shown only on request: while fra is up, their clients go the same way as those of
   // `web`.
-  const wanted = new Set(service === undefined ? names.filter((known) => !known.includes('/')) : [service])
+  const wanted = new Set(service === undefined ? names.filter((known) => !isPoolReference(known)) : [service])
   const [were, are] = [byName(before.side), byName(after.side)]
   return [...wanted].map((request) => pair(were.get(request), are.get(request)))
 }

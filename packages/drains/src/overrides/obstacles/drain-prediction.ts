@@ -1,10 +1,11 @@
 import type { ClientsBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import { type EndpointIndex, type Fleet, type Overload, poolOf, stateBeforeLoss } from '@windrose/fleet'
+import { type EndpointIndex, type Fleet, type Overload, stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor, type PredictedState, type printOverload } from '@windrose/guarantees'
-import { compileTarget, type Override, type OverrideTarget, splitEndpointId } from '@windrose/overrides'
+import { compileTarget, type Override, type OverrideTarget } from '@windrose/overrides'
 import type { Endpoint, HealthTable } from '@windrose/steering'
 import { copyHealth, healthOf, isHealthy, isShedding, setHealth, takesLoad, withFullDrain } from '@windrose/steering'
+import { formatPoolId, parseEndpointId, poolOfId } from '@windrose/text'
 
 export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof printOverload>[0]
@@ -52,9 +53,9 @@ export class DrainPrediction {
     this.#healthy = [target, ...alsoDrained]
       .flatMap((one) => this.#match(one))
       .filter(({ index }) => isHealthy(healthOf(copied, index)))
-    const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOf(members[0]!.id)))
+    const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOfId(members[0]!.id)))
     this.#serving = this.#healthy.filter((one) => !isInReserve(fleet, one) && !failsByItself(fleet, one, failing))
-    const own = new Set(this.#serving.map(({ id }) => poolOf(id)))
+    const own = new Set(this.#serving.map(({ id }) => poolOfId(id)))
     this.sharedOverloads = fleet.verdicts.unreliable.overloads.filter(({ pools }) => pools.some((one) => own.has(one)))
   }
 
@@ -88,8 +89,8 @@ export class DrainPrediction {
   #exceedCapacity(overrides: readonly Override[]): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
     const [configuration, state] = [this.#configuration, this.#state]
     const { loads } = new LossPredictor(configuration, state)
-    const busy = new Set(loads.flatMap(({ service, site, load }) => (load > 0 ? `${service}/${site}` : [])))
-    if (!this.#serving.some(({ id }) => busy.has(poolOf(id)))) return { overloads: [] }
+    const busy = new Set(loads.filter(({ load }) => load > 0).map(formatPoolId))
+    if (!this.#serving.some(({ id }) => busy.has(poolOfId(id)))) return { overloads: [] }
     // The rest of the target counts as gone already, so that only the excess that its serving endpoints add is found.
     const rivals = overrides.filter(({ id, deploy }) => deploy !== undefined && !this.#applied.has(id))
     const gone = [...this.#healthy, ...rivals.flatMap(({ target }) => this.#match(target))]
@@ -104,7 +105,7 @@ export class DrainPrediction {
     const matches = compileTarget(target, teamsIn(this.#configuration))
     return this.#configuration.endpoints
       .map(({ endpoint }) => endpoint)
-      .filter(({ id }) => matches(splitEndpointId(id)))
+      .filter(({ id }) => matches(parseEndpointId(id)))
   }
 }
 
@@ -127,7 +128,7 @@ function failsByItself(
   failing: ReadonlySet<string>,
 ): boolean {
   if (!takesLoad(healthOf(endpointIndex.table.health, endpoint.index))) return true
-  const own = poolOf(endpoint.id)
+  const own = poolOfId(endpoint.id)
   if (!failing.has(own)) return unreliable.endpoints.has(endpoint.id)
   const overload = unreliable.overloads.find(({ pools }) => pools.includes(own))
   // If a pool still fails after it has shed clients, load may not be the cause, and the deploy may be the repair.

@@ -1,8 +1,9 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
-import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/overrides'
+import { compileTarget, type Override, type OverrideTarget, rankOverrides } from '@windrose/overrides'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
 import { changeRow, copyHealth } from '@windrose/steering'
+import { parseEndpointId } from '@windrose/text'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
@@ -57,7 +58,7 @@ const SCOPES = new WeakMap<EndpointIndex, WeakMap<OverrideTarget, Scope>>()
 
 function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Scope {
   const matches = compileTarget(target, teamsIn(configuration))
-  const matched = configuration.endpoints.filter(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
+  const matched = configuration.endpoints.filter(({ endpoint }) => matches(parseEndpointId(endpoint.id)))
   const concerned = new Set(matched.flatMap(({ servedBy }) => servedBy))
   const nearby = new Set<number>()
   const nearbyOf = new Map([...concerned].map((service): [number, number[]] => [service, []]))

@@ -1,6 +1,5 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import { poolOf } from '@windrose/fleet'
 import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
 import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
@@ -19,7 +18,7 @@ import {
   presentResult,
   Verdict,
 } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { poolOfId, printFirst } from '@windrose/text'
 import { type DrainedTarget, tableUnder } from './drained-target.ts'
 
 interface Situation extends DrainedTarget {
@@ -154,7 +153,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
   )
   const reasons = endpoints.flatMap((endpoint) => {
     const { id, index } = endpoint
-    const [override, pool] = [overrideOf(id), poolOf(id)]
+    const [override, pool] = [overrideOf(id), poolOfId(id)]
     if (rows.has(index)) return override?.action === 'up' ? `${pool} ${describe(override)}` : []
     const result = presentResult(healthOf(checked, index))
     // A failback would not help a pool that is still down.

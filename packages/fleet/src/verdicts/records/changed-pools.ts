@@ -1,4 +1,5 @@
 import type { Endpoint, Service } from '@windrose/steering'
+import { isPoolReference } from '@windrose/text'
 import type { EndpointIndex, IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { lacksContact } from '../../votes/contact.ts'
 import type { Situation } from '../write-table.ts'
@@ -48,7 +49,7 @@ export class ChangedPools {
       const position = service.pools.findIndex(({ siteName, nested }) => siteName === site && nested === undefined)
       return { service, position, health, rows, now }
     }
-    for (const service of this.#isFirst ? services.filter(({ name }) => !name.includes('/')) : []) {
+    for (const service of this.#isFirst ? services.filter(({ name }) => !isPoolReference(name)) : []) {
       for (const [position, { nested, siteName }] of service.pools.entries())
         if (nested === undefined)
           updatePool(this.#records.poolAt(service, siteName)!, { service, position, health, rows, now }, true)

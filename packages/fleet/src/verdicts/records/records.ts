@@ -2,6 +2,7 @@ import { FAMILIES, treeOf } from '@windrose/guarantees'
 import { type EndpointMemory, isForgotten, NO_MEMORY } from '@windrose/health'
 import type { Family, Service } from '@windrose/steering'
 import type { LivedTime } from '@windrose/system'
+import { formatPoolId, isPoolReference, poolOfId } from '@windrose/text'
 import type { IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
 import { findFormerIds } from './former-ids.ts'
@@ -113,7 +114,7 @@ export class Records {
     const known = this.#pools
     this.#pools = pools
     for (const [id, formerId] of former) {
-      const [pool, from] = [pools.get(poolOf(id))!, this.find(formerId)!.pool]
+      const [pool, from] = [pools.get(poolOfId(id))!, this.find(formerId)!.pool]
       if (!hasFalls(pool)) inherit(pool, from, !known.has(pool.name) && !pools.has(from.name))
     }
     this.#replace(configuration, before.endpoints, configuration.endpoints, former)
@@ -176,11 +177,6 @@ export function hasFalls({ ipv4, ipv6 }: PoolRecord): boolean {
   return (ipv4.falls ?? ipv6.falls) !== undefined
 }
 
-/** `service/site` of the id of an endpoint that may have no record. */
-export function poolOf(id: string): string {
-  return id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
-}
-
 function splitFamilyKey(key: string): readonly [pool: string, family: Family | undefined] {
   const [pool, family] = key.split(' ')
   return [pool!, FAMILIES.find((one) => one === family)]
@@ -188,7 +184,7 @@ function splitFamilyKey(key: string): readonly [pool: string, family: Family | u
 
 /** The service `web/fra` stands for a pool of `web` that another service uses. */
 function poolName({ name }: Service, site: string): string {
-  return name.includes('/') ? name : `${name}/${site}`
+  return isPoolReference(name) ? name : formatPoolId({ service: name, site })
 }
 
 function ownSites({ pools }: Service): readonly string[] {

@@ -1,10 +1,10 @@
 import { FAMILIES } from '@windrose/guarantees'
 import type { Endpoint, Family } from '@windrose/steering'
+import { poolOfId, serviceOfId } from '@windrose/text'
 import { familyOf } from '../../table/endpoint-index.ts'
 import { episodeOf } from '../records/endpoint-record.ts'
 import { backoffAt, isShedding, Shed } from '../records/move.ts'
 import { isOpen } from '../records/pool-record.ts'
-import { poolOf } from '../records/records.ts'
 import { MARGIN, recall } from './comparison.ts'
 import type { Look } from './look.ts'
 import { keyOf, type Members } from './pool-grades.ts'
@@ -56,7 +56,7 @@ export class Overloads {
   }
 
   isSharing({ id }: Endpoint): boolean {
-    return this.#overloads.size > 0 && this.#overloads.get(serviceOf(id))?.pools.includes(poolOf(id)) === true
+    return this.#overloads.size > 0 && this.#overloads.get(serviceOfId(id))?.pools.includes(poolOfId(id)) === true
   }
 
   /** Call it when a pool has just fallen. It is out anyway, so only a pool that steering keeps away can relieve it. */
@@ -69,10 +69,10 @@ export class Overloads {
       .filter((one) => !isOpen(episodeOf(records.of(one[0]!))) || read(grades.serving(one)).share < MARGIN)
       .filter((one) => moves.hasTakenClients(taker, one) && moves.canShare(one, taker))
     if (relieved.length === 0) return
-    const { pools = [], isLasting = false } = this.#overloads.get(serviceOf(nameOf(taker))) ?? {}
+    const { pools = [], isLasting = false } = this.#overloads.get(serviceOfId(nameOf(taker))) ?? {}
     const cause = { taker: nameOf(taker), left: nameOf(relieved[0]!), family: familyOf(taker[0]!) }
     const joined = [...new Set([...pools, ...[taker, ...relieved].map(nameOf)])].sort()
-    this.#overloads.set(serviceOf(cause.taker), { ...cause, isLasting, pools: joined, since: now })
+    this.#overloads.set(serviceOfId(cause.taker), { ...cause, isLasting, pools: joined, since: now })
     for (const key of [taker, ...relieved].map(([first]) => keyOf(first!)))
       if (records.moveOf(key)!.to !== Shed.none) records.setMove(key, recall(records.moveOf(key)!, now))
   }
@@ -116,11 +116,7 @@ export function mayShare(pool: Members, { index, avoids }: Look): boolean {
 }
 
 function nameOf([first]: Members): string {
-  return poolOf(first!.id)
-}
-
-function serviceOf(name: string): string {
-  return name.slice(0, name.indexOf('/'))
+  return poolOfId(first!.id)
 }
 
 /** Then each pool gets its own clients again. If they are still too many, requests fail for some minutes. */

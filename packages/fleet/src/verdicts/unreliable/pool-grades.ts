@@ -14,17 +14,17 @@ import {
   sumWeights,
   takesLoad,
 } from '@windrose/steering'
+import { poolOfId, serviceOfId } from '@windrose/text'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { familyOf } from '../../table/endpoint-index.ts'
 import type { Grade, ScoreVotes } from '../../votes/samples/score-votes.ts'
-import { poolOf } from '../records/records.ts'
 
 /** The endpoints of one pool and family. There is at least one. */
 export type Members = readonly Endpoint[]
 
 /** `service/site family`. */
 export function keyOf(endpoint: Endpoint): string {
-  return `${poolOf(endpoint.id)} ${familyOf(endpoint)}`
+  return `${poolOfId(endpoint.id)} ${familyOf(endpoint)}`
 }
 
 /** The steered services that answer with a pool. */
@@ -46,7 +46,7 @@ export class PoolGrades {
   /** The pools that have these keys. */
   find(keys: ReadonlySet<string>): ReadonlyMap<string, Members> {
     if (keys.size === 0) return new Map()
-    const names = new Set([...keys].map((key) => key.slice(0, key.indexOf('/'))))
+    const names = new Set([...keys].map(serviceOfId))
     const found = new Map<string, Endpoint[]>()
     for (const { pools } of this.#index.configuration.services.filter(({ name }) => names.has(name))) {
       for (const endpoint of pools.flatMap(({ endpoints }) => endpoints)) {

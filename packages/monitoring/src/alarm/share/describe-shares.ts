@@ -1,5 +1,5 @@
-import { poolOf } from '@windrose/fleet'
 import { UNCONFIRMED } from '@windrose/messages'
+import { poolOfId } from '@windrose/text'
 import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
 import { clientsOf } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'
@@ -27,7 +27,7 @@ export function describeShares(
       causes.length === 0
         ? `${who} had failing requests${UNCONFIRMED}`
         : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
-    const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOf))]]
+    const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOfId))]]
     return [
       {
         kind: 'requests_failing',

@@ -15,6 +15,7 @@ import {
   withoutFullDrain,
 } from '@windrose/steering'
 import { elapsedMs, laterOf, PROCESS_START } from '@windrose/system'
+import { isPoolReference } from '@windrose/text'
 import type { ChangedServer } from '../incident.ts'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
@@ -115,8 +116,7 @@ export class IncidentInputsReader {
       const caches = followCacheTimes(known?.caches, service, { avoided, health: table.health, at: reading.at })
       return { service, epoch, unserved, overrides, avoided, caches }
     }
-    // `web/fra` is a pool of `web` that another service uses.
-    const services = configuration.services.filter(({ name }) => !name.includes('/'))
+    const services = configuration.services.filter(({ name }) => !isPoolReference(name))
     this.#read = new Map(services.map((service) => [service.name, read(service)]))
   }
 

@@ -3,7 +3,9 @@
  * topic. A claim says the same in terms that all topics have: these clients have no address, this pool has failed, or the users of
  * this service get errors.
  */
+
 import { LastResult } from '@windrose/system'
+import { parsePoolId } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import { type Harm, harmKey } from '../harms.ts'
 
@@ -33,10 +35,9 @@ export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {
 
 /** The claims of a page. `failingPools` are those that it names as failing a share of their probes, as `service/site`. */
 export function listClaims(named: readonly NamedHarm[], failingPools: readonly string[]): readonly string[] {
-  const ofPools = failingPools.flatMap((pool) => {
-    const [service = '', site = ''] = pool.split('/')
-    return [errorsKey(service), ...poolKeys(service, site)]
-  })
+  const ofPools = failingPools
+    .map(parsePoolId)
+    .flatMap(({ service, site }) => [errorsKey(service), ...poolKeys(service, site)])
   return [...new Set([...named.flatMap(claimsOf), ...ofPools])]
 }
 

@@ -2,6 +2,7 @@ import type { Kind } from '@windrose/api'
 import { type NotifyTarget, receivesService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import type { LivedTime } from '@windrose/system'
+import { serviceOfId } from '@windrose/text'
 import { type Alert, harmsIn } from '../alert.ts'
 import type { AlertWatch } from '../alert-watch.ts'
 import { type Harm, hasNoAddress } from '../harms.ts'
@@ -83,9 +84,7 @@ export class Waits {
       // A page begins with its worst harm, so it stands for none that is worse (A2).
       waiting: this.#findMentions(channel, ({ harms: { news } }) => (isWorst || !hasNoAddress(news) ? news : [])),
       shared,
-      suspects: this.#alerts
-        .listSuspects()
-        .filter((pool) => receivesService(target, pool.split('/')[0]!, configuration)),
+      suspects: this.#alerts.listSuspects().filter((pool) => receivesService(target, serviceOfId(pool), configuration)),
     }
   }
 

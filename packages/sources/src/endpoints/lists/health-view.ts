@@ -13,6 +13,7 @@ import {
   UNKNOWN,
   Verdict,
 } from '@windrose/steering'
+import { formatEndpointId, parsePoolId } from '@windrose/text'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
@@ -62,11 +63,8 @@ export function viewHealth(
   const find = (list: SourceList, address: string): Endpoint | undefined => byAddress(list.service).get(address)
   const cellOf = (endpoint: Endpoint | undefined): EndpointHealth =>
     endpoint ? healthOf(table.health, endpoint.index) : UNKNOWN
-  const isHeld = ({ id, source, label }: Endpoint): boolean => {
-    if (source === undefined) return false
-    const [service, site] = id.split('/') as [string, string]
-    return !isListed(listKey({ service, site, source }), label)
-  }
+  const isHeld = ({ id, source, label }: Endpoint): boolean =>
+    source !== undefined && !isListed(listKey({ ...parsePoolId(id), source }), label)
   const needs = new PoolNeeds(endpointIndex, ({ endpoint }) => isHeld(endpoint))
   const isInTable = remember((list: SourceList) => listedIn(list).every(({ address }) => find(list, address)))
 
@@ -74,7 +72,7 @@ export function viewHealth(
   let overrideOf: ReturnType<typeof rankOverrides> | undefined
   const isDrained = ({ service, site }: SourceList, address: string): boolean => {
     overrideOf ??= rankOverrides(overrides.inForce, clock.timeMs(), teamsIn(configuration))
-    const override = overrideOf(`${service}/${site}/${address}`)
+    const override = overrideOf(formatEndpointId({ service, site, endpoint: address }))
     return override?.action === 'drain' && override.percent === undefined
   }
 

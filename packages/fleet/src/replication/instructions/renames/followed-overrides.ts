@@ -1,12 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import {
-  isOfPlatform,
-  movedTo,
-  type Override,
-  type OverrideTarget,
-  ownerOf,
-  splitEndpointId,
-} from '@windrose/overrides'
+import { isOfPlatform, movedTo, type Override, type OverrideTarget, ownerOf } from '@windrose/overrides'
+import { parseEndpointId } from '@windrose/text'
 import { isAlertDrain } from '../alert-versions.ts'
 import type { SetView } from '../fleet-set.ts'
 import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'
@@ -96,7 +90,7 @@ export class FollowedOverrides implements SetView<Override> {
     const ids = new Set(this.#ranking)
     for (const id of this.#trails.keys()) if (!ids.has(id)) this.#trails.delete(id)
     const waiting = [...this.#trails.values()].flatMap(({ footprints }) => footprints.filter(({ heirs }) => heirs))
-    this.#awaited = new Set(waiting.flatMap(({ sample }) => sample.map((id) => splitEndpointId(id).endpoint)))
+    this.#awaited = new Set(waiting.flatMap(({ sample }) => sample.map((id) => parseEndpointId(id).endpoint)))
     return change
   }
 

@@ -1,5 +1,6 @@
-import { type Override, type OverrideTarget, ownerOf, printOverrideTarget, splitEndpointId } from '@windrose/overrides'
+import { type Override, type OverrideTarget, ownerOf, printOverrideTarget } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
+import { parseEndpointId, serviceOfId } from '@windrose/text'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
 
@@ -53,7 +54,7 @@ export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint
   const isCrowded = others.size > OTHERS_MAX
   const sample = isCrowded && exclusive.length > 0 ? exclusive : spread
   const steered = others.size === 0 ? undefined : layout.steeredName(names.service ?? '')
-  const othersSteered = [...others].flatMap((unit) => layout.steeredName(splitEndpointId(unit).service) ?? [])
+  const othersSteered = [...others].flatMap((unit) => layout.steeredName(serviceOfId(unit)) ?? [])
   return {
     target,
     sample: sample.map(({ id }) => id),
@@ -93,7 +94,7 @@ export function findTargets(
   footprints: readonly Footprint[],
   layout: Layout,
 ): readonly OverrideTarget[] {
-  const sampled = new Set(footprints.flatMap(({ sample }) => sample.map((id) => splitEndpointId(id).endpoint)))
+  const sampled = new Set(footprints.flatMap(({ sample }) => sample.map((id) => parseEndpointId(id).endpoint)))
   const digests = footprints.flatMap(({ covered }) => covered ?? [])
   const wasCovered = ({ endpoint }: Member): boolean =>
     sampled.has(endpoint) || digests.some((covered) => digestHas(covered, endpoint))
@@ -137,7 +138,7 @@ function findMoved(made: Override, footprint: Footprint, layout: Layout): readon
   const { target, sample } = footprint
   const keptBy = (some: OverrideTarget): readonly Member[] => {
     const [matches, { service }] = [layout.matcher(some), namesOf(some)]
-    return sample.flatMap((id) => layout.holders(splitEndpointId(id).endpoint, service).filter(matches))
+    return sample.flatMap((id) => layout.holders(parseEndpointId(id).endpoint, service).filter(matches))
   }
   const kept = keptBy(target)
   if (kept.some(({ isOfSource }) => !isOfSource || !footprint.isOfSource)) return []
@@ -164,12 +165,12 @@ function hasAddedName(member: Member, { target, known }: Footprint, layout: Layo
 /** The members that an endpoint has become. There are several only if nothing tells them apart. */
 function findSuccessors(id: string, made: Override, footprint: Footprint, layout: Layout): readonly Member[] {
   const { target, others = [], othersSteered = [], steered, isCrowded } = footprint
-  const [was, names, team] = [splitEndpointId(id), namesOf(target), teamOfAuthor(made.author)]
+  const [was, names, team] = [parseEndpointId(id), namesOf(target), teamOfAuthor(made.author)]
   const isInScope = layout.matcher(scopeOf(target))
   const isNew = (member: Member): boolean => isInScope(member) && !others.includes(unitOf(member, names))
   const ofService = layout.holders(was.endpoint, was.service).filter(isNew)
   if (ofService.length > 0 || layout.isHost(was.service)) return ofService
-  const sharers = new Set(others.map((unit) => splitEndpointId(unit).service))
+  const sharers = new Set(others.map((unit) => serviceOfId(unit)))
   const rest = layout
     .holders(was.endpoint)
     .filter(({ service }) => !sharers.has(service) && (team === undefined || layout.teamOf(service) === team))

@@ -1,16 +1,20 @@
 import { teamsIn, templateOf } from '@windrose/config'
-import { compileTarget, type OverrideTarget, splitEndpointId, type TeamOf } from '@windrose/overrides'
-import { isGlob } from '@windrose/text'
+import { compileTarget, type OverrideTarget, type TeamOf } from '@windrose/overrides'
+import {
+  type EndpointId,
+  formatEndpointId,
+  formatPoolId,
+  isGlob,
+  parseEndpointId,
+  parseEndpointLabel,
+} from '@windrose/text'
 import type { IndexedConfiguration } from '../../../table/endpoint-index.ts'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 
 /** An address, an alias or a CNAME in a pool. The addresses of an alias count as the alias. */
-export interface Member {
+export interface Member extends EndpointId {
   /** `service/site/endpoint` */
   readonly id: string
-  readonly service: string
-  readonly site: string
-  readonly endpoint: string
   readonly isOfSource: boolean
 }
 
@@ -67,14 +71,14 @@ export class Layout {
     const matches = this.matcher(target)
     if (service === undefined) return this.#find('site', site ?? '').filter(matches)
     if (target.kind === 'endpoint' && !isGlob(target.endpoint))
-      return this.holders(target.endpoint.split('/')[0]!, service).filter(matches)
-    return (site === undefined ? this.#find('service', service) : this.#find('pool', `${service}/${site}`)).filter(
-      matches,
-    )
+      return this.holders(parseEndpointLabel(target.endpoint).listed, service).filter(matches)
+    if (site === undefined) return this.#find('service', service).filter(matches)
+    return this.#find('pool', formatPoolId({ service, site })).filter(matches)
   }
 
   matcher(target: OverrideTarget): (member: Member) => boolean {
-    const whole = target.kind === 'endpoint' ? { ...target, endpoint: target.endpoint.split('/')[0]! } : target
+    const whole =
+      target.kind === 'endpoint' ? { ...target, endpoint: parseEndpointLabel(target.endpoint).listed } : target
     return compileTarget(whole, this.teamOf)
   }
 
@@ -82,7 +86,7 @@ export class Layout {
   has({ service, site }: Names): boolean {
     const { sites, services, pools } = this.#known
     if (service === undefined) return sites.has(site ?? '')
-    return site === undefined ? services.has(service) : pools.has(`${service}/${site}`)
+    return site === undefined ? services.has(service) : pools.has(formatPoolId({ service, site }))
   }
 
   /** Its addresses, sites, services and pools. Undefined if they are too many to note. */
@@ -145,14 +149,16 @@ const KEYS = {
   held: ({ service, endpoint }: Member): string => `${service}/${endpoint}`,
   service: ({ service }: Member): string => service,
   site: ({ site }: Member): string => site,
-  pool: ({ service, site }: Member): string => `${service}/${site}`,
+  pool: formatPoolId,
 }
 
 function readMembers(endpoints: readonly { readonly id: string; readonly source?: string }[]): readonly Member[] {
   const members = new Map<string, Member>()
   for (const { id: whole, source } of endpoints) {
-    const id = whole.split('/', 3).join('/')
-    if (!members.has(id)) members.set(id, { id, ...splitEndpointId(id), isOfSource: source !== undefined })
+    const { service, site, endpoint: label } = parseEndpointId(whole)
+    const endpoint = parseEndpointLabel(label).listed
+    const id = endpoint === label ? whole : formatEndpointId({ service, site, endpoint })
+    if (!members.has(id)) members.set(id, { id, service, site, endpoint, isOfSource: source !== undefined })
   }
   return [...members.values()]
 }

@@ -1,0 +1,69 @@
+/**
+ * The ids of pools and endpoints, and references to services. Maps, messages, state files and the API hold them as text. No name of a
+ * service or a site has a slash. The parsers check nothing: a missing part is empty.
+ */
+
+/** A service, `web`, or one pool of it, `web/fra`. The second form also names the service that is made for that pool. */
+export interface ServiceReference {
+  readonly service: string
+  readonly site: string | undefined
+}
+
+/** `web/fra` */
+export interface PoolId extends ServiceReference {
+  readonly site: string
+}
+
+/** `web/fra/192.0.2.1` */
+export interface EndpointId extends PoolId {
+  /** An address or a name. An address of an alias has both: `lb.example.net/192.0.2.1`. */
+  readonly endpoint: string
+}
+
+export function parseServiceReference(text: string): ServiceReference {
+  const [service = '', site] = text.split('/', 2)
+  return { service, site }
+}
+
+/** Whether a reference, or the name of a service, stands for one pool of another service. */
+export function isPoolReference(text: string): boolean {
+  return text.includes('/')
+}
+
+/** Reads the id of a pool, or the pool in the id of an endpoint. */
+export function parsePoolId(text: string): PoolId {
+  const [service = '', site = ''] = text.split('/', 2)
+  return { service, site }
+}
+
+export function formatPoolId({ service, site }: PoolId): string {
+  return `${service}/${site}`
+}
+
+export function parseEndpointId(text: string): EndpointId {
+  const [service = '', site = '', ...endpoint] = text.split('/')
+  return { service, site, endpoint: endpoint.join('/') }
+}
+
+export function formatEndpointId({ service, site, endpoint }: EndpointId): string {
+  return `${service}/${site}/${endpoint}`
+}
+
+/** The name of the service in a reference, or in the id of a pool or an endpoint. */
+export function serviceOfId(text: string): string {
+  return text.split('/', 1)[0]!
+}
+
+/** The id of the pool in the id of an endpoint. It makes no parts, because loops over all endpoints call it. */
+export function poolOfId(endpointId: string): string {
+  return endpointId.slice(0, endpointId.indexOf('/', endpointId.indexOf('/') + 1))
+}
+
+/**
+ * Reads the last part of the id of an endpoint. Of an address of an alias, the configuration lists the alias, and answers have the
+ * address. Otherwise both are the same.
+ */
+export function parseEndpointLabel(label: string): { readonly listed: string; readonly answered: string } {
+  const slash = label.lastIndexOf('/')
+  return { listed: slash < 0 ? label : label.slice(0, slash), answered: label.slice(slash + 1) }
+}
