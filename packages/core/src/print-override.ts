@@ -1,7 +1,8 @@
 import type { OverrideBody } from '@windrose/api'
 import { actionWords } from '@windrose/messages'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 import { printTime, printTimeOrNull } from './print-values.ts'
 import type { Server } from './server.ts'
 

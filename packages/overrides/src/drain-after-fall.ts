@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
-import { formatPoolId, type PoolId } from '@windrose/text'
-import { type Override, type OverrideTarget, printOverrideTarget } from './override.ts'
+import { formatPoolId, type OverrideTarget, type PoolId, printOverrideTarget } from '@windrose/text'
+import type { Override } from './override.ts'
 
 /**
  * The drain for a pool with `failback: manual` that went down. It keeps the pool out of service until an operator clears it.

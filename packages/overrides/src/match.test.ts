@@ -1,7 +1,8 @@
 import { matchGlob } from '@windrose/text/glob'
+import type { OverrideTarget } from '@windrose/text/overrides'
 import fc from 'fast-check'
 import { findUnmatched, matchesOverride, matchOverrides, rankOverrides } from './match.ts'
-import type { Override, OverrideTarget } from './override.ts'
+import type { Override } from './override.ts'
 import { readOverrideTarget } from './target.ts'
 
 const known = {

@@ -5,11 +5,13 @@ import {
   formatEndpointId,
   formatPoolId,
   isGlob,
+  type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
+  printOverrideTarget,
 } from '@windrose/text'
 import { isDrainAfterFall } from './drain-after-fall.ts'
-import { type Override, type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
+import type { Override, TeamOf } from './override.ts'
 import { isOfPlatform } from './owner.ts'
 
 /**

@@ -1,6 +1,15 @@
-import { isGlob, matchGlob, parseEndpointId, parseServiceReference, serviceOfId, suggestName } from '@windrose/text'
+import {
+  isGlob,
+  matchGlob,
+  type OverrideTarget,
+  parseEndpointId,
+  parseServiceReference,
+  printOverrideTarget,
+  serviceOfId,
+  suggestName,
+} from '@windrose/text'
 import { compileTarget } from './match.ts'
-import { type OverrideTarget, printOverrideTarget, type TeamOf } from './override.ts'
+import type { TeamOf } from './override.ts'
 
 /** The names that an override may refer to. */
 export interface OverridableNames {

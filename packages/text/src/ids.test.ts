@@ -44,8 +44,8 @@ test('the missing parts of an id are empty', () => {
 
 test.each([
   ['192.0.2.1', '192.0.2.1', '192.0.2.1'],
-  ['lb.example.net', 'lb.example.net', 'lb.example.net'],
-  ['lb.example.net/2001:db8::1', 'lb.example.net', '2001:db8::1'],
+  ['lb.example.net.', 'lb.example.net.', 'lb.example.net.'],
+  ['lb.example.net./2001:db8::1', 'lb.example.net.', '2001:db8::1'],
 ])('the endpoint %s is listed as %s, and answered as %s', (label, listed, answered) => {
   expect(parseEndpointLabel(label)).toEqual({ listed, answered })
 })

@@ -16,7 +16,7 @@ export interface PoolId extends ServiceReference {
 
 /** `web/fra/192.0.2.1` */
 export interface EndpointId extends PoolId {
-  /** An address or a name. An address of an alias has both: `lb.example.net/192.0.2.1`. */
+  /** An address or a name. An address of an alias has both: `lb.example.net./192.0.2.1`. */
   readonly endpoint: string
 }
 

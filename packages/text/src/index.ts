@@ -22,6 +22,8 @@ export {
 } from './ids.ts'
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
+export type { OverrideTarget } from './overrides.ts'
+export { printOverrideTarget } from './overrides.ts'
 export { printableText } from './printable-text.ts'
 export type { Position, Problem } from './problem.ts'
 export {

@@ -1,5 +1,5 @@
-import { type Override, printOverrideTarget } from '@windrose/overrides'
-import { printFirst } from '@windrose/text'
+import type { Override } from '@windrose/overrides'
+import { printFirst, printOverrideTarget } from '@windrose/text'
 
 /** A line for each override that has a target after a change of the configuration which it did not have before. */
 export function noteMovedOverrides(before: readonly Override[], after: readonly Override[]): readonly string[] {

@@ -1,9 +1,16 @@
 import type { OrphanBody } from '@windrose/api'
 import { type Configuration, findOtherTeam, type Grant, teamsIn, templateOf } from '@windrose/config'
-import { findUnmatched, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import { findUnmatched, type Override } from '@windrose/overrides'
 import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { formatEndpointId, isGlob, parseEndpointLabel, printFirst } from '@windrose/text'
+import {
+  formatEndpointId,
+  isGlob,
+  type OverrideTarget,
+  parseEndpointLabel,
+  printFirst,
+  printOverrideTarget,
+} from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {

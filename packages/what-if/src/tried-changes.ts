@@ -1,8 +1,8 @@
 import type { WhatIf } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import type { Override, OverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { Verdict } from '@windrose/steering'
-import { readPercent } from '@windrose/text'
+import { type OverrideTarget, readPercent } from '@windrose/text'
 import { knownNames, readKnownTarget } from './known-names.ts'
 import type { AssumedVerdict } from './verdict-tables.ts'
 

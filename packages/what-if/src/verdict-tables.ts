@@ -1,6 +1,6 @@
 import { type Configuration, teamsIn } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
-import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/overrides'
+import { differInShare, matchesOverride, type Override, rankOverrides } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import {
   copyRows,
@@ -13,6 +13,7 @@ import {
   UP,
   type Verdict,
 } from '@windrose/steering'
+import type { OverrideTarget } from '@windrose/text'
 
 /** The parts of a configuration that tables of verdicts depend on. */
 export type VerdictTable = Pick<

@@ -1,7 +1,8 @@
 import { alertOctets, groupAlertDrains, isProtected } from '@windrose/fleet'
-import { type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import type { GrowingSet } from '@windrose/store'
 import { Usage } from '@windrose/system'
+import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
 import { type Alert, type DrainChange, FIRING_MAX, type KnownEnds, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
 
 /** The alerts of one notification that its caller may send. */

@@ -1,8 +1,8 @@
 import type { Metric, Server } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { isGlob } from '@windrose/text'
+import { isGlob, printOverrideTarget } from '@windrose/text'
 import type { Renewals } from './renewals.ts'
 
 /** Reports the drains that deploys have left in force, as the note and ticket `deploy_abandoned` (T11). */

@@ -1,7 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { type ClientShares, isComputed } from '@windrose/history'
-import { printOverrideTarget } from '@windrose/overrides'
-import { isGlob } from '@windrose/text'
+import { isGlob, printOverrideTarget } from '@windrose/text'
 import { DrainPrediction, type SiteLoads } from '../overrides/obstacles/drain-prediction.ts'
 import type { Draft } from '../overrides/override-maker.ts'
 

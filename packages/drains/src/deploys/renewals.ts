@@ -1,8 +1,9 @@
 import type { Server } from '@windrose/core'
 import { openSavedValue, type SavedValue } from '@windrose/core'
 import { goodFields, lacksContact, type SharedPart } from '@windrose/fleet'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 
 interface Renewal {

@@ -2,11 +2,11 @@ import { teamsIn } from '@windrose/config'
 import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { checkTimeMs } from '@windrose/health'
-import { compileTarget, type Override, printOverrideTarget } from '@windrose/overrides'
+import { compileTarget, type Override } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import { type Endpoint, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
-import { isGlob, isPoolReference } from '@windrose/text'
+import { isGlob, isPoolReference, printOverrideTarget } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */

@@ -1,6 +1,7 @@
 import { teamsIn } from '@windrose/config'
-import { matchOverrides, type Override, printOverrideTarget } from '@windrose/overrides'
+import { matchOverrides, type Override } from '@windrose/overrides'
 import { isInForceAt } from '@windrose/store'
+import { printOverrideTarget } from '@windrose/text'
 import type { DrainedTarget } from './obstacles/drained-target.ts'
 
 /** An override that is asked for. Its times are in epoch milliseconds. Without them it begins now, and has no end. */

@@ -12,15 +12,10 @@ import {
   printTime,
   touchedBy,
 } from '@windrose/core'
-import {
-  isDrainAfterFall,
-  matchOverrides,
-  type Override,
-  printHeldPool,
-  printOverrideTarget,
-} from '@windrose/overrides'
+import { isDrainAfterFall, matchOverrides, type Override, printHeldPool } from '@windrose/overrides'
 import { type GrowingSet, isCleared } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { predictOverride } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'

@@ -12,10 +12,10 @@ import {
   touchedBy,
 } from '@windrose/core'
 import { warnOfGuarantees } from '@windrose/monitoring'
-import { differInShare, isOfPlatform, matchOverrides, type Override, printOverrideTarget } from '@windrose/overrides'
+import { differInShare, isOfPlatform, matchOverrides, type Override } from '@windrose/overrides'
 import { idOfNumber } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { printFirst, printOverrideTarget } from '@windrose/text'
 import { findLinger } from './linger.ts'
 import type { OverrideReach } from './override-reach.ts'
 import { refuseOveruse } from './overuse.ts'

@@ -1,8 +1,9 @@
 import type { EffectBody, OverridesBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { awaitServers, listServers } from '@windrose/core'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { type GrowingSet, isCleared, isExpired } from '@windrose/store'
+import { printOverrideTarget } from '@windrose/text'
 
 type HasIt = (known: GrowingSet<Override>) => boolean
 type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>

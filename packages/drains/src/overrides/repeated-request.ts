@@ -1,4 +1,5 @@
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
+import { printOverrideTarget } from '@windrose/text'
 
 /** A later request is meant: it extends the first, or follows an end of it that this server has not heard of. */
 const REPEAT_MS = 120_000

@@ -1,4 +1,4 @@
-import { drainAfterFall, isDrainAfterFall, type Override, printOverrideTarget } from '@windrose/overrides'
+import { drainAfterFall, isDrainAfterFall, type Override } from '@windrose/overrides'
 import type { Log } from '@windrose/system'
 import {
   BEAT_MS,
@@ -10,6 +10,7 @@ import {
   type Moment,
   SILENCE_MS,
 } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 import type { FleetSet } from '../replication/instructions/fleet-set.ts'
 import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
 import type { Peer } from '../replication/peers.ts'

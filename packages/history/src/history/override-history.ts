@@ -1,6 +1,7 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
-import { movedTo, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import { movedTo, type Override } from '@windrose/overrides'
 import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets } from '@windrose/store'
+import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 

@@ -3,9 +3,10 @@ import { teamOfService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import type { Compiled } from '@windrose/snapshot'
 import { isInForceAt } from '@windrose/store'
+import { printOverrideTarget } from '@windrose/text'
 import {
   type ClientsTask,
   type CountedClients,

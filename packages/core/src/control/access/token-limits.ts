@@ -1,9 +1,8 @@
 import { type Configuration, type Grant, readChallengeName, teamOfName, teamOfService } from '@windrose/config'
 import { equalNames, type Name, printName, ROOT } from '@windrose/dns'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
-import type { OverrideTarget } from '@windrose/overrides'
 import { findOutsideNetworks } from '@windrose/snapshot'
-import { isGlob, matchGlob } from '@windrose/text'
+import { isGlob, matchGlob, type OverrideTarget } from '@windrose/text'
 import { ApiError } from '../../api-error.ts'
 
 /** What a request would change. */

@@ -1,9 +1,9 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
-import { compileTarget, type Override, type OverrideTarget, rankOverrides } from '@windrose/overrides'
+import { compileTarget, type Override, rankOverrides } from '@windrose/overrides'
 import type { Endpoint, HealthTable, Service } from '@windrose/steering'
 import { changeRow, copyHealth } from '@windrose/steering'
-import { parseEndpointId } from '@windrose/text'
+import { type OverrideTarget, parseEndpointId } from '@windrose/text'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */

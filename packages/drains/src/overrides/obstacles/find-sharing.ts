@@ -1,8 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { FAMILIES, kindsAt } from '@windrose/guarantees'
-import type { OverrideTarget } from '@windrose/overrides'
 import { decide, type HealthTable, type Service } from '@windrose/steering'
-import { printFirst, printList } from '@windrose/text'
+import { type OverrideTarget, printFirst, printList } from '@windrose/text'
 import type { DrainedTarget } from './drained-target.ts'
 
 type ConfiguredEndpoint = Configuration['endpoints'][number]

@@ -1,6 +1,7 @@
-import { type AlertEnd, type Override, printOverrideTarget } from '@windrose/overrides'
+import type { AlertEnd, Override } from '@windrose/overrides'
 import { type Clearing, foldCleared, type GrowingSet, isExpired, tidySet } from '@windrose/store'
 import { findOverflow } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 
 /** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */
 export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const

@@ -1,13 +1,7 @@
-import {
-  type AlertEnd,
-  type Challenge,
-  type Override,
-  type OverrideTarget,
-  printOverrideTarget,
-  type Revocation,
-} from '@windrose/overrides'
+import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
 import type { Clearing } from '@windrose/store'
 import type { Log } from '@windrose/system'
+import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
 

@@ -1,5 +1,6 @@
-import { isDrainAfterFall, type Override, printOverrideTarget } from '@windrose/overrides'
+import { isDrainAfterFall, type Override } from '@windrose/overrides'
 import { LastResult } from '@windrose/system'
+import { printOverrideTarget } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import type { Harm } from '../harms.ts'
 import type { ToldHarms } from '../told-harms.ts'

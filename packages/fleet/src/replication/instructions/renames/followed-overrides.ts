@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isOfPlatform, movedTo, type Override, type OverrideTarget, ownerOf } from '@windrose/overrides'
-import { parseEndpointId } from '@windrose/text'
+import { isOfPlatform, movedTo, type Override, ownerOf } from '@windrose/overrides'
+import { type OverrideTarget, parseEndpointId } from '@windrose/text'
 import { isAlertDrain } from '../alert-versions.ts'
 import type { SetView } from '../fleet-set.ts'
 import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'

@@ -1,4 +1,5 @@
-import { type Override, ownerOf, printOverrideTarget, readOverrideTarget } from '@windrose/overrides'
+import { type Override, ownerOf, readOverrideTarget } from '@windrose/overrides'
+import { printOverrideTarget } from '@windrose/text'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
 import type { LaidOut } from './layout.ts'
 

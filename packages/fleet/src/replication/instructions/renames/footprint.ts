@@ -1,6 +1,6 @@
-import { type Override, type OverrideTarget, ownerOf, printOverrideTarget } from '@windrose/overrides'
+import { type Override, ownerOf } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { parseEndpointId, serviceOfId } from '@windrose/text'
+import { type OverrideTarget, parseEndpointId, printOverrideTarget, serviceOfId } from '@windrose/text'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
 

@@ -1,10 +1,11 @@
 import { teamsIn, templateOf } from '@windrose/config'
-import { compileTarget, type OverrideTarget, type TeamOf } from '@windrose/overrides'
+import { compileTarget, type TeamOf } from '@windrose/overrides'
 import {
   type EndpointId,
   formatEndpointId,
   formatPoolId,
   isGlob,
+  type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
 } from '@windrose/text'
