@@ -14,6 +14,7 @@ import {
   readName,
 } from '@windrose/dns'
 import { ambientFrom, createGains, Exchange, Runtime, respond, SILENCE, type TsigKey } from '@windrose/nameserver'
+import { formatEndpointId, formatOverrideTarget, parseEndpointId, parseOverrideTarget } from '@windrose/text'
 import fc from 'fast-check'
 import { Http1Response } from '../../packages/agent/src/probes/http/http1-response.ts'
 import { listProblems } from '../../packages/config/src/testing/written-configuration.ts'
@@ -138,5 +139,17 @@ test('any HTTP response gives the same result, however it is split into pieces',
       pieces.push(octets.subarray(at, at + 1 + below(random, 9)))
     }
     expect([octets.toString('latin1'), read(pieces)]).toEqual([octets.toString('latin1'), read([octets])])
+  }
+})
+
+test('any id and any target of an override is parsed, and the same again after it is formatted', () => {
+  const random = seededRandom(SEED)
+  const good = ['site:fra', 'service:web', 'team:shop/fra', 'web/fra', 'web/fra/lb.example.net./2001:db8::1']
+  for (let i = 0; i < 10 * INPUTS; i++) {
+    const text = mutated(good[i % good.length]!, random)
+    const id = parseEndpointId(text)
+    expect(parseEndpointId(formatEndpointId(id))).toEqual(id)
+    const target = parseOverrideTarget(text)
+    expect(parseOverrideTarget(formatOverrideTarget(target))).toEqual(target)
   }
 })

@@ -2,7 +2,7 @@ import type { OverrideBody } from '@windrose/api'
 import { actionWords } from '@windrose/messages'
 import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import { printTime, printTimeOrNull } from './print-values.ts'
 import type { Server } from './server.ts'
 
@@ -12,7 +12,7 @@ export function printOverride(override: Override): OverrideBody {
   const team = teamOfAuthor(author)
   return {
     id,
-    target: printOverrideTarget(target),
+    target: formatOverrideTarget(target),
     kind: target.kind,
     action,
     ...(override.percent !== undefined && { share: override.percent / 100 }),
@@ -45,10 +45,10 @@ export function logCleared(log: Server['log'], override: Override, by: string): 
 }
 
 function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
-  return { override: id, target: printOverrideTarget(target), action, author, reason }
+  return { override: id, target: formatOverrideTarget(target), action, author, reason }
 }
 
 /** `drain site:fra: kernel update` */
 export function describeOverride(override: Override): string {
-  return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
+  return `${actionWords(printOverride(override))} ${formatOverrideTarget(override.target)}: ${override.reason}`
 }

@@ -1,5 +1,5 @@
 import type { IncidentBody, OverrideBody, SiteBody, StatusBody } from '@windrose/api'
-import { printCount, printFraction, printList, printNumber } from '@windrose/text'
+import { parseOverrideTarget, printCount, printFraction, printList, printNumber } from '@windrose/text'
 import { clock } from './clock.ts'
 import { errorsOf } from './incident-course.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
@@ -295,7 +295,8 @@ function describeDrain(
   now: number,
 ): string {
   const until = expiresAt === null ? '' : `, until ${clock(expiresAt, now)}`
-  return `${target.startsWith('site:') ? titleOf(target.slice(5)) : target} is ${drainedWords({ share })} by ${author}: ${reason}${until}.`
+  const parsed = parseOverrideTarget(target)
+  return `${parsed.kind === 'site' ? titleOf(parsed.site) : target} is ${drainedWords({ share })} by ${author}: ${reason}${until}.`
 }
 
 function describeProblem({ message }: { readonly message: string }): string {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
-import { formatPoolId, type OverrideTarget, type PoolId, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, formatPoolId, type OverrideTarget, type PoolId } from '@windrose/text'
 import type { Override } from './override.ts'
 
 /**
@@ -26,7 +26,7 @@ export function drainAfterFall(
 
 /** An override as it is shown where its addresses have another target. The reason of a hold has the command for that one. */
 export function movedTo(made: Override, target: OverrideTarget): Override {
-  if (printOverrideTarget(target) === printOverrideTarget(made.target)) return made
+  if (formatOverrideTarget(target) === formatOverrideTarget(made.target)) return made
   const renamed = (service: string): string =>
     'service' in made.target && 'service' in target && service === made.target.service ? target.service : service
   return {
@@ -44,7 +44,7 @@ function reasonFor(target: OverrideTarget): string {
 
 /** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
 export function printHeldPool(target: OverrideTarget): string {
-  return target.kind === 'endpoint' ? formatPoolId(target) : printOverrideTarget(target)
+  return target.kind === 'endpoint' ? formatPoolId(target) : formatOverrideTarget(target)
 }
 
 export function isDrainAfterFall(override: Override): boolean {

@@ -3,12 +3,12 @@ import {
   compileGlob,
   type EndpointId,
   formatEndpointId,
+  formatOverrideTarget,
   formatPoolId,
   isGlob,
   type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
-  printOverrideTarget,
 } from '@windrose/text'
 import { isDrainAfterFall } from './drain-after-fall.ts'
 import type { Override, TeamOf } from './override.ts'
@@ -53,7 +53,9 @@ function choose(ranked: readonly Override[]): Override | undefined {
 export function differInShare(one: Override, other: Override): boolean {
   const areDrains = one.action === 'drain' && other.action === 'drain'
   return (
-    areDrains && one.percent !== other.percent && printOverrideTarget(one.target) === printOverrideTarget(other.target)
+    areDrains &&
+    one.percent !== other.percent &&
+    formatOverrideTarget(one.target) === formatOverrideTarget(other.target)
   )
 }
 
@@ -73,7 +75,7 @@ export function matchOverrides(
   const byTarget = new Map<string, number[]>()
   const patterns: { readonly position: number; readonly matches: (endpoint: EndpointId) => boolean }[] = []
   for (const [position, { target }] of overrides.entries()) {
-    const text = printOverrideTarget(target)
+    const text = formatOverrideTarget(target)
     if (isGlob(text) || target.kind === 'team') patterns.push({ position, matches: compileTarget(target, teamOf) })
     else byTarget.set(text, [...(byTarget.get(text) ?? []), position])
   }
@@ -118,9 +120,9 @@ export function findUnmatched(
   teamOf: TeamOf,
 ): readonly Override[] {
   // A day of deploys leaves a thousand overrides of a few targets.
-  const byTarget = new Map(overrides.map((one) => [printOverrideTarget(one.target), one]))
+  const byTarget = new Map(overrides.map((one) => [formatOverrideTarget(one.target), one]))
   const matched = new Set(endpointIds.flatMap(matchOverrides([...byTarget.values()], teamOf)))
-  return overrides.filter(({ target }) => !matched.has(byTarget.get(printOverrideTarget(target))!))
+  return overrides.filter(({ target }) => !matched.has(byTarget.get(formatOverrideTarget(target))!))
 }
 
 function strongestFirst(a: Override, b: Override): number {

@@ -1,10 +1,10 @@
 import {
+  formatOverrideTarget,
   isGlob,
   matchGlob,
   type OverrideTarget,
   parseEndpointId,
   parseServiceReference,
-  printOverrideTarget,
   serviceOfId,
   suggestName,
 } from '@windrose/text'
@@ -102,7 +102,7 @@ function readNested(
   const read = site === undefined ? readPrefixed('service', inner, known) : readOverrideTarget(inner, known)
   if ('problem' in read) return read
   const { kind } = read.target
-  const name = printOverrideTarget(read.target).replace('service:', '')
+  const name = formatOverrideTarget(read.target).replace('service:', '')
   return { ...read, warning: `${text} is the ${kind} "${name}": this holds wherever ${name} is used` }
 }
 
@@ -134,12 +134,12 @@ function checkEndpoint(target: OverrideTarget & { kind: 'endpoint' }, known: Ove
 
 function warnOfNothing(target: OverrideTarget, known: OverridableNames): OverrideTargetRead {
   if (isMatched(target, known)) return { target }
-  return { target, warning: `${printOverrideTarget(target)} matches no endpoint now` }
+  return { target, warning: `${formatOverrideTarget(target)} matches no endpoint now` }
 }
 
 function isMatched(target: OverrideTarget, known: OverridableNames): boolean {
   // A notification may name thousands of endpoints, and comparing whole ids is much quicker.
-  if (target.kind === 'endpoint' && known.endpoints.includes(printOverrideTarget(target))) return true
+  if (target.kind === 'endpoint' && known.endpoints.includes(formatOverrideTarget(target))) return true
   const matches = compileTarget(target, known.teamOf)
   return known.endpoints.some((id) => matches(parseEndpointId(id)))
 }

@@ -1,6 +1,6 @@
 /**
  * Prints durations, shares, numbers and lists for people, in English, reads the cells of tables and the ids of
- * endpoints, and finds characters that do not belong in a file. No I/O, so it also runs in the browser.
+ * endpoints and overrides, and finds characters that do not belong in a file. No I/O, so it also runs in the browser.
  *
  * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
  */
@@ -23,7 +23,7 @@ export {
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
 export type { OverrideTarget } from './overrides.ts'
-export { printOverrideTarget } from './overrides.ts'
+export { formatOverrideTarget, parseOverrideTarget } from './overrides.ts'
 export { printableText } from './printable-text.ts'
 export type { Position, Problem } from './problem.ts'
 export {

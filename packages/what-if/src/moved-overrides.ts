@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/overrides'
-import { printFirst, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, printFirst } from '@windrose/text'
 
 /** A line for each override that has a target after a change of the configuration which it did not have before. */
 export function noteMovedOverrides(before: readonly Override[], after: readonly Override[]): readonly string[] {
@@ -16,7 +16,7 @@ export function noteMovedOverrides(before: readonly Override[], after: readonly 
 }
 
 function targetsOf(shown: readonly Override[]): readonly string[] {
-  return shown.map(({ target }) => printOverrideTarget(target))
+  return shown.map(({ target }) => formatOverrideTarget(target))
 }
 
 const NOTES_MAX = 10

@@ -5,11 +5,11 @@ import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snaps
 import type { Service } from '@windrose/steering'
 import {
   formatEndpointId,
+  formatOverrideTarget,
   isGlob,
   type OverrideTarget,
   parseEndpointLabel,
   printFirst,
-  printOverrideTarget,
 } from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
@@ -80,7 +80,7 @@ function findLack(
     return configuration.teams?.some(({ name }) => name === target.team)
       ? undefined
       : `there is no team "${target.team}"`
-  if (target.kind === 'site' || isGlob(printOverrideTarget(target))) return undefined
+  if (target.kind === 'site' || isGlob(formatOverrideTarget(target))) return undefined
   const pools = serviceOf(configuration, target.service)!.pools.filter(({ nested }) => nested === undefined)
   if (pools.length === 0) return `${target.service} consists of other services`
   if (target.kind === 'service') return undefined
@@ -92,7 +92,7 @@ function findLack(
 }
 
 function ofOverride({ id, action, target }: Override, why?: string): Orphan {
-  const message = `override ${id} (${action} ${printOverrideTarget(target)}) matches no endpoint${why ? `: ${why}` : ''}`
+  const message = `override ${id} (${action} ${formatOverrideTarget(target)}) matches no endpoint${why ? `: ${why}` : ''}`
   return { kind: 'override', name: id, message, publicMessage: message }
 }
 

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { shownVerdict, statusHeadline } from '@windrose/messages'
 import { CommandFailure, ExitCode, paint, pause, print, printJson } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { parseOverrideTarget, printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { NotFound } from '../client/request-failures.ts'
@@ -97,7 +97,7 @@ function siteTexts(status: StatusBody, site: string): readonly string[] {
   const losses = lossLines({ ...status, losses: status.losses.filter(({ of }) => of === site) })
   const overrides = [...status.overrides, ...status.planned].filter(
     ({ id, target }) =>
-      target === `site:${site}` || target.split('/')[1] === site || status.endpoints.some((one) => one.override === id),
+      parseOverrideTarget(target).site === site || status.endpoints.some((one) => one.override === id),
   )
   return [
     [...incidents, ...losses].join('\n'),

@@ -8,7 +8,7 @@ import {
   ongoingServices,
   titlesOf,
 } from '@windrose/messages'
-import { printPercent, readPercent } from '@windrose/text'
+import { parseOverrideTarget, printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -124,8 +124,8 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
   const chosenPart = { site, sites, service: isOneService ? service : undefined, team }
   const what = drainedName(chosenPart)
   const covers = covering(status, site, service)
-  const own = [...overrides, ...planned].filter(
-    (one) => covers(one) || (!isOneService && one.target.split('/')[1] === site),
+  const own = [...overrides, ...planned].filter((override) =>
+    isOneService ? covers(override) : parseOverrideTarget(override.target).site === site,
   )
   // A smaller share does not replace a full drain of somebody else.
   const percent = inForce === 100 ? 100 : wanted

@@ -1,4 +1,5 @@
-import { fitsLimit, isHold, type OverrideBody, type StatusBody } from '@windrose/api'
+import { fitsLimit, isHold, type OverrideBody, type SessionBody, type StatusBody } from '@windrose/api'
+import { parseOverrideTarget } from '@windrose/text'
 import { useSession } from '../client/session.ts'
 
 /** Which overrides the page offers. A user who has not signed in is offered all: the sign-in comes when one is confirmed. */
@@ -8,17 +9,21 @@ export interface Rights {
   readonly mayDrainAt: (site: string) => boolean
   /** False if the token is limited to some services. */
   readonly mayDrainAll: boolean
-  /** For a service, a pool or an endpoint. */
+  /** For a site, a service, a pool or an endpoint. */
   readonly mayOverride: (target: string) => boolean
   readonly mayEnd: (override: OverrideBody) => boolean
 }
 
-export function useRights({ services }: Pick<StatusBody, 'services'>): Rights {
-  const { operates: teams, sites, services: named } = useSession().known ?? {}
+export function useRights(status: Pick<StatusBody, 'services'>): Rights {
+  return findRights(status, useSession().known)
+}
+
+export function findRights({ services }: Pick<StatusBody, 'services'>, session: SessionBody | undefined): Rights {
+  const { operates: teams, sites, services: named } = session ?? {}
   const isOwn = (team = ''): boolean => teams?.includes(team) ?? true
   const own = teams && new Set(services.flatMap(({ name, team }) => (isOwn(team) ? name : [])))
   const mayOverride = (target: string): boolean => {
-    const [service = '', site] = target.split('/')
+    const { service = '*', site } = parseOverrideTarget(target)
     return (own?.has(service) ?? true) && fitsLimit(named, service) && (site === undefined || fitsLimit(sites, site))
   }
   return {

@@ -1,6 +1,6 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, countAlive, shownVerdict, titlesOf } from '@windrose/messages'
-import { printCount, printList, printNumber } from '@windrose/text'
+import { parseOverrideTarget, printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -41,7 +41,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)
-  const own = status.overrides.filter(({ target }) => target === `service:${name}` || target.startsWith(`${name}/`))
+  const own = status.overrides.filter(({ target }) => parseOverrideTarget(target).service === name)
   return (
     <>
       <Answer isHurt={listHarms(status.problems).some(({ service }) => service === name)} isOld={isOld} {...headline}>

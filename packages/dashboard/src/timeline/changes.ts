@@ -10,7 +10,7 @@ import {
   stagesOf,
   targetName,
 } from '@windrose/messages'
-import { parsePoolId, printCount, printList } from '@windrose/text'
+import { parseOverrideTarget, parsePoolId, printCount, printList } from '@windrose/text'
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
@@ -121,7 +121,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
   const drained = actions.flatMap((action) => {
     if (action.kind !== 'override' || action.action !== 'made' || action.by !== FAILBACK_AUTHOR) return []
-    const [service = '', where] = action.override.target.split('/')
+    const { service = '', site: where } = parseOverrideTarget(action.override.target)
     return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
   })
   const [first, ...later] = stagesOf(incident)
@@ -225,7 +225,8 @@ function describeAction(action: AuditBody['actions'][number]): Change {
       ? `${made} by ${action.by}: ${reason}`
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
   // An override of a whole site must not hide among those of pools.
-  const series = [action.action, kind, action.by, target.includes('/') ? 'part' : target].join()
+  const isWhole = ['site', 'service'].includes(parseOverrideTarget(target).kind)
+  const series = [action.action, kind, action.by, isWhole ? target : 'part'].join()
   return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series, names: [targetName(target)] }
 }
 

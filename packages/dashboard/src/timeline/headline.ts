@@ -1,7 +1,7 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import type { SiteFacts } from '@windrose/messages'
 import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/messages'
-import { printRoughDuration } from '@windrose/text'
+import { parseOverrideTarget, printRoughDuration } from '@windrose/text'
 import { isScheduled, recovery } from './changes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
@@ -88,9 +88,8 @@ function isRelated(change: Change, { site, services }: IncidentBody): boolean {
   if (change.kind === 'source') return isHurt(change.service)
   if (change.kind === 'configuration')
     return change.rollout?.step !== 'catch-up' && (change.services?.some(isHurt) ?? change.changes.length > 0)
-  const { kind, target } = change.override
-  const [name] = targetName(target).split('/')
-  return kind === 'site' ? name === site : isHurt(name)
+  const target = parseOverrideTarget(change.override.target)
+  return target.kind === 'site' ? target.site === site : isHurt(target.service)
 }
 
 /** The time at which most services went down; the first of equal ones. */

@@ -1,5 +1,5 @@
 import type { ActionBody, StatusBody } from '@windrose/api'
-import { targetName } from '@windrose/messages'
+import { isGlob, parseOverrideTarget, serviceOfId } from '@windrose/text'
 import type { Happened } from './changes.ts'
 
 /**
@@ -13,7 +13,7 @@ export function limitEvents<Events extends Happened>(
   if (team === undefined) return events
   const names = new Set(services.map(({ name }) => name))
   const used = new Set(sites.flatMap(({ name, endpoints }) => (endpoints.total > 0 ? name : [])))
-  const isOwn = (part: string): boolean => names.has(part.split(/[/ ]/)[0]!)
+  const isOwn = (subject: string): boolean => names.has(serviceOfId(subject.split(' ')[0]!))
   // Only this server's own entry names the team, so those of other servers are known by their revision.
   const foreign = new Set(
     events.actions.flatMap((one) =>
@@ -27,9 +27,10 @@ export function limitEvents<Events extends Happened>(
       return action.problem === 'team_overruled'
         ? action.subject === team
         : isOwn(action.subject) || used.has(action.subject)
-    if (action.override.kind === 'team') return action.override.target.startsWith(`team:${team}/`)
-    const name = targetName(action.override.target)
-    return name.split('/')[0]!.includes('*') || (action.override.kind === 'site' ? used.has(name) : isOwn(name))
+    const target = parseOverrideTarget(action.override.target)
+    if (target.kind === 'team') return target.team === team
+    const [name, own] = target.kind === 'site' ? [target.site, used] : [target.service, names]
+    return isGlob(name) || own.has(name)
   }
   return {
     ...events,

@@ -3,7 +3,7 @@ import type { Configuration, Grant } from '@windrose/config'
 import { findExcess, touchedBy } from '@windrose/core'
 import { indexServices } from '@windrose/snapshot'
 import type { TimeSlice } from '@windrose/system'
-import { printableText, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, printableText } from '@windrose/text'
 import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
 import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './apply-notification.ts'
 import type { SentAlert } from './read-notification.ts'
@@ -30,7 +30,7 @@ export async function admitAlerts(
     const read = readTarget(text, known, caller, configuration)
     if ('problem' in read) return { ...read, problem: printableText(read.problem, 500), alerts: [] }
     // `fra` and `site:fra` are one target.
-    const name = printOverrideTarget(read.target)
+    const name = formatOverrideTarget(read.target)
     if (!firing.has(name)) firing.set(name, { ...read, isConfigured: isConfigured(read, configuration), alerts: [] })
     return firing.get(name)!
   }
@@ -72,7 +72,7 @@ function readTarget(
 }
 
 function isConfigured({ target }: Pick<TargetAlerts, 'target'>, { services, joinRules }: Configuration): boolean {
-  if (target.kind === 'endpoint' || printOverrideTarget(target).includes('*')) return false
+  if (target.kind === 'endpoint' || formatOverrideTarget(target).includes('*')) return false
   if (target.kind === 'site' || target.kind === 'team') return true
   const service = indexServices(services).get(target.service)
   return service !== undefined && joinRules[service.index]!.host === undefined

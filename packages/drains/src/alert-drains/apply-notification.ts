@@ -2,7 +2,7 @@ import { alertOctets, groupAlertDrains, isProtected } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import type { GrowingSet } from '@windrose/store'
 import { Usage } from '@windrose/system'
-import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
 import { type Alert, type DrainChange, FIRING_MAX, type KnownEnds, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
 
 /** The alerts of one notification that its caller may send. */
@@ -47,7 +47,7 @@ export function applyNotification(
     const recent = versions.filter((drain) => isProtected(drain, set.cleared.get(drain.id), timeMs))
     for (const drain of recent) usage.add(OCTETS, drain.author, alertOctets(drain))
     if (owner.author !== author) continue
-    const text = printOverrideTarget(owner.target)
+    const text = formatOverrideTarget(owner.target)
     if (recent.length > 0) drained.add(text)
     drains.set(text, new TargetDrain(owner, versions, set.cleared, timeMs, known))
   }

@@ -2,7 +2,7 @@ import type { Metric, Server } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { isGlob, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, isGlob } from '@windrose/text'
 import type { Renewals } from './renewals.ts'
 
 /** Reports the drains that deploys have left in force, as the note and ticket `deploy_abandoned` (T11). */
@@ -15,7 +15,7 @@ export function reportAbandoned({ fleet, notes, metrics }: Server, renewals: Ren
     const what = isAbandoned
       ? 'has stopped, and its drain is still in force. Deploy again, or run'
       : 'began over two hours ago, and its drain is still in force. If it is over, run'
-    const message = `the deploy of ${printOverrideTarget(target)} (${author}: ${reason}) ${what}: windrose deploy end ${id}`
+    const message = `the deploy of ${formatOverrideTarget(target)} (${author}: ${reason}) ${what}: windrose deploy end ${id}`
     return [{ subject: id, about: aboutOf(drain), message }]
   }
   const list = (): readonly FoundNote[] => fleet.overrides.inForce.flatMap(noteOf)

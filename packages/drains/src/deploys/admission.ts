@@ -6,7 +6,7 @@ import { type Fleet, lacksContact } from '@windrose/fleet'
 import type { LostServers } from '@windrose/monitoring'
 import { findUnmatched, isOfPlatform, type Override } from '@windrose/overrides'
 import { listInForce } from '@windrose/store'
-import { printFirst, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, printFirst } from '@windrose/text'
 import { endOverride } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
@@ -165,5 +165,5 @@ function printOverload(message: string | undefined): string | undefined {
 }
 
 function refusal({ target }: Override, obstacle: string): ApiError {
-  return new ApiError(409, `the deploy of ${printOverrideTarget(target)} is refused: ${obstacle}`)
+  return new ApiError(409, `the deploy of ${formatOverrideTarget(target)} is refused: ${obstacle}`)
 }

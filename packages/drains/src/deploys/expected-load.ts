@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { type ClientShares, isComputed } from '@windrose/history'
-import { isGlob, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, isGlob } from '@windrose/text'
 import { DrainPrediction, type SiteLoads } from '../overrides/obstacles/drain-prediction.ts'
 import type { Draft } from '../overrides/override-maker.ts'
 
@@ -22,7 +22,7 @@ export async function expectLoad(
 ): Promise<ExpectedLoad> {
   const prediction = new DrainPrediction(fleet, target)
   const isSiteOrPool = target.kind === 'site' || target.kind === 'pool'
-  if (!isSiteOrPool || isGlob(printOverrideTarget(target)) || !prediction.needsLoads) return { prediction, loads: [] }
+  if (!isSiteOrPool || isGlob(formatOverrideTarget(target)) || !prediction.needsLoads) return { prediction, loads: [] }
   const scope =
     target.kind === 'pool'
       ? ({ service: target.service, only: 'service' } as const)

@@ -3,7 +3,7 @@ import { openSavedValue, type SavedValue } from '@windrose/core'
 import { goodFields, lacksContact, type SharedPart } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 
 interface Renewal {
@@ -62,7 +62,7 @@ export class Renewals {
         one.id !== id &&
         one.createdAt <= createdAt &&
         teamOfAuthor(one.author) === teamOfAuthor(author) &&
-        printOverrideTarget(one.target) === printOverrideTarget(target),
+        formatOverrideTarget(one.target) === formatOverrideTarget(target),
     )
   }
 

@@ -6,7 +6,7 @@ import { compileTarget, type Override } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import { type Endpoint, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
-import { isGlob, isPoolReference, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, isGlob, isPoolReference } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
@@ -27,8 +27,8 @@ const REMEMBERED_MAX = 100
 
 /** A second attempt must also repair what the first has broken, so it is judged by the drain of that one. */
 export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
-  const name = printOverrideTarget(latest.target)
-  return overrides.inForce.find((one) => one.deploy && printOverrideTarget(one.target) === name) ?? latest
+  const name = formatOverrideTarget(latest.target)
+  return overrides.inForce.find((one) => one.deploy && formatOverrideTarget(one.target) === name) ?? latest
 }
 
 /**
@@ -41,7 +41,7 @@ export function readHealth(
   target: DrainedTarget,
 ): { readonly sick: readonly string[]; readonly excused: readonly string[] } {
   const { clock } = fleet
-  const [name, drain] = [printOverrideTarget(latest.target), firstAttempt(fleet, latest)]
+  const [name, drain] = [formatOverrideTarget(latest.target), firstAttempt(fleet, latest)]
   // A machine that restarts may leave its source, and register again later.
   if (drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0)
     return { sick: [`${name} (no longer listed)`], excused: [] }

@@ -1,7 +1,7 @@
 import { teamsIn } from '@windrose/config'
 import { matchOverrides, type Override } from '@windrose/overrides'
 import { isInForceAt } from '@windrose/store'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import type { DrainedTarget } from './obstacles/drained-target.ts'
 
 /** An override that is asked for. Its times are in epoch milliseconds. Without them it begins now, and has no end. */
@@ -32,7 +32,7 @@ export function listPeriods(
   countMax: number,
 ): readonly Period[] {
   const isOwn = (one: Override): boolean =>
-    action === 'drain' && one.action === action && printOverrideTarget(one.target) === printOverrideTarget(target)
+    action === 'drain' && one.action === action && formatOverrideTarget(one.target) === formatOverrideTarget(target)
   const matching = matchOverrides(
     [...inForce, ...planned].filter((one) => !isOwn(one)),
     teamsIn(index.configuration),
@@ -48,7 +48,7 @@ export function listPeriods(
     if (periods.size === countMax) break
     const overrides = others.filter((one) => (time === undefined ? !future.has(one) : isInForceAt(one, time)))
     const key = overrides
-      .map((one) => `${printOverrideTarget(one.target)} ${one.action} ${one.percent}`)
+      .map((one) => `${formatOverrideTarget(one.target)} ${one.action} ${one.percent}`)
       .sort()
       .join()
     if (!periods.has(key))

@@ -15,7 +15,7 @@ import {
 import { isDrainAfterFall, matchOverrides, type Override, printHeldPool } from '@windrose/overrides'
 import { type GrowingSet, isCleared } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { predictOverride } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'
@@ -72,11 +72,11 @@ function findMeant(
 ): { readonly meant: readonly Override[]; readonly booked: readonly string[] } {
   const read = readKnownTarget(target, knownNames(served.current.compiled.configuration))
   const names = [target, `site:${target}`, `service:${target}`]
-  if (!('problem' in read)) names.push(printOverrideTarget(read.target))
+  if (!('problem' in read)) names.push(formatOverrideTarget(read.target))
   if (team !== undefined) names.push(`team:${team}/${target.replace(/^site:/, '')}`)
   const isNamed = (one: Override): boolean =>
     one.id === target ||
-    names.includes(printOverrideTarget(one.target)) ||
+    names.includes(formatOverrideTarget(one.target)) ||
     (isDrainAfterFall(one) && names.includes(printHeldPool(one.target)))
   const all = [...fleet.overrides.inForce, ...fleet.overrides.planned]
   const named = all.filter((one) => isNamed(one) && one.author === (author ?? one.author))

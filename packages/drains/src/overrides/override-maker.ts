@@ -15,7 +15,7 @@ import { warnOfGuarantees } from '@windrose/monitoring'
 import { differInShare, isOfPlatform, matchOverrides, type Override } from '@windrose/overrides'
 import { idOfNumber } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
-import { printFirst, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, printFirst } from '@windrose/text'
 import { findLinger } from './linger.ts'
 import type { OverrideReach } from './override-reach.ts'
 import { refuseOveruse } from './overuse.ts'
@@ -60,7 +60,7 @@ export class OverrideMaker {
     )
     const isGuessed = target.kind === 'team' && !asked.target.startsWith('team:')
     if (isGuessed && caller?.others?.some(({ team }) => team !== target.team))
-      throw new ApiError(400, `"${caller.name}" is in several teams: name one, as in ${printOverrideTarget(target)}`)
+      throw new ApiError(400, `"${caller.name}" is in several teams: name one, as in ${formatOverrideTarget(target)}`)
     refuseExcess(served.current.compiled.configuration, caller, touchedBy(target))
     for (const service of outage ?? []) {
       if (!sharing.includes(service)) refuseUnaffected(service, effect)

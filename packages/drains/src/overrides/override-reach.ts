@@ -3,7 +3,7 @@ import type { Server } from '@windrose/core'
 import { awaitServers, listServers } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
 import { type GrowingSet, isCleared, isExpired } from '@windrose/store'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 
 type HasIt = (known: GrowingSet<Override>) => boolean
 type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>
@@ -74,7 +74,7 @@ export class OverrideReach {
     })
     const unconfirmed = [...Map.groupBy(gaps, ({ override }) => override.id)].map(([id, some]) => ({
       id,
-      target: printOverrideTarget(some[0]!.override.target),
+      target: formatOverrideTarget(some[0]!.override.target),
       action: some[0]!.override.action,
       isEnded: isCleared(set, id),
       missing: [...new Set(some.map(({ server }) => server))],

@@ -2,7 +2,7 @@ import type { DetourBody, PreviewBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { ApiError, describeOverride, printTime } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
-import { printFirst, printMore, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { type Booking, listPeriods, type Period } from './calendar.ts'
 import { readTarget, tableUnder } from './obstacles/drained-target.ts'
@@ -79,7 +79,7 @@ export function preview(
         ...warnings,
         ...(rest
           ? [
-              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${printOverrideTarget(target)} an earlier end`,
+              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${formatOverrideTarget(target)} an earlier end`,
             ]
           : []),
       ],

@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/overrides'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 
 /** A later request is meant: it extends the first, or follows an end of it that this server has not heard of. */
 const REPEAT_MS = 120_000
@@ -20,7 +20,7 @@ export function isRepeatOf(first: Override, asked: Override): boolean {
 }
 
 function contentOf({ target, action, percent, outage, reason, author, startsAt }: Override): string {
-  return JSON.stringify([printOverrideTarget(target), action, percent, outage, reason, author, startsAt])
+  return JSON.stringify([formatOverrideTarget(target), action, percent, outage, reason, author, startsAt])
 }
 
 /** A duration counts from each request. A short one that is repeated late would lose much of its time. */

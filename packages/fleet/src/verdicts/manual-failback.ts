@@ -10,7 +10,7 @@ import {
   type Moment,
   SILENCE_MS,
 } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import type { FleetSet } from '../replication/instructions/fleet-set.ts'
 import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
 import type { Peer } from '../replication/peers.ts'
@@ -114,7 +114,7 @@ export class ManualFailback {
   }
 
   #poolsOf(drain: Override): readonly string[] {
-    return this.#overrides.show(drain).map(({ target }) => printOverrideTarget(target))
+    return this.#overrides.show(drain).map(({ target }) => formatOverrideTarget(target))
   }
 
   #adopted(situation: FailbackSituation): readonly Override[] {
@@ -126,7 +126,7 @@ export class ManualFailback {
 
   /** Whether this server was away, or lacked a verdict on the pool, at some time since a drain was made. */
   #mayHaveMissed({ target, createdAt }: Override, situation: FailbackSituation): boolean {
-    const { unknownUntil = LONG_AGO } = this.#records.pools.get(printOverrideTarget(target)) ?? {}
+    const { unknownUntil = LONG_AGO } = this.#records.pools.get(formatOverrideTarget(target)) ?? {}
     return laterOf(situation.contact.steadySince.now, unknownUntil) > livedTimeOf(createdAt, situation)
   }
 
@@ -154,5 +154,5 @@ export class ManualFailback {
 }
 
 function isHoldOf(pool: string, override: Override): boolean {
-  return isDrainAfterFall(override) && printOverrideTarget(override.target) === pool
+  return isDrainAfterFall(override) && formatOverrideTarget(override.target) === pool
 }

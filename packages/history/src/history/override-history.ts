@@ -1,7 +1,7 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
 import { movedTo, type Override } from '@windrose/overrides'
 import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets } from '@windrose/store'
-import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 
@@ -78,7 +78,7 @@ export class OverrideHistory {
     const renamed = new Map<string, string>()
     for (const [id, some] of Map.groupBy(shown, (one) => one.id)) {
       const targets = some.some(({ made }) => made !== undefined) ? some.map(({ target }) => target) : []
-      const text = [Math.floor(at / DAY_MS), ...targets.map(printOverrideTarget)].join(' ')
+      const text = [Math.floor(at / DAY_MS), ...targets.map(formatOverrideTarget)].join(' ')
       if (text !== this.#renamed.get(id)) this.#files.add({ kind: 'renamed', at, id, targets } satisfies RenamedLine)
       if (targets.length > 0) renamed.set(id, text)
     }

@@ -6,7 +6,7 @@ import { LossPredictor } from '@windrose/guarantees'
 import type { Override } from '@windrose/overrides'
 import type { Compiled } from '@windrose/snapshot'
 import { isInForceAt } from '@windrose/store'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import {
   type ClientsTask,
   type CountedClients,
@@ -96,7 +96,7 @@ export class ClientShares {
     const team = teamOfService(this.#server.served.current.compiled.configuration, service)?.name
     const targets = [`site:${site}`, ...(only ? [`${service}/${site}`, `team:${team}/${site}`] : [])]
     return ({ action, percent = 100, target }) =>
-      action === 'drain' && percent === Number.parseInt(share, 10) && targets.includes(printOverrideTarget(target))
+      action === 'drain' && percent === Number.parseInt(share, 10) && targets.includes(formatOverrideTarget(target))
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {

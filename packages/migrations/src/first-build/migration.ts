@@ -2,7 +2,7 @@ import type { Override } from '@windrose/overrides'
 import type { Visit, Visitor } from '@windrose/store'
 import { type Clearing, type GrowingSet, isCleared, isExpired } from '@windrose/store'
 import type { Clock, Disk, Log, StateFile } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import { readEarlierOverrides } from './earlier-files.ts'
 import { type AuditEntry, earlierAcl, readEarlierStore } from './earlier-store.ts'
 import { withOwnId } from './stored-overrides.ts'
@@ -132,7 +132,7 @@ export class Migration {
     const made = this.#unknown(overrides)
     for (const one of made) {
       const { id: override, action, author, reason } = one
-      const fields = { override, target: printOverrideTarget(one.target), action, author, reason, source }
+      const fields = { override, target: formatOverrideTarget(one.target), action, author, reason, source }
       log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(one)}`)
     }
     await changeOverrides({ made, cleared })
@@ -172,7 +172,7 @@ export class Migration {
 }
 
 function describe({ action, target, author, reason }: Override): string {
-  return `${action} of ${printOverrideTarget(target)} (${author}: ${reason})`
+  return `${action} of ${formatOverrideTarget(target)} (${author}: ${reason})`
 }
 
 const DONE_FILE = 'migrated.json'

@@ -1,7 +1,7 @@
 import type { AlertEnd, Override } from '@windrose/overrides'
 import { type Clearing, foldCleared, type GrowingSet, isExpired, tidySet } from '@windrose/store'
 import { findOverflow } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 
 /** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */
 export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const
@@ -22,7 +22,7 @@ export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (read
   const groups = new Map<string, Override[]>()
   for (const drain of made.values()) {
     if (!isAlertDrain(drain)) continue
-    const key = `${printOverrideTarget(drain.target)} ${drain.author}`
+    const key = `${formatOverrideTarget(drain.target)} ${drain.author}`
     if (!groups.has(key)) groups.set(key, [])
     groups.get(key)!.push(drain)
   }

@@ -1,7 +1,7 @@
 import type { AlertEnd, Challenge, Override, Revocation } from '@windrose/overrides'
 import type { Clearing } from '@windrose/store'
 import type { Log } from '@windrose/system'
-import { type OverrideTarget, printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
 
@@ -10,7 +10,7 @@ export function logOverride(
   event: 'began' | 'expired',
   { id, action, target, reason, author }: Override,
 ): void {
-  const name = printOverrideTarget(target)
+  const name = formatOverrideTarget(target)
   const fields = { event: `override_${event}`, override: id, target: name, action, author, reason }
   log.info(fields, `${action} of ${name} ${event} (${author}: ${reason})`)
 }

@@ -1,6 +1,6 @@
 import { isDrainAfterFall, type Override } from '@windrose/overrides'
 import { LastResult } from '@windrose/system'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import type { Harm } from '../harms.ts'
 import type { ToldHarms } from '../told-harms.ts'
@@ -66,7 +66,7 @@ export function readPools(
 
 /** By `service/site`: since when the pool awaits failback, in epoch milliseconds. */
 function findHolds(overrides: readonly Override[]): ReadonlyMap<string, number> {
-  return new Map(overrides.filter(isDrainAfterFall).map((one) => [printOverrideTarget(one.target), one.createdAt]))
+  return new Map(overrides.filter(isDrainAfterFall).map((one) => [formatOverrideTarget(one.target), one.createdAt]))
 }
 
 const HOLDS = new LastResult<ReadonlyMap<string, number>>()

@@ -1,5 +1,5 @@
 import { type Override, ownerOf, readOverrideTarget } from '@windrose/overrides'
-import { printOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget } from '@windrose/text'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
 import type { LaidOut } from './layout.ts'
 
@@ -45,7 +45,7 @@ function overrideOf(text: string, { sites, services, endpoints }: LaidOut, more 
 }
 
 const printAll = (shown: readonly Override[]): string =>
-  shown.map(({ target }) => printOverrideTarget(target)).join(' ')
+  shown.map(({ target }) => formatOverrideTarget(target)).join(' ')
 
 /** The targets after each change. A server that restarts, and a plan, must find the same as one that reloads. */
 function follow(text: string, first: Pools, changes: readonly Pools[], more = {}): readonly string[] {

@@ -1,6 +1,6 @@
 import { type Override, ownerOf } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
-import { type OverrideTarget, parseEndpointId, printOverrideTarget, serviceOfId } from '@windrose/text'
+import { formatOverrideTarget, type OverrideTarget, parseEndpointId, serviceOfId } from '@windrose/text'
 import { type Digest, digestHas, digestOf } from './digest.ts'
 import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
 
@@ -125,7 +125,7 @@ export function findTargets(
   const former = new Set(footprints.map(({ target }) => target))
   const hasMoved = found.some((target) => !former.has(target))
   if (hasMoved && found.every(isBack) && isFree(made.target)) return [made.target]
-  return [...new Map(found.map((target) => [printOverrideTarget(target), target])).values()]
+  return [...new Map(found.map((target) => [formatOverrideTarget(target), target])).values()]
 }
 
 /** An endpoint that has left its pool may be found by the footprint of another server. */

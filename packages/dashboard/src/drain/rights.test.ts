@@ -1,0 +1,14 @@
+import { findRights } from './rights.ts'
+
+const services = [{ name: 'web' }, { name: 'cart', team: 'shop' }]
+const TARGETS = ['site:fra', 'site:iad', 'web', 'web/fra', 'web/iad/192.0.2.2', 'cart/fra']
+
+test.each([
+  [{}, TARGETS],
+  [{ sites: ['iad'] }, ['site:iad', 'web', 'web/iad/192.0.2.2']],
+  [{ services: ['w*'] }, ['web', 'web/fra', 'web/iad/192.0.2.2']],
+  [{ services: ['s*'] }, []],
+  [{ operates: ['shop'] }, ['cart/fra']],
+])('a user with the limits %j is offered overrides of %j', (limits, offered) => {
+  expect(TARGETS.filter(findRights({ services }, limits).mayOverride)).toEqual(offered)
+})
