@@ -23,11 +23,16 @@ function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | 
   return periods.map(({ from, to }) => ({ from: read(from), to: Math.min(read(to), read(upAt)) }))
 }
 
+/** The share of a service's clients that an incident has moved, to all these destinations together. */
+export function movedShare(moved: readonly { readonly share: number }[]): number {
+  return moved.reduce((sum, { share }) => sum + share, 0)
+}
+
 /** `25 % of recent queries of web rerouted, mostly to iad` */
 export function reroutedWords(service: string, { by, moved }: DestinationsBody): string {
   const [largest] = moved.toSorted((a, b) => b.share - a.share)
   if (largest === undefined) return `no ${WEIGHT_WORDS[by]} of ${service} rerouted`
-  const share = printPercent(moved.reduce((sum, one) => sum + one.share, 0))
+  const share = printPercent(movedShare(moved))
   const target = `${largest.to ?? 'nowhere'}${largest.isDown ? ', which is down too' : ''}`
   return `${share} of ${WEIGHT_WORDS[by]} of ${service} rerouted, mostly to ${target}`
 }

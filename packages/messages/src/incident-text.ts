@@ -1,5 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
+import { movedShare } from './incident-course.ts'
 import { extentWords, presentExtent } from './incident-extent.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
@@ -19,7 +20,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
     const answered = move.moved.filter(({ to }) => to !== null)
     const refused = move.moved.filter(({ to }) => to === null)
     const part = (some: typeof answered): string =>
-      `${printWholePercent(sumShares(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
+      `${printWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
     return [
       ...(answered.length === 0
         ? []
@@ -67,11 +68,7 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
 
 /** Undefined until it is computed. */
 function moveOf({ service, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
-  return weighted && { ...weighted, service, share: sumShares(weighted.moved) }
-}
-
-function sumShares(moved: IncidentMove['moved']): number {
-  return moved.reduce((sum, { share }) => sum + share, 0)
+  return weighted && { ...weighted, service, share: movedShare(weighted.moved) }
 }
 
 /**
@@ -83,7 +80,7 @@ export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'
   for (const move of incidents.flatMap(ongoingServices).flatMap((service) => moveOf(service) ?? [])) {
     const key = `${move.by} ${move.service}`
     const moved = [...(moves.get(key)?.moved ?? []), ...move.moved]
-    moves.set(key, { ...move, moved, share: Math.min(1, sumShares(moved)) })
+    moves.set(key, { ...move, moved, share: Math.min(1, movedShare(moved)) })
   }
   const queriesOf = ({ by, units, share }: IncidentMove): number => (by === 'queries' ? units * share : 0)
   return [...moves.values()].sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]

@@ -14,7 +14,7 @@ export { drainedName, drainHeadline, findOverfilled } from './drain-headline.ts'
 export { answersOf, explainHeadline, lastDecided, sitesOf, stateOf } from './explain-headline.ts'
 export type { Headline } from './headline.ts'
 export { statusHeadline, strandedBy } from './headline.ts'
-export { errorsOf, outagesOf, reroutedWords } from './incident-course.ts'
+export { errorsOf, movedShare, outagesOf, reroutedWords } from './incident-course.ts'
 export type { SiteFacts } from './incident-extent.ts'
 export {
   extentWords,

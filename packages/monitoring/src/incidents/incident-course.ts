@@ -1,5 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { printTime } from '@windrose/core'
+import { movedShare } from '@windrose/messages'
 import { maxOf } from '@windrose/system'
 import { lengthOf, printDestinations } from './destinations.ts'
 import { type HurtService, type Incident, printIncident } from './incident.ts'
@@ -58,7 +59,7 @@ function findLargestMove(services: readonly HurtService[]): HurtService | undefi
     const periods = service.destinations?.filter(({ moved }) => moved.length > 0) ?? []
     const [longest] = periods.sort((a, b) => lengthOf(b) - lengthOf(a))
     if (longest === undefined) return []
-    const share = longest.moved.reduce((sum, one) => sum + one.share, 0)
+    const share = movedShare(longest.moved)
     return { service, share, queries: longest.by === 'queries' ? longest.units * share : 0 }
   })
   return moves.sort((a, b) => b.queries - a.queries || b.share - a.share)[0]?.service

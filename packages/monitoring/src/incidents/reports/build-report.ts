@@ -1,5 +1,6 @@
 import type { BoundsBody, IncidentReportBody } from '@windrose/api'
 import { printTime, printTimeOrNull } from '@windrose/core'
+import { movedShare } from '@windrose/messages'
 import { maxOf, minOf } from '@windrose/system'
 import { printList } from '@windrose/text'
 import { appendDestinations, type Destinations, endDestinations, lengthOf, printDestinations } from '../destinations.ts'
@@ -139,7 +140,7 @@ function joinDestinations(accounts: readonly Account[]): readonly Destinations[]
 
 /** The move that lasted longest. A stored record without periods has only its largest move. */
 function mainMove(destinations: readonly Destinations[], accounts: readonly Account[]): ServiceReport['moved'] {
-  const shareOf = ({ moved }: Pick<Destinations, 'moved'>): number => moved.reduce((sum, { share }) => sum + share, 0)
+  const shareOf = ({ moved }: Pick<Destinations, 'moved'>): number => movedShare(moved)
   const [move] =
     destinations.length > 0
       ? destinations.toSorted((a, b) => Math.sign(shareOf(b)) - Math.sign(shareOf(a)) || lengthOf(b) - lengthOf(a))
