@@ -12,6 +12,7 @@ import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import { familyOf } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, lacksContact } from './contact.ts'
+import { stanceOf } from './named-tally.ts'
 import type { Evidence } from './named-vantages.ts'
 
 interface Sight {
@@ -116,7 +117,7 @@ export class UnreachedTargets {
         details[n] ??= detailsOf(key)
         const detail = details[n](i)
         if (detail === undefined) awaited.add(vantage)
-        else if (detail.hasFailed) failing.add(vantage)
+        else if (stanceOf(states, detail, targets, i) === 'fails') failing.add(vantage)
       }
       const before = this.#targets.get(id)
       const isKept = (vantage: string): boolean => this.#heardAt.has(vantage) && !reached.has(vantage)
