@@ -1,9 +1,5 @@
+import { isHold } from '@windrose/text'
 import type { OverrideBody, OverridesBody } from './routes/overrides.ts'
-
-/** Whether the servers have made this drain, for a pool that awaits manual failback. */
-export function isHold({ action, kind, author }: OverrideBody): boolean {
-  return action === 'drain' && kind === 'pool' && author === 'windrose'
-}
 
 /**
  * Which of the active drains of one target `undrain` ends (T7). A limited token ends its own, or else those of its team. If the
@@ -16,7 +12,7 @@ export function chooseDrains(
   const choices = [
     drains.filter(({ author }) => author === caller?.author),
     drains.filter(({ team }) => team !== undefined && team === caller?.team),
-    drains.filter((one) => !isHold(one)),
+    drains.filter((drain) => !isHold(drain)),
   ]
   return choices.find(({ length }) => length > 0) ?? drains
 }

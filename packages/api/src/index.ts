@@ -6,7 +6,7 @@
  */
 
 export { type Build, printBuild } from './build.ts'
-export { chooseDrains, isHold } from './choose-drains.ts'
+export { chooseDrains } from './choose-drains.ts'
 export {
   type ApiClient,
   type ApiRequest,

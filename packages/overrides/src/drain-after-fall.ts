@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
-import { formatOverrideTarget, formatPoolId, type OverrideTarget, type PoolId } from '@windrose/text'
+import {
+  formatOverrideTarget,
+  formatPoolId,
+  HOLD_AUTHOR,
+  isHold,
+  type OverrideTarget,
+  type PoolId,
+} from '@windrose/text'
 import type { Override } from './override.ts'
 
 /**
@@ -21,7 +28,7 @@ export function drainAfterFall(
   const id = idOf(count)
   if (made.has(id)) return undefined
   const target = { kind: 'pool', service, site } as const
-  return { id, target, action: 'drain', reason: reasonFor(target), author: AUTHOR, createdAt: timeMs }
+  return { id, target, action: 'drain', reason: reasonFor(target), author: HOLD_AUTHOR, createdAt: timeMs }
 }
 
 /** An override as it is shown where its addresses have another target. The reason of a hold has the command for that one. */
@@ -47,9 +54,8 @@ export function printHeldPool(target: OverrideTarget): string {
   return target.kind === 'endpoint' ? formatPoolId(target) : formatOverrideTarget(target)
 }
 
+/** Whether an override is a hold (`isHold`). Unlike the API, a server still knows the target with which it was made: a pool. */
 export function isDrainAfterFall(override: Override): boolean {
   const { action, author, target, percent } = override.made ?? override
-  return action === 'drain' && author === AUTHOR && target.kind === 'pool' && percent === undefined
+  return target.kind === 'pool' && isHold({ action, author, percent, kind: target.kind })
 }
-
-const AUTHOR = 'windrose'

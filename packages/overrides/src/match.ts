@@ -9,6 +9,7 @@ import {
   type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
+  percentOf,
 } from '@windrose/text'
 import { isDrainAfterFall } from './drain-after-fall.ts'
 import type { Override, TeamOf } from './override.ts'
@@ -57,10 +58,6 @@ export function differInShare(one: Override, other: Override): boolean {
     one.percent !== other.percent &&
     formatOverrideTarget(one.target) === formatOverrideTarget(other.target)
   )
-}
-
-function percentOf({ percent = 100 }: Override): number {
-  return percent
 }
 
 /**

@@ -23,7 +23,16 @@ export {
 export { printFirst, printList, printMore } from './lists.ts'
 export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
 export type { OverrideTarget } from './overrides.ts'
-export { formatOverrideTarget, parseOverrideTarget } from './overrides.ts'
+export {
+  formatOverrideTarget,
+  HOLD_AUTHOR,
+  isFullDrain,
+  isHold,
+  listCoveringTargets,
+  parseOverrideTarget,
+  percentInForce,
+  percentOf,
+} from './overrides.ts'
 export { printableText } from './printable-text.ts'
 export type { Position, Problem } from './problem.ts'
 export {

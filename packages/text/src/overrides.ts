@@ -29,3 +29,41 @@ export function parseOverrideTarget(text: string): OverrideTarget & Partial<Endp
   if (service.startsWith('site:')) return { kind: 'site', site: service.slice('site:'.length) }
   return { kind: 'service', service: service.replace(/^service:/, '') }
 }
+
+/** What an override does. A partial drain has `percent` on a server, and `share` in the API. */
+interface OverrideAction {
+  readonly action: string
+  readonly percent?: number | undefined
+  readonly share?: number | undefined
+}
+
+/** Whether an override is a drain of all clients. A hold is one. */
+export function isFullDrain(override: OverrideAction | undefined): boolean {
+  return override?.action === 'drain' && (override.percent ?? override.share) === undefined
+}
+
+/** The author of the drains that servers make for `failback: manual`. */
+export const HOLD_AUTHOR = 'windrose'
+
+/**
+ * Whether an override is a hold: the drain of a failed pool that awaits manual failback. After a merge of pools, it is shown as the
+ * drains of some endpoints.
+ */
+export function isHold(override: OverrideAction & { readonly author: string; readonly kind: string }): boolean {
+  return isFullDrain(override) && override.author === HOLD_AUTHOR && ['pool', 'endpoint'].includes(override.kind)
+}
+
+/** The percentage of the clients that a drain moves. */
+export function percentOf({ percent, share = 1 }: OverrideAction): number {
+  return percent ?? Math.round(100 * share)
+}
+
+/** The percentage that is drained where all these overrides apply: that of the largest drain. Undefined if none is a drain. */
+export function percentInForce(overrides: readonly OverrideAction[]): number | undefined {
+  return Math.max(0, ...overrides.filter(({ action }) => action === 'drain').map(percentOf)) || undefined
+}
+
+/** The targets that name all of a site, of a team's pools at a site, or of one pool of a team or the platform. Patterns name nothing. */
+export function listCoveringTargets(site: string, service?: string, team?: string): readonly string[] {
+  return [`site:${site}`, ...(service ? [`${service}/${site}`] : []), ...(team ? [`team:${team}/${site}`] : [])]
+}

@@ -6,6 +6,7 @@ import {
   type OverridesClearedBody,
 } from '@windrose/api'
 import { CommandFailure, print, printJson, printNote, userName } from '@windrose/terminal'
+import { HOLD_AUTHOR } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { NotFound, ResponseLost } from '../client/request-failures.ts'
 import { awaitConfirmed } from '../pipeline/confirmations.ts'
@@ -42,7 +43,7 @@ const ADVICE_TO_CLEAR: Advice = {
 
 /** `windrose failback`: clears the override by which the servers hold a pool back. */
 export function failback({ pool, ...options }: InputOf<typeof FAILBACK>): Promise<void> {
-  return clearOverrides({ ...options, which: pool }, 'windrose')
+  return clearOverrides({ ...options, which: pool }, HOLD_AUTHOR)
 }
 
 /**

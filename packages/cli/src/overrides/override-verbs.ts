@@ -1,7 +1,7 @@
 import type { Input, OverrideBody, OverrideMadeBody } from '@windrose/api'
 import { actionWords, describeUnconfirmed } from '@windrose/messages'
 import { CommandFailure, ExitCode, print, printJson, printNote, userName } from '@windrose/terminal'
-import { printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
+import { isFullDrain, printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import {
@@ -108,8 +108,8 @@ function sendOverride(pipeline: Pipeline, request: Input<'POST /api/v1/overrides
 /** Without `--wait`, clients that stay are a warning. Throws a CommandFailure if a server that is known to run lacks the override. */
 async function judgeAtOnce(pipeline: Pipeline, sent: Sent<OverrideMadeBody>, effect: OverrideMadeBody): Promise<void> {
   const { override, isAlone, outsideServers = [], warnings, servers } = effect
-  const { id, target, action, share, startsAt, createdAt } = override
-  const isFullDrainNow = action === 'drain' && share === undefined && startsAt === createdAt
+  const { id, target, action, startsAt, createdAt } = override
+  const isFullDrainNow = isFullDrain(override) && startsAt === createdAt
   const staying = isFullDrainNow ? await listStaying(sent.client, id) : []
   for (const text of staying) if (!warnings.includes(text)) pipeline.note(`warning: ${text}`)
   // Without a store, only queries show whether another windrose server runs.

@@ -1,7 +1,7 @@
 import type { OverrideMadeBody } from '@windrose/api'
 import { drainHeadline, WEIGHT_WORDS } from '@windrose/messages'
 import { print, printNote, progress } from '@windrose/terminal'
-import { parseOverrideTarget, printPercent, printPlainCount } from '@windrose/text'
+import { isFullDrain, parseOverrideTarget, percentOf, printPercent, printPlainCount } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 
 const SERVICES_SHOWN = 3
@@ -10,13 +10,12 @@ const PREVIEW_TIMEOUT_MS = 120_000
 
 /** The preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
 export async function printMoves(client: Pick<ControlClient, 'call'>, made: OverrideMadeBody): Promise<void> {
-  const { action, share = 1, startsAt, createdAt } = made.override
+  const { action, startsAt, createdAt } = made.override
   const target = parseOverrideTarget(made.override.target)
   const { services } = made.affected
   if (action !== 'drain' || target.kind !== 'site' || services.length === 0) return
-  const [site, percent] = [target.site, Math.round(share * 100)]
-  if (made.replaced?.some((one) => one.share === undefined))
-    return print(`${100 - percent} % of the clients of ${site} would return to it`)
+  const [site, percent] = [target.site, percentOf(made.override)]
+  if (made.replaced?.some(isFullDrain)) return print(`${100 - percent} % of the clients of ${site} would return to it`)
   const drain = percent < 100 ? `${site}=${percent}%` : site
   const query = {
     service: services[0]!,

@@ -1,4 +1,4 @@
-import type { OverrideBody, StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import {
   drainedName,
   drainHeadline,
@@ -8,7 +8,7 @@ import {
   ongoingServices,
   titlesOf,
 } from '@windrose/messages'
-import { parseOverrideTarget, printPercent, readPercent } from '@windrose/text'
+import { listCoveringTargets, parseOverrideTarget, percentInForce, printPercent, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -51,7 +51,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   // The preview and its button follow each key. The address follows only when the field is left.
   const [typed, type] = useState<string>()
   useEffect(() => type(undefined), [linked, site, service])
-  const inForce = findShareInForce(status, site, service)
+  const inForce = percentInForce(status.overrides.filter(covering(status, site, service)))
   const share = typed ?? (linked || `${inForce ?? 100}`)
   const percent = readPercent(`${share}%`)
   const go = (change: Readonly<Record<string, string>>): void => {
@@ -99,20 +99,10 @@ interface DrainPreviewProps {
   readonly inForce: number | undefined
 }
 
-/** Whether an override takes all that is chosen. */
-function covering(
-  { services }: StatusBody,
-  site: string,
-  service: string,
-): (one: Pick<OverrideBody, 'target'>) => boolean {
-  const owner = services.find(({ name }) => name === service)?.team ?? ''
-  return ({ target }) => [`${service}/${site}`, `site:${site}`, `team:${owner}/${site}`].includes(target)
-}
-
-/** In percent. Of several drains, the largest applies. */
-function findShareInForce(status: StatusBody, site: string, service: string): number | undefined {
-  const drains = status.overrides.filter(covering(status, site, service)).filter(({ action }) => action === 'drain')
-  return drains.length === 0 ? undefined : Math.round(100 * Math.max(...drains.map(({ share = 1 }) => share)))
+/** Whether an override takes all that is chosen. For `team:NAME`, the id of the pool is the target of the team. */
+function covering({ services }: StatusBody, site: string, service: string): (other: { target: string }) => boolean {
+  const targets = listCoveringTargets(site, service, services.find(({ name }) => name === service)?.team)
+  return ({ target }) => targets.includes(target)
 }
 
 function DrainPreview({ status, site, service, percent: wanted, inForce }: DrainPreviewProps): JSX.Element {

@@ -12,3 +12,12 @@ test.each([
 ])('a user with the limits %j is offered overrides of %j', (limits, offered) => {
   expect(TARGETS.filter(findRights({ services }, limits).mayOverride)).toEqual(offered)
 })
+
+test.each([
+  ['pool', 'cart/fra'],
+  ['endpoint', 'cart/fra/192.0.2.1'],
+])('a team may end the hold of its own %s', (kind, target) => {
+  const { mayEnd } = findRights({ services }, { operates: ['shop'] })
+  const hold = { kind, target, action: 'drain', author: 'windrose' }
+  expect([hold, { ...hold, share: 0.5 }, { ...hold, author: 'sre' }].map(mayEnd)).toEqual([true, false, false])
+})

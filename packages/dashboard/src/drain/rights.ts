@@ -1,5 +1,5 @@
-import { fitsLimit, isHold, type OverrideBody, type SessionBody, type StatusBody } from '@windrose/api'
-import { parseOverrideTarget } from '@windrose/text'
+import { fitsLimit, type OverrideBody, type SessionBody, type StatusBody } from '@windrose/api'
+import { isHold, parseOverrideTarget } from '@windrose/text'
 import { useSession } from '../client/session.ts'
 
 /** Which overrides the page offers. A user who has not signed in is offered all: the sign-in comes when one is confirmed. */
@@ -31,6 +31,6 @@ export function findRights({ services }: Pick<StatusBody, 'services'>, session: 
     mayDrainAt: (site) => fitsLimit(sites, site),
     mayDrainAll: fitsLimit(named),
     mayOverride,
-    mayEnd: (one) => (isHold(one) ? mayOverride(one.target) : isOwn(one.team)),
+    mayEnd: (override) => (isHold(override) ? mayOverride(override.target) : isOwn(override.team)),
   }
 }

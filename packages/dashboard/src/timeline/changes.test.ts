@@ -45,7 +45,14 @@ const made = (target, by, startsAt = second(13)) => {
     action: 'made',
     at: second(13),
     by,
-    override: { target, action: 'drain', reason: 'why', startsAt },
+    override: {
+      target,
+      kind: target.includes('/') ? 'pool' : 'site',
+      author: by,
+      action: 'drain',
+      reason: 'why',
+      startsAt,
+    },
   }
 }
 
@@ -61,6 +68,14 @@ test('an outage counts a service that manual failback drained when the site fail
   const actions = [made('billing/fra', 'windrose'), made('api/fra', 'alice'), made('shop/iad', 'windrose')]
   expect(linesOf({ transitions: [], actions, incidents: [incidentAt()] })).toContain(
     'fra is down for web and billing: no answer in 2 s',
+  )
+})
+
+test('an outage does not count a partial drain by a user named windrose', () => {
+  const action = made('billing/fra', 'windrose')
+  const actions = [{ ...action, override: { ...action.override, share: 0.25 } }]
+  expect(linesOf({ transitions: [], actions, incidents: [incidentAt()] })).toContain(
+    'fra is down for web: no answer in 2 s',
   )
 })
 

@@ -10,7 +10,7 @@ import {
   stagesOf,
   targetName,
 } from '@windrose/messages'
-import { parseOverrideTarget, parsePoolId, printCount, printList } from '@windrose/text'
+import { isHold, parseOverrideTarget, parsePoolId, printCount, printList } from '@windrose/text'
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
@@ -39,9 +39,6 @@ export interface Happened {
 
 /** Verdicts that change within this time are taken to have one cause. */
 const TOGETHER_MS = 15_000
-
-/** The author of the drain that keeps a pool with manual failback out of service. */
-const FAILBACK_AUTHOR = 'windrose'
 
 /**
  * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
@@ -120,7 +117,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
   const drained = actions.flatMap((action) => {
-    if (action.kind !== 'override' || action.action !== 'made' || action.by !== FAILBACK_AUTHOR) return []
+    if (action.kind !== 'override' || action.action !== 'made' || !isHold(action.override)) return []
     const { service = '', site: where } = parseOverrideTarget(action.override.target)
     return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
   })

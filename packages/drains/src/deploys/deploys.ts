@@ -5,6 +5,7 @@ import { ApiError, printOverride } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
 import type { LostServers } from '@windrose/monitoring'
 import type { Override } from '@windrose/overrides'
+import { isFullDrain } from '@windrose/text'
 import { endOverride, findRefusal, TAKEN_OVER } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import type { OverrideMaker } from '../overrides/override-maker.ts'
@@ -36,7 +37,7 @@ export function startDeploys(
 
   function findDrain(id: string): Override {
     const drain = fleet.overrides.set.made.get(id)
-    if (drain?.action === 'drain' && drain.percent === undefined) return fleet.overrides.show(drain)[0]!
+    if (drain && isFullDrain(drain)) return fleet.overrides.show(drain)[0]!
     throw new ApiError(404, `no full drain with the id "${id}": "windrose override list" shows the ids`)
   }
 

@@ -98,6 +98,15 @@ test('a preview moves the share, and replaces the present one', async () => {
   expect((await moved('fra=0%')).detail).toContain('invalid share "0%"')
 })
 
+test('a partial drain is not in force while a larger drain covers its pool', async () => {
+  const isInForce = async (share: number) =>
+    (await api.get(`/api/v1/clients?service=plain&only=service&drain=fra%3D${share}%25`)).json().isInForce
+  await drain({ target: 'plain/fra', share: 0.25 })
+  expect(await isInForce(25)).toBe(true)
+  await drain({})
+  expect([await isInForce(25), await isInForce(100)]).toEqual([undefined, true])
+})
+
 test.each([{ share: 0 }, { share: 25 }, { share: 0.255 }, { share: 0.5, action: 'down' }])(
   'the request %j is refused',
   async (more) => {

@@ -2,7 +2,7 @@ import type { DetourBody, PreviewBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { ApiError, describeOverride, printTime } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
-import { formatOverrideTarget, printFirst, printMore } from '@windrose/text'
+import { formatOverrideTarget, isFullDrain, printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { type Booking, listPeriods, type Period } from './calendar.ts'
 import { readTarget, tableUnder } from './obstacles/drained-target.ts'
@@ -85,10 +85,6 @@ export function preview(
       ],
     },
   }
-}
-
-function isFullDrain({ action, percent }: Override): boolean {
-  return action === 'drain' && percent === undefined
 }
 
 function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {

@@ -6,7 +6,7 @@ import { LossPredictor } from '@windrose/guarantees'
 import type { Override } from '@windrose/overrides'
 import type { Compiled } from '@windrose/snapshot'
 import { isInForceAt } from '@windrose/store'
-import { formatOverrideTarget } from '@windrose/text'
+import { formatOverrideTarget, listCoveringTargets, percentInForce } from '@windrose/text'
 import {
   type ClientsTask,
   type CountedClients,
@@ -71,7 +71,9 @@ export class ClientShares {
   }
 
   async of(asked: ClientsRequest, options: ShareOptions = {}): Promise<Answer> {
-    const isInForce = asked.from === undefined && this.#server.fleet.overrides.inForce.some(this.#isAsked(asked))
+    const { percent, covers } = this.#readDrain(asked)
+    const isInForce =
+      asked.from === undefined && percentInForce(this.#server.fleet.overrides.inForce.filter(covers)) === percent
     // The load of a drain in force has moved already.
     const { caller, signal, withLoads = asked.drain !== undefined && !isInForce } = options
     const kept = this.#findOrBegin(asked, caller, withLoads)
@@ -90,13 +92,15 @@ export class ClientShares {
     return { ...result.body, loads: loadsAfter(state.measured, result.moved, new LossPredictor(configuration, state)) }
   }
 
-  /** Whether an override has the effect of the drain that is asked about. */
-  #isAsked({ drain = '', service, only }: ClientsRequest): (override: Override) => boolean {
-    const [site, share = '100'] = drain.split('=')
+  /** The drain that is asked about: its percentage, and whether an override applies to all that it would take. */
+  #readDrain({ drain = '', service, only }: ClientsRequest): { percent: number; covers: (other: Override) => boolean } {
+    const [site = '', share = '100'] = drain.split('=')
     const team = teamOfService(this.#server.served.current.compiled.configuration, service)?.name
-    const targets = [`site:${site}`, ...(only ? [`${service}/${site}`, `team:${team}/${site}`] : [])]
-    return ({ action, percent = 100, target }) =>
-      action === 'drain' && percent === Number.parseInt(share, 10) && targets.includes(formatOverrideTarget(target))
+    const targets = only ? listCoveringTargets(site, service, team) : listCoveringTargets(site)
+    return {
+      percent: Number.parseInt(share, 10),
+      covers: ({ target }) => targets.includes(formatOverrideTarget(target)),
+    }
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {
@@ -140,8 +144,9 @@ export class ClientShares {
     const { inForce, planned } = fleet.overrides
     const { from } = asked
     const all = from === undefined ? inForce : [...inForce, ...planned].filter((one) => isInForceAt(one, from))
-    const isAsked = this.#isAsked(asked)
-    const overrides = all.filter((one) => !isAsked(one))
+    const { percent, covers } = this.#readDrain(asked)
+    // The state before the drain lacks those that already have its effect.
+    const overrides = all.filter((override) => !covers(override) || percentInForce([override]) !== percent)
     const present = { ...state, overrides, ...(isWhole && measured && { measured }), recent }
     const result = await host.whatIf.run(
       { kind: 'clients', present, asked, counted: this.#counted.get(geography) },

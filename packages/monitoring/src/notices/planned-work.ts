@@ -1,6 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
 import { compileTarget, type Override } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
+import { isFullDrain } from '@windrose/text'
 import { seemsStoreOf } from '../status/find-causes.ts'
 
 type Problem = Fleet['problems']['all'][number]
@@ -62,8 +63,8 @@ const OF_CONTACT: readonly Problem['kind'][] = [
 ]
 
 /** Nobody switches a site off for a drill, for a share of its clients, or because an alert has drained it. */
-function isSiteWork({ target, action, percent, drill, alerts }: Override): boolean {
-  return target.kind === 'site' && action === 'drain' && (percent ?? drill ?? alerts) === undefined
+function isSiteWork(override: Override): boolean {
+  return override.target.kind === 'site' && isFullDrain(override) && (override.drill ?? override.alerts) === undefined
 }
 
 /** A fleet without any store cannot even end the drain on all servers. */

@@ -18,7 +18,7 @@ import {
   presentResult,
   Verdict,
 } from '@windrose/steering'
-import { poolOfId, printFirst } from '@windrose/text'
+import { isFullDrain, poolOfId, printFirst } from '@windrose/text'
 import { type DrainedTarget, tableUnder } from './drained-target.ts'
 
 interface Situation extends DrainedTarget {
@@ -149,7 +149,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
   const endpoints = pools.flatMap((reached) => reached[family])
   const others = endpoints.filter(({ index }) => !rows.has(index))
   const lastResorts = others.filter(
-    ({ id, index }) => healthOf(checked, index).state === 'up' && isFullDrain(overrideOf(id)),
+    ({ id, index }) => healthOf(checked, index).state === 'up' && isDrainedByOperator(overrideOf(id)),
   )
   const reasons = endpoints.flatMap((endpoint) => {
     const { id, index } = endpoint
@@ -169,13 +169,14 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
   return {
     service: service.name,
     message: `clients of ${clients} ${verb}: ${why}`,
-    defeatsPlatform: lastResorts.some(({ id }) => isFullDrain(platformsOf(id))),
+    defeatsPlatform: lastResorts.some(({ id }) => isDrainedByOperator(platformsOf(id))),
     rival: [runningOf, deployOf].flatMap((rivalOf) => others.flatMap(({ id }) => rivalOf(id) ?? []))[0],
   }
 }
 
-function isFullDrain(override: Override | undefined): boolean {
-  return override?.action === 'drain' && override.percent === undefined && !isDrainAfterFall(override)
+/** Whether an override is a full drain, but no hold. */
+function isDrainedByOperator(override: Override | undefined): boolean {
+  return override !== undefined && isFullDrain(override) && !isDrainAfterFall(override)
 }
 
 function describe(override: Override): string {

@@ -13,7 +13,7 @@ import {
   UNKNOWN,
   Verdict,
 } from '@windrose/steering'
-import { formatEndpointId, parsePoolId } from '@windrose/text'
+import { formatEndpointId, isFullDrain, parsePoolId } from '@windrose/text'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
@@ -72,8 +72,7 @@ export function viewHealth(
   let overrideOf: ReturnType<typeof rankOverrides> | undefined
   const isDrained = ({ service, site }: SourceList, address: string): boolean => {
     overrideOf ??= rankOverrides(overrides.inForce, clock.timeMs(), teamsIn(configuration))
-    const override = overrideOf(formatEndpointId({ service, site, endpoint: address }))
-    return override?.action === 'drain' && override.percent === undefined
+    return isFullDrain(overrideOf(formatEndpointId({ service, site, endpoint: address })))
   }
 
   const counted = new Map<string, Successors>()
