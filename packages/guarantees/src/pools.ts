@@ -21,11 +21,9 @@ export function spills({ capacity, pools }: Service): boolean {
 export function isFed({ declaredSources, updates }: Configuration, service: Service, pool: Pool): boolean {
   if (pool.nested !== undefined) return false
   if (pool.endpoints.length === 0 || updates.some(({ site }) => site === pool.siteName)) return true
-  if (!fed.has(declaredSources)) {
-    fed.set(declaredSources, new Set([...declaredSources.values()].map(formatPoolId)))
-  }
+  const ids = fed.getOrInsertComputed(declaredSources, () => new Set(declaredSources.values().map(formatPoolId)))
   // `web/fra` has a pool of `web`.
-  return fed.get(declaredSources)!.has(`${serviceOfId(service.name)}/${pool.siteName}`)
+  return ids.has(formatPoolId({ service: serviceOfId(service.name), site: pool.siteName }))
 }
 
 const fed = new WeakMap<Configuration['declaredSources'], ReadonlySet<string>>()

@@ -105,6 +105,6 @@ export function repeatsIncident(
   { kind, level, subject }: StatusBody['problems'][number],
   incidents: StatusBody['incidents'],
 ): boolean {
-  const pool = parsePoolId(subject)
-  return kind === 'pool_unreliable' && level === 'warn' && incidents.some(({ site }) => site === pool.site)
+  if (kind !== 'pool_unreliable' || level !== 'warn') return false
+  return incidents.some(({ site }) => site === parsePoolId(subject).site)
 }

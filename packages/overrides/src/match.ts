@@ -2,10 +2,10 @@ import { isExpired } from '@windrose/store'
 import {
   compileGlob,
   type EndpointId,
-  formatEndpointId,
   formatOverrideTarget,
   formatPoolId,
   isGlob,
+  listedId,
   type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
@@ -74,14 +74,13 @@ export function matchOverrides(
   for (const [position, { target }] of overrides.entries()) {
     const text = formatOverrideTarget(target)
     if (isGlob(text) || target.kind === 'team') patterns.push({ position, matches: compileTarget(target, teamOf) })
-    else byTarget.set(text, [...(byTarget.get(text) ?? []), position])
+    else byTarget.getOrInsert(text, []).push(position)
   }
   return (endpointId) => {
     const parts = parseEndpointId(endpointId)
     const { service, site, endpoint } = parts
     const targets = [`site:${site}`, `service:${service}`, formatPoolId(parts), endpointId]
-    const { listed } = parseEndpointLabel(endpoint)
-    if (listed !== endpoint) targets.push(formatEndpointId({ service, site, endpoint: listed }))
+    if (parseEndpointLabel(endpoint).listed !== endpoint) targets.push(listedId(endpointId))
     const positions: number[] = []
     for (const text of targets) for (const position of byTarget.get(text) ?? []) positions.push(position)
     for (const { position, matches } of patterns) if (matches(parts)) positions.push(position)

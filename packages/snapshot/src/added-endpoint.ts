@@ -1,10 +1,9 @@
 import { Rtype } from '@windrose/dns'
 import { type Snapshot, type UpdatedRrset, updatedRrsetKey } from '@windrose/nameserver'
+import type { PoolId } from '@windrose/text'
 
 /** An address that a source adds to a pool. */
-export interface AddedEndpoint {
-  readonly service: string
-  readonly site: string
+export interface AddedEndpoint extends PoolId {
   readonly address: string
   /** Default 1. */
   readonly weight?: number

@@ -1,14 +1,12 @@
 import { type Configuration, servicesWithin } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import { listUnserved } from '@windrose/guarantees'
-import type { Family, Service } from '@windrose/steering'
-import { FORCED_DOWN, withoutFullDrain } from '@windrose/steering'
+import { type Family, FORCED_DOWN, type Service, withoutFullDrain } from '@windrose/steering'
+import type { PoolId } from '@windrose/text'
 import { indexServices } from './open-pool.ts'
 
 /** An endpoint that its source or its name no longer has, and that may be kept as a last resort. */
-export interface Spare {
-  readonly service: string
-  readonly site: string
+export interface Spare extends PoolId {
   readonly family: Family
   /** A drained spare is no better than another drained endpoint, so those then count as healthy. */
   readonly isDrained: boolean

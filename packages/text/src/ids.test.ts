@@ -3,6 +3,7 @@ import {
   formatEndpointId,
   formatPoolId,
   isPoolReference,
+  listedId,
   parseEndpointId,
   parseEndpointLabel,
   parsePoolId,
@@ -48,4 +49,5 @@ test.each([
   ['lb.example.net./2001:db8::1', 'lb.example.net.', '2001:db8::1'],
 ])('the endpoint %s is listed as %s, and answered as %s', (label, listed, answered) => {
   expect(parseEndpointLabel(label)).toEqual({ listed, answered })
+  expect(listedId(`web/fra/${label}`)).toBe(`web/fra/${listed}`)
 })

@@ -59,6 +59,11 @@ export function poolOfId(endpointId: string): string {
   return endpointId.slice(0, endpointId.indexOf('/', endpointId.indexOf('/') + 1))
 }
 
+/** The id of an endpoint as the configuration lists it: that of the alias, for one of its addresses. */
+export function listedId(endpointId: string): string {
+  return endpointId.split('/', 3).join('/')
+}
+
 /**
  * Reads the last part of the id of an endpoint. Of an address of an alias, the configuration lists the alias, and answers have the
  * address. Otherwise both are the same.

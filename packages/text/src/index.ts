@@ -13,6 +13,7 @@ export {
   formatEndpointId,
   formatPoolId,
   isPoolReference,
+  listedId,
   parseEndpointId,
   parseEndpointLabel,
   parsePoolId,

@@ -3,14 +3,7 @@ import { type Configuration, findOtherTeam, type Grant, teamsIn, templateOf } fr
 import { findUnmatched, type Override } from '@windrose/overrides'
 import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import {
-  formatEndpointId,
-  formatOverrideTarget,
-  isGlob,
-  type OverrideTarget,
-  parseEndpointLabel,
-  printFirst,
-} from '@windrose/text'
+import { formatOverrideTarget, isGlob, listedId, type OverrideTarget, printFirst } from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {
@@ -55,17 +48,15 @@ export function findIneffective(configuration: Configuration, referrers: Referre
 
 /** The endpoint that a target names as a configuration would: an alias for one of its addresses. Undefined for a pattern. */
 export function namedEndpoint(target: OverrideTarget): string | undefined {
-  if (target.kind !== 'endpoint' || isGlob(formatEndpointId(target))) return undefined
-  return formatEndpointId({ ...target, endpoint: parseEndpointLabel(target.endpoint).listed })
+  const text = formatOverrideTarget(target)
+  return target.kind !== 'endpoint' || isGlob(text) ? undefined : listedId(text)
 }
 
 const IDS = new WeakMap<Configuration['endpoints'], ReadonlySet<string>>()
 
 /** The ids of all endpoints. The set is made once for each configuration. */
 export function endpointIds({ endpoints }: Configuration): ReadonlySet<string> {
-  const ids = IDS.get(endpoints) ?? new Set(endpoints.map(({ endpoint }) => endpoint.id))
-  IDS.set(endpoints, ids)
-  return ids
+  return IDS.getOrInsertComputed(endpoints, () => new Set(endpoints.map(({ endpoint }) => endpoint.id)))
 }
 
 function findLack(
@@ -102,14 +93,12 @@ function ofLists(configuration: Configuration, lists: Referrers['lists']): reado
   for (const { service, site, source, team } of lists) {
     // The servers empty the list of a file or an SRV name that is no longer declared.
     if (/^(file|srv):/.test(source)) continue
-    const name = `${service}/${site}`
-    if (!pools.has(name)) {
+    const pool = pools.getOrInsertComputed(`${service}/${site}`, () => {
       const found = findOpenPool(configuration, service, site)
       const problem = 'problem' in found ? found.problem : undefined
       const isSiteGone = problem !== undefined && lacks(configuration, 'site', site)
-      pools.set(name, { lack: isSiteGone ? printLack('site', site) : problem, sources: [] })
-    }
-    const pool = pools.get(name)!
+      return { lack: isSiteGone ? printLack('site', site) : problem, sources: [] }
+    })
     const problem = pool.lack ?? findOtherTeam(configuration, service, team)
     if (problem === undefined) continue
     pool.problem ??= problem

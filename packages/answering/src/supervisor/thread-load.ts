@@ -1,5 +1,5 @@
 import { countLoadCells, countPools, type Snapshot } from '@windrose/nameserver'
-import { formatPoolId } from '@windrose/text'
+import { formatPoolId, type PoolId } from '@windrose/text'
 import type { Layout } from './thread-cells.ts'
 
 /** The parts of a snapshot that determine the layout of the load cells. */
@@ -13,9 +13,7 @@ export const LOAD_LAYOUT: Layout<CountedSnapshot> = {
 }
 
 /** Number of answers that led to a pool. An answer with addresses from several pools is divided among them. */
-interface PoolAnswers {
-  readonly service: string
-  readonly site: string
+interface PoolAnswers extends PoolId {
   readonly answers: number
 }
 

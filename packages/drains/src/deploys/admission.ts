@@ -1,7 +1,6 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { ApiError } from '@windrose/core'
+import { ApiError, type Server } from '@windrose/core'
 import { type Fleet, lacksContact } from '@windrose/fleet'
 import type { LostServers } from '@windrose/monitoring'
 import { findUnmatched, isOfPlatform, type Override } from '@windrose/overrides'

@@ -1,7 +1,6 @@
 import type { DeployCheckBody, DrainBody } from '@windrose/api'
 import { hasExpired } from '@windrose/config'
-import type { Caller, Server } from '@windrose/core'
-import { ApiError, printOverride } from '@windrose/core'
+import { ApiError, type Caller, printOverride, type Server } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
 import type { LostServers } from '@windrose/monitoring'
 import type { Override } from '@windrose/overrides'

@@ -2,8 +2,7 @@ import type { DeployCheckBody } from '@windrose/api'
 import { type Fleet, ProbeTally } from '@windrose/fleet'
 import { type Check, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import type { Override } from '@windrose/overrides'
-import type { Endpoint } from '@windrose/steering'
-import { healthOf, isHealthy, isShownFlapping, isTakenOut } from '@windrose/steering'
+import { type Endpoint, healthOf, isHealthy, isShownFlapping, isTakenOut } from '@windrose/steering'
 import { BEAT_MS } from '@windrose/system'
 import { poolOfId } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
@@ -103,8 +102,7 @@ export class Observation {
     const settlesAt = Math.max(checkedAt, now) + OBSERVE_MS
     const started = returning.filter(({ id }) => this.#hasRisen.get(id) !== false)
     return [...Map.groupBy(started, ({ id }) => poolOfId(id))].map(([pool, members]) => {
-      if (!this.#pools.has(pool)) this.#pools.set(pool, { tallies: new Map(), settlesAt })
-      return [pool, members, this.#pools.get(pool)!]
+      return [pool, members, this.#pools.getOrInsert(pool, { tallies: new Map(), settlesAt })]
     })
   }
 
@@ -128,8 +126,7 @@ export class Observation {
 /** Undefined for a check that has no probes to count within a deploy. */
 function tallyOf({ tallies }: PoolProbes, check: Check): ProbeTally | undefined {
   if (check.type === 'push' || check.intervalMs > CHECK_SECONDS_MAX * 1000) return undefined
-  if (!tallies.has(check.name)) tallies.set(check.name, new ProbeTally())
-  return tallies.get(check.name)
+  return tallies.getOrInsertComputed(check.name, () => new ProbeTally())
 }
 
 /** The worst tally of a pool, unless the checks whose tallies pass are enough to keep all its endpoints up. */

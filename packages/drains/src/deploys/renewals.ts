@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { openSavedValue, type SavedValue } from '@windrose/core'
+import { openSavedValue, type SavedValue, type Server } from '@windrose/core'
 import { goodFields, lacksContact, type SharedPart } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'

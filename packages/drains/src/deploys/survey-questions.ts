@@ -57,8 +57,7 @@ function chooseQuestions(
     const address = networkNumber(i)
     const client = map === undefined ? UNPLACED : map.classes[findClass(map, address, 4)]
     if (client === undefined) continue
-    if (!moved.has(client)) moved.set(client, movedShares(service, client, target))
-    const [ipv4 = 0, ipv6 = 0] = moved.get(client)!
+    const [ipv4 = 0, ipv6 = 0] = moved.getOrInsertComputed(client, () => movedShares(service, client, target))
     if (ipv4 + ipv6 === 0) continue
     questions.push({ qtype: ipv4 >= ipv6 ? Rtype.A : Rtype.AAAA, client: { address, length: 24 } })
     hits += Math.max(ipv4, ipv6)

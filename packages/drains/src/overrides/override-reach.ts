@@ -1,6 +1,5 @@
 import type { EffectBody, OverridesBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { awaitServers, listServers } from '@windrose/core'
+import { awaitServers, listServers, type Server } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
 import { type GrowingSet, isCleared, isExpired } from '@windrose/store'
 import { formatOverrideTarget } from '@windrose/text'

@@ -1,6 +1,5 @@
 import type { DetourBody, PreviewBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { ApiError, describeOverride, printTime } from '@windrose/core'
+import { ApiError, describeOverride, printTime, type Server } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
 import { formatOverrideTarget, isFullDrain, printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'

@@ -11,13 +11,12 @@ import {
   poolsAfter,
   type Service,
 } from '@windrose/steering'
+import type { PoolId } from '@windrose/text'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
 
-export interface FailedPool {
-  readonly service: string
-  readonly site: string
+export interface FailedPool extends PoolId {
   /** Some place sees one of its dead endpoints up. */
   readonly isDisputed: boolean
 }

@@ -8,8 +8,7 @@ import {
   unmarked,
 } from '@windrose/health'
 import { BEAT_MS } from '@windrose/system'
-import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
-import { familyOf } from '../table/endpoint-index.ts'
+import { type EndpointIndex, familyOf, type IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, lacksContact } from './contact.ts'
 import { stanceOf } from './named-tally.ts'

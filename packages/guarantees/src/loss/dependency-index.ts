@@ -55,13 +55,11 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
         if (ipv4.length + ipv6.length === 0) continue
         bySite[pool.site]!.add(dependants)
         if (pool.endpoints.some(({ index }) => rows.has(index))) unchecked.users.add(dependants)
-        const owner = serviceOfId(pool.endpoints[0]!.id)
-        const own = pools.get(owner) ?? new Map<string, UsedPool>()
-        const used = own.get(pool.siteName) ?? { site: pool.site, users: [], spills: false, spillsFreely: true }
+        const own = pools.getOrInsertComputed(serviceOfId(pool.endpoints[0]!.id), () => new Map())
+        const used = own.getOrInsert(pool.siteName, { site: pool.site, users: [], spills: false, spillsFreely: true })
         used.users.push(dependants)
         used.spills ||= spillsAtAll
         used.spillsFreely &&= spills(service) && !dependants.mixesSites
-        pools.set(owner, own.set(pool.siteName, used))
       }
     }
   }

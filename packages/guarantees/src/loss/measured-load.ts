@@ -1,3 +1,4 @@
+import type { PoolId } from '@windrose/text'
 import type { DependencyIndex } from './dependency-index.ts'
 
 /** The load of a running server's fleet. */
@@ -15,9 +16,7 @@ export interface MeasuredLoads {
 }
 
 /** The load of a pool, in the unit of its site. */
-export interface PoolLoad {
-  readonly service: string
-  readonly site: string
+export interface PoolLoad extends PoolId {
   readonly load: number
   readonly unit: string
 }

@@ -71,9 +71,8 @@ export class ClientShares {
   }
 
   async of(asked: ClientsRequest, options: ShareOptions = {}): Promise<Answer> {
-    const { percent, covers } = this.#readDrain(asked)
-    const isInForce =
-      asked.from === undefined && percentInForce(this.#server.fleet.overrides.inForce.filter(covers)) === percent
+    const covering = this.#server.fleet.overrides.inForce.filter(this.#covers(asked))
+    const isInForce = asked.from === undefined && percentInForce(covering) === askedPercent(asked)
     // The load of a drain in force has moved already.
     const { caller, signal, withLoads = asked.drain !== undefined && !isInForce } = options
     const kept = this.#findOrBegin(asked, caller, withLoads)
@@ -92,15 +91,12 @@ export class ClientShares {
     return { ...result.body, loads: loadsAfter(state.measured, result.moved, new LossPredictor(configuration, state)) }
   }
 
-  /** The drain that is asked about: its percentage, and whether an override applies to all that it would take. */
-  #readDrain({ drain = '', service, only }: ClientsRequest): { percent: number; covers: (other: Override) => boolean } {
-    const [site = '', share = '100'] = drain.split('=')
+  /** Whether an override applies to all that the drain which is asked about would take. */
+  #covers({ drain = '', service, only }: ClientsRequest): (override: Override) => boolean {
+    const [site = ''] = drain.split('=')
     const team = teamOfService(this.#server.served.current.compiled.configuration, service)?.name
     const targets = only ? listCoveringTargets(site, service, team) : listCoveringTargets(site)
-    return {
-      percent: Number.parseInt(share, 10),
-      covers: ({ target }) => targets.includes(formatOverrideTarget(target)),
-    }
+    return ({ target }) => targets.includes(formatOverrideTarget(target))
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {
@@ -144,9 +140,9 @@ export class ClientShares {
     const { inForce, planned } = fleet.overrides
     const { from } = asked
     const all = from === undefined ? inForce : [...inForce, ...planned].filter((one) => isInForceAt(one, from))
-    const { percent, covers } = this.#readDrain(asked)
+    const covers = this.#covers(asked)
     // The state before the drain lacks those that already have its effect.
-    const overrides = all.filter((override) => !covers(override) || percentInForce([override]) !== percent)
+    const overrides = all.filter((override) => !covers(override) || percentInForce([override]) !== askedPercent(asked))
     const present = { ...state, overrides, ...(isWhole && measured && { measured }), recent }
     const result = await host.whatIf.run(
       { kind: 'clients', present, asked, counted: this.#counted.get(geography) },
@@ -156,6 +152,10 @@ export class ClientShares {
     if ('counted' in result) this.#counted.set(geography, result.counted)
     return result
   }
+}
+
+function askedPercent({ drain = '' }: ClientsRequest): number {
+  return Number.parseInt(drain.split('=')[1] ?? '100', 10)
 }
 
 export function isComputed(result: Answer): result is ClientsBody {

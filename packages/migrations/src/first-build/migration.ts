@@ -1,6 +1,5 @@
 import type { Override } from '@windrose/overrides'
-import type { Visit, Visitor } from '@windrose/store'
-import { type Clearing, type GrowingSet, isCleared, isExpired } from '@windrose/store'
+import { type Clearing, type GrowingSet, isCleared, isExpired, type Visit, type Visitor } from '@windrose/store'
 import type { Clock, Disk, Log, StateFile } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 import { readEarlierOverrides } from './earlier-files.ts'

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { maxOf } from '@windrose/system'
+import type { PoolId } from '@windrose/text'
 import { endDestinations, followDestinations } from './destinations.ts'
 import type {
   ChangedServer,
@@ -48,9 +49,7 @@ export interface ServiceMoves {
   readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
 }
 
-export interface AvoidedPool extends PoolHarm {
-  readonly service: string
-  readonly site: string
+export interface AvoidedPool extends PoolHarm, PoolId {
   /** Some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
   readonly isPartial: boolean
   readonly firstFailureAt: number

@@ -1,13 +1,11 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { parseEndpointId } from '@windrose/text'
+import { type PoolId, parseEndpointId } from '@windrose/text'
 
-export interface EndpointFault {
+export interface EndpointFault extends PoolId {
   /** `web/fra/192.0.2.1`, or `web/fra/192.0.2.1 from sin`. It is the same on all servers. */
   readonly name: string
   /** It names no service, so that a message can join the services that share a machine. */
   readonly text: string
-  readonly service: string
-  readonly site: string
   /** Its service, and the services in which that one is nested. */
   readonly servedBy: readonly string[]
   /** It does no harm at the moment, or cannot be seen. But nothing has repaired it, so its ticket stays open. */

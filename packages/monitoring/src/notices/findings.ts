@@ -48,8 +48,7 @@ export class Findings {
       const isUnreached = isMinority && kind === 'endpoints_unconfirmed'
       if (isUnreached) unreached.push({ ...finding, key: harmKey(clients, 'down'), site: clients })
       const topic = topicOf({ kind, subject: KINDS[kind].groupBy === 'subject' ? clients : '' })
-      if (!topics.has(topic)) topics.set(topic, [])
-      topics.get(topic)!.push(isUnreached ? { ...finding, isDue: false } : finding)
+      topics.getOrInsert(topic, []).push(isUnreached ? { ...finding, isDue: false } : finding)
     }
     // One endpoint that answers again ends a cut, and the control servers may still contradict that.
     const cut = topicOf({ kind: 'cut_off', subject: server })

@@ -35,8 +35,7 @@ export class ProbeLatencies {
         sum += ms
         count++
       }
-      if (!this.#minutes.has(pool)) this.#minutes.set(pool, new Float32Array(KEPT))
-      this.#minutes.get(pool)![place] = sum / Math.max(1, count)
+      this.#minutes.getOrInsertComputed(pool, () => new Float32Array(KEPT))[place] = sum / Math.max(1, count)
     }
   }
 
@@ -55,10 +54,7 @@ export class ProbeLatencies {
 function listPools({ endpoints }: EndpointIndex): ReadonlyMap<string, readonly number[]> {
   const pools = new Map<string, number[]>()
   for (const { id, counting } of endpoints) {
-    if (counting.length === 0) continue
-    const pool = poolOfId(id)
-    if (!pools.has(pool)) pools.set(pool, [])
-    for (const position of counting) pools.get(pool)!.push(position)
+    if (counting.length > 0) pools.getOrInsert(poolOfId(id), []).push(...counting)
   }
   return pools
 }

@@ -1,7 +1,6 @@
 import { type CauseBody, isKind, KINDS, type SiteBody, type StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { chooseServices, countEndpointsBySite, printOverride, type ServiceChoice } from '@windrose/core'
+import { chooseServices, countEndpointsBySite, printOverride, type Server, type ServiceChoice } from '@windrose/core'
 import { describeLosses } from '@windrose/fleet'
 import { compileTarget, type Override } from '@windrose/overrides'
 import { parseEndpointId } from '@windrose/text'

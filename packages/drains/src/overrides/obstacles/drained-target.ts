@@ -1,8 +1,7 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
 import { compileTarget, type Override, rankOverrides } from '@windrose/overrides'
-import type { Endpoint, HealthTable, Service } from '@windrose/steering'
-import { changeRow, copyHealth } from '@windrose/steering'
+import { changeRow, copyHealth, type Endpoint, type HealthTable, type Service } from '@windrose/steering'
 import { type OverrideTarget, parseEndpointId } from '@windrose/text'
 import { Reliability } from './reliability.ts'
 
@@ -27,9 +26,8 @@ export interface DrainedTarget {
 /** Pipelines ask every second, so it reads only the services that the target concerns. */
 export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
   const { endpointIndex: index, verdicts } = fleet
-  if (!SCOPES.has(index)) SCOPES.set(index, new WeakMap())
-  const scope = SCOPES.get(index)!.get(target) ?? findScope(index, target)
-  SCOPES.get(index)!.set(target, scope)
+  const scopes = SCOPES.getOrInsertComputed(index, () => new WeakMap())
+  const scope = scopes.getOrInsertComputed(target, () => findScope(index, target))
   const { health } = index.table
   const checked = { ...copyHealth(health), changesAt: health.changesAt.slice() }
   verdicts.writeChecked(index, scope.nearby, checked)

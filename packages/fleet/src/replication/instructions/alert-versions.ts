@@ -23,8 +23,7 @@ export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (read
   for (const drain of made.values()) {
     if (!isAlertDrain(drain)) continue
     const key = `${formatOverrideTarget(drain.target)} ${drain.author}`
-    if (!groups.has(key)) groups.set(key, [])
-    groups.get(key)!.push(drain)
+    groups.getOrInsert(key, []).push(drain)
   }
   return [...groups.values()]
 }

@@ -15,8 +15,7 @@ import {
   takesLoad,
 } from '@windrose/steering'
 import { poolOfId, serviceOfId } from '@windrose/text'
-import type { EndpointIndex } from '../../table/endpoint-index.ts'
-import { familyOf } from '../../table/endpoint-index.ts'
+import { type EndpointIndex, familyOf } from '../../table/endpoint-index.ts'
 import type { Grade, ScoreVotes } from '../../votes/samples/score-votes.ts'
 
 /** The endpoints of one pool and family. There is at least one. */

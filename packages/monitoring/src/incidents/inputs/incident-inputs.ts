@@ -163,8 +163,7 @@ function tablesOf({
   const repaired = (site: number): HealthTable => {
     const repair = (cell: EndpointHealth, row: number): EndpointHealth =>
       isIll(cell) && configuration.endpoints[row]?.site === site ? wellCell(row) : cell
-    if (!bySite.has(site)) bySite.set(site, mapHealth(health, repair))
-    return bySite.get(site)!
+    return bySite.getOrInsertComputed(site, () => mapHealth(health, repair))
   }
   return {
     repaired,

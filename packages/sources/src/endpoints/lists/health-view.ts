@@ -79,21 +79,20 @@ export function viewHealth(
   const successorsOf = (list: SourceList, address: string): Successors => {
     const [family, mayBeDrained] = [FAMILIES[familyOf(address)], isDrained(list, address)]
     const key = `${list.service}/${list.site} ${family} ${mayBeDrained}`
-    if (!counted.has(key)) {
+    return counted.getOrInsertComputed(key, () => {
       const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}
       const usable = endpoints.filter(
         (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || !isDrainedCell(cellOf(one))),
       )
       const count = (verdict: Verdict, isStandby: boolean): number =>
         usable.filter((one) => presentResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
-      counted.set(key, {
+      return {
         up: count(Verdict.up, false),
         standbyUp: count(Verdict.up, true),
         unknown: count(Verdict.unknown, false),
         minHealthy,
-      })
-    }
-    return counted.get(key)!
+      }
+    })
   }
 
   return {
@@ -123,10 +122,7 @@ type Successors = Readonly<Record<'up' | 'standbyUp' | 'unknown' | 'minHealthy',
 
 function remember<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new Map<Key, Result>()
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key))
-    return results.get(key)!
-  }
+  return (key) => results.getOrInsertComputed(key, compute)
 }
 
 const FAMILIES = ['ipv4', 'ipv6'] as const

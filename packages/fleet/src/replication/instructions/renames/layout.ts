@@ -2,9 +2,9 @@ import { teamsIn, templateOf } from '@windrose/config'
 import { compileTarget, type TeamOf } from '@windrose/overrides'
 import {
   type EndpointId,
-  formatEndpointId,
   formatPoolId,
   isGlob,
+  listedId,
   type OverrideTarget,
   parseEndpointId,
   parseEndpointLabel,
@@ -100,9 +100,8 @@ export class Layout {
 
   /** Its sites, services and pools that an earlier layout did not have. */
   unitsSince(earlier: Digest): Digest {
-    if (!this.#added.has(earlier))
-      this.#added.set(earlier, digestOf(this.#known.units.filter((unit) => !digestHas(earlier, unit))))
-    return this.#added.get(earlier)!
+    const isNew = (unit: string): boolean => !digestHas(earlier, unit)
+    return this.#added.getOrInsertComputed(earlier, () => digestOf(this.#known.units.filter(isNew)))
   }
 
   steeredName(service: string): string | undefined {
@@ -138,8 +137,7 @@ export class Layout {
     this.#members ??= readMembers(
       this.#ids?.map((id) => ({ id })) ?? this.#configuration.endpoints.map(({ endpoint }) => endpoint),
     )
-    if (!this.#indexes.has(index)) this.#indexes.set(index, Map.groupBy(this.#members, KEYS[index]))
-    return this.#indexes.get(index)!
+    return this.#indexes.getOrInsertComputed(index, () => Map.groupBy(this.#members!, KEYS[index]))
   }
 }
 
@@ -156,10 +154,8 @@ const KEYS = {
 function readMembers(endpoints: readonly { readonly id: string; readonly source?: string }[]): readonly Member[] {
   const members = new Map<string, Member>()
   for (const { id: whole, source } of endpoints) {
-    const { service, site, endpoint: label } = parseEndpointId(whole)
-    const endpoint = parseEndpointLabel(label).listed
-    const id = endpoint === label ? whole : formatEndpointId({ service, site, endpoint })
-    if (!members.has(id)) members.set(id, { id, service, site, endpoint, isOfSource: source !== undefined })
+    const id = listedId(whole)
+    if (!members.has(id)) members.set(id, { id, ...parseEndpointId(id), isOfSource: source !== undefined })
   }
   return [...members.values()]
 }
