@@ -7,8 +7,7 @@ export type Owner = 'platform' | 'team' | 'hold'
 
 /** Stores and state files have the owner only in the text of the author. It is read once, and kept beside the override. */
 export function ownerOf(override: Override): Owner {
-  if (!OWNERS.has(override)) OWNERS.set(override, readOwner(override))
-  return OWNERS.get(override)!
+  return OWNERS.getOrInsertComputed(override, () => readOwner(override))
 }
 
 function readOwner(override: Override): Owner {

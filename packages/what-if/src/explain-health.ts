@@ -38,6 +38,5 @@ export function explainHealth(
 const ALL_UP = new WeakMap<HealthTable, HealthTable>()
 
 function allUpLike(health: HealthTable): HealthTable {
-  if (!ALL_UP.has(health)) ALL_UP.set(health, fillHealth(copyHealth(health), UP))
-  return ALL_UP.get(health)!
+  return ALL_UP.getOrInsertComputed(health, () => fillHealth(copyHealth(health), UP))
 }

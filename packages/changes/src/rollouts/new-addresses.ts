@@ -38,8 +38,7 @@ export class NewAddresses {
     for (const endpoint of endpoints) {
       const by = this.#addedBy.get(endpoint.id)
       if (by === undefined || isUpState(stateOn(endpoint, byMost)) || !isUpState(stateOn(endpoint, bySome))) continue
-      if (!found.has(by)) found.set(by, [])
-      found.get(by)!.push(endpoint.id)
+      found.getOrInsert(by, []).push(endpoint.id)
     }
     return found
   }

@@ -15,8 +15,7 @@ export function composeGeoipCountry(files: ReadonlyMap<string, Buffer>, version:
   const [trie, data] = [new BinaryTrie(), new MmdbData()]
   const leaves = new Map<string, number>()
   const leafOf = (code: string): number => {
-    if (!leaves.has(code)) leaves.set(code, data.addRecord({ country: { iso_code: code } }) + 1)
-    return leaves.get(code)!
+    return leaves.getOrInsertComputed(code, () => data.addRecord({ country: { iso_code: code } }) + 1)
   }
   const [root4, root6] = [addRanges(trie, ipv4, 4, leafOf), addRanges(trie, ipv6, 8, leafOf)]
   const root = trie.withPrefix(root6, { address: new Uint8Array(16), length: 96 }, root4)

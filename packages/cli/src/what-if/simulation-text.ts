@@ -10,8 +10,7 @@ export function simulationText(body: SimulationBody): string {
   const alike = new Map<string, string[]>()
   const shown = body.services.filter(({ service, sameAs, queries }) => {
     if (sameAs === undefined || (queries?.units ?? 0) > 0) return true
-    if (!alike.has(sameAs)) alike.set(sameAs, [])
-    alike.get(sameAs)!.push(service)
+    alike.getOrInsert(sameAs, []).push(service)
     return false
   })
   const parts = [headText(body), ...shown.map((one) => serviceText(one, body, alike.get(one.service) ?? []))]

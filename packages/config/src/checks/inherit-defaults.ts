@@ -93,8 +93,7 @@ export function checkForAddress(
   const octets = readAddress(address)
   if (octets === undefined || !isPrivateAddress(octets)) return check
   const { vantages: _, ...without } = check
-  if (!WITHOUT_VANTAGES.has(check)) WITHOUT_VANTAGES.set(check, without)
-  return WITHOUT_VANTAGES.get(check)!
+  return WITHOUT_VANTAGES.getOrInsertComputed(check, () => without)
 }
 
 /** Thousands of endpoints share a check, and what is computed from it is cached by its identity. */

@@ -195,8 +195,7 @@ function pairItems(
     for (let i = old.length - 1; i >= 0; i--) {
       if (taken.has(i)) continue
       const key = JSON.stringify(keyOf(old[i], i))
-      if (!free.has(key)) free.set(key, [])
-      free.get(key)!.push(i)
+      free.getOrInsert(key, []).push(i)
     }
     for (const [i, item] of now.entries()) {
       earlier[i] ??= free.get(JSON.stringify(keyOf(item, i)))?.pop()

@@ -53,8 +53,7 @@ function findOrdered({ answers }: Service, tier: PossibleTier, family: Family): 
   const groups = new Map<number | string, { weight: number; readonly first: Endpoint }>()
   for (const endpoint of own) {
     const key = endpoint.group ?? endpoint.id
-    if (!groups.has(key)) groups.set(key, { weight: 0, first: endpoint })
-    groups.get(key)!.weight += endpoint.weight
+    groups.getOrInsertComputed(key, () => ({ weight: 0, first: endpoint })).weight += endpoint.weight
   }
   const weights = [...groups.values()].map(({ weight }) => weight)
   const size = Math.min(tier.draw === 'all' ? Number.POSITIVE_INFINITY : answers, groups.size)

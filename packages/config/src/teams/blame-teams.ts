@@ -31,8 +31,7 @@ export function blameTeams(problems: readonly Problem[], teams: readonly ServedT
   if (!problems.some(isOfPlatform)) return problems
   const byName = new Map<string, Position[]>()
   for (const { name, position } of teams.flatMap(listNamed)) {
-    if (!byName.has(name)) byName.set(name, [])
-    byName.get(name)!.push(position)
+    byName.getOrInsert(name, []).push(position)
   }
   return problems.flatMap((problem): Problem | readonly Problem[] => {
     if (!isOfPlatform(problem)) return problem

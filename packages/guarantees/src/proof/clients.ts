@@ -81,8 +81,7 @@ export class Clients {
   /** The largest group first. `clients` are those of a guarantee, and `clientMap` is that of a service. */
   groups(clients: Guarantee['clients'], clientMap: number): readonly Group[] {
     const area = this.#areas.get(keyOf(clients))!
-    if (!area.groups.has(clientMap)) area.groups.set(clientMap, this.#group(clients, area.map, this.#maps[clientMap]))
-    return area.groups.get(clientMap)!
+    return area.groups.getOrInsertComputed(clientMap, () => this.#group(clients, area.map, this.#maps[clientMap]))
   }
 
   #group(clients: Guarantee['clients'], areas: ClientMap, map: ClientMap | undefined): readonly Group[] {

@@ -52,8 +52,7 @@ export class ProbeResults {
    * of them changes, so a minority that keeps failing does not make the alarm read the endpoint again and again.
    */
   isSound(row: number): boolean {
-    if (!this.#sound.has(row)) this.#sound.set(row, this.#passesAtWorst(row))
-    return this.#sound.get(row)!
+    return this.#sound.getOrInsertComputed(row, () => this.#passesAtWorst(row))
   }
 
   #passesAtWorst(row: number): boolean {

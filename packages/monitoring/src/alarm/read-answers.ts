@@ -61,8 +61,7 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
         const known = new Map<Endpoint, ReturnType<ProbeResults['of']>>()
         const resultOf: ResultOf = (endpoint) => {
           if (results.isSound(endpoint.index)) return 'passes'
-          if (!known.has(endpoint)) known.set(endpoint, results.of(endpoint.index, view))
-          return known.get(endpoint)!
+          return known.getOrInsertComputed(endpoint, () => results.of(endpoint.index, view))
         }
         const pinned = new Map<string, Failure>()
         const judged = listDecisions(service, family, clients, index)

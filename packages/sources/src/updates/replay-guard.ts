@@ -26,8 +26,7 @@ export class ReplayGuard {
   /** Runs `apply` for the first copy of a message. Later copies get the same outcome. */
   once(signature: Signature, apply: () => Promise<UpdateOutcome>): Promise<UpdateOutcome> {
     const { keyName, mac, signedBy } = signature
-    if (!this.#seen.has(keyName)) this.#seen.set(keyName, new Map())
-    const messages = this.#seen.get(keyName)!
+    const messages = this.#seen.getOrInsertComputed(keyName, () => new Map())
     const seen = messages.get(mac)
     if (seen !== undefined) return seen.outcome
     if (signedBy <= (this.#forgotten.get(keyName) ?? 0)) return Promise.resolve(OUTDATED)

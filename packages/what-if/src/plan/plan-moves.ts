@@ -56,12 +56,13 @@ export function planMoves(
   const all = distinctPairs(pairs).flatMap(({ was, is, part }): ServiceMovement[] => {
     if (!canDiffer(before, was, after, is)) return []
     const kind = kinds.of(was, is)
-    if (!byKind.has(kind)) byKind.set(kind, movesOf(was, is))
-    return byKind.get(kind)!.map(({ queriesAtMost, ...moves }) => ({
-      queriesAtMost,
-      body: { service: was.name, serviceAfter: is.name, ...moves },
-      part: moves.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0,
-    }))
+    return byKind
+      .getOrInsertComputed(kind, () => movesOf(was, is))
+      .map(({ queriesAtMost, ...moves }) => ({
+        queriesAtMost,
+        body: { service: was.name, serviceAfter: is.name, ...moves },
+        part: moves.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0,
+      }))
   })
   return all.sort((a, b) => b.body.moved - a.body.moved)
 }

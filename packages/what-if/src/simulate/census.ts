@@ -50,8 +50,7 @@ export class Census {
       const byCountry = districts.names.map((country, i) => ({ country, classes: classes.countries[i]! }))
       return Object.assign(classes, { byCountry })
     }
-    if (!this.#known.has(key)) this.#known.set(key, new Clients([before, after], count))
-    return this.#known.get(key)!
+    return this.#known.getOrInsertComputed(key, () => new Clients([before, after], count))
   }
 
   #count(was: Counted, is: Counted, family: 4 | 6): NonNullable<CountedFamilies[4]> {

@@ -48,8 +48,7 @@ export class ServiceAddresses {
 
   /** Without a `viewer`, all vantages count. */
   seenBy(viewer?: string): Addresses {
-    if (!this.#views.has(viewer)) this.#views.set(viewer, this.#measure(viewer))
-    return this.#views.get(viewer)!
+    return this.#views.getOrInsertComputed(viewer, () => this.#measure(viewer))
   }
 
   #measure(viewer: string | undefined): Addresses {
