@@ -20,8 +20,8 @@ const anyLabel = fc.oneof(
   fc.tuple(anyName, anyAddress).map((parts) => parts.join('/')),
 )
 
-test('the id of any endpoint gives back its parts, its pool and its service', () => {
-  fc.assert(
+test('the id of any endpoint gives back its parts, its pool and its service', async () => {
+  await fc.assert(
     fc.property(anyName, anyName, anyLabel, (service, site, endpoint) => {
       const id = formatEndpointId({ service, site, endpoint })
       const pool = formatPoolId({ service, site })

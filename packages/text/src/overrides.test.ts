@@ -16,8 +16,8 @@ const anyTarget = fc.oneof(
   targetOf('endpoint', { service: name, site: name, endpoint }),
 )
 
-test('any target is parsed as it was formatted', () => {
-  fc.assert(
+test('any target is parsed as it was formatted', async () => {
+  await fc.assert(
     fc.property(anyTarget, (target) => {
       expect(parseOverrideTarget(formatOverrideTarget(target))).toEqual({ ...target })
     }),
