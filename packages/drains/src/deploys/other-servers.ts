@@ -1,6 +1,5 @@
 import type { OtherServersBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { isLoopback } from '@windrose/core'
+import { isLoopback, type Server } from '@windrose/core'
 import { EdnsOption, isWithin, type Message, type Name, Rcode, Rtype, readName } from '@windrose/dns'
 import { isListed, readAddress } from '@windrose/ip'
 import { addressesOfHost, dnsAddresses, groupZones } from '@windrose/monitoring'

@@ -1,6 +1,5 @@
 import type { ClientsBody, DrillMadeBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { ApiError, orThrow, throwIfCallerLeft } from '@windrose/core'
+import { ApiError, orThrow, type Server, throwIfCallerLeft } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
 import { warnOfGuarantees } from '@windrose/monitoring'
 import { printList } from '@windrose/text'

@@ -1,7 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
-import type { EndpointHealth } from '@windrose/steering'
-import { healthOf, isWorking } from '@windrose/steering'
+import { type EndpointHealth, healthOf, isWorking } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import { readTarget } from './obstacles/drained-target.ts'
 

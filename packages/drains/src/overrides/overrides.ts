@@ -1,6 +1,5 @@
 import type { OverridesBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { authorOf, isLimited, printOverride } from '@windrose/core'
+import { authorOf, isLimited, printOverride, type Server } from '@windrose/core'
 import { clearOverrides } from './clear-overrides.ts'
 import { OverrideMaker } from './override-maker.ts'
 import type { OverrideReach } from './override-reach.ts'

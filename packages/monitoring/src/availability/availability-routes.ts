@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { ApiError, chooseServices, printTime } from '@windrose/core'
+import { ApiError, chooseServices, printTime, type Server } from '@windrose/core'
 import { matchGlob, printCount } from '@windrose/text'
 import type { AliasLister } from '../incidents/reports/report-routes.ts'
 import { DAYS_KEPT } from './day-files.ts'

@@ -1,7 +1,6 @@
 import { teamOfService } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import type { Source, Value } from '@windrose/system'
-import { BEAT_MS } from '@windrose/system'
+import { BEAT_MS, type Source, type Value } from '@windrose/system'
 import type { ShareStep } from '../alarm/share/share-step.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { AliasLister, CostReader } from '../incidents/reports/report-routes.ts'

@@ -1,6 +1,5 @@
 import type { AvailabilityBody } from '@windrose/api'
-import type { ServiceChoice } from '@windrose/core'
-import { printTime } from '@windrose/core'
+import { printTime, type ServiceChoice } from '@windrose/core'
 import type { TimeRange } from '@windrose/history'
 import { type Clock, TimeSlice } from '@windrose/system'
 import type { CostedIncident, IncidentCosts } from '../incidents/reports/report-routes.ts'

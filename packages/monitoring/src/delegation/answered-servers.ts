@@ -1,5 +1,4 @@
-import type { ServerBase } from '@windrose/core'
-import { openSavedValue, type SavedValue } from '@windrose/core'
+import { openSavedValue, type SavedValue, type ServerBase } from '@windrose/core'
 import { goodFields } from '@windrose/fleet'
 import * as z from 'zod'
 import type { NameServerState } from './ask-name-server.ts'

@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { openSavedValue, type SavedValue } from '@windrose/core'
+import { openSavedValue, type SavedValue, type Server } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
 import { CHAINS_FILE, type Chain, printChains, readChains } from '@windrose/dnssec'
 import { entryKeysOf } from '@windrose/snapshot'

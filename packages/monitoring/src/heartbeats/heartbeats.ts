@@ -1,6 +1,5 @@
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { NoticeRefused } from '@windrose/core'
+import { NoticeRefused, type Server } from '@windrose/core'
 import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
 import { hasScope, printUrl } from '../notices/receivers/receivers.ts'
 

@@ -5,8 +5,7 @@
 
 import type { ServiceChoice } from '@windrose/core'
 import { createReporter, type Fleet } from '@windrose/fleet'
-import type { Endpoint } from '@windrose/steering'
-import { copyHealth, healthOf, isDrained, setHealth, UP } from '@windrose/steering'
+import { copyHealth, type Endpoint, healthOf, isDrained, setHealth, UP } from '@windrose/steering'
 import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
 import { reachOf } from './inputs/reach.ts'

@@ -1,6 +1,5 @@
 import type { NoteKind } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { openSavedValue } from '@windrose/core'
+import { openSavedValue, type Server } from '@windrose/core'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { TimeSlice } from '@windrose/system'
 import { printFirst } from '@windrose/text'

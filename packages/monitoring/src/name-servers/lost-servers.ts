@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { openSavedValue, type SavedValue } from '@windrose/core'
+import { openSavedValue, type SavedValue, type Server } from '@windrose/core'
 import { goodFields, type Peer } from '@windrose/fleet'
 import * as z from 'zod'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'

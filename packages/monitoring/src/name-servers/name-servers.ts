@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { isLoopback } from '@windrose/core'
+import { isLoopback, type Server } from '@windrose/core'
 import { printName } from '@windrose/dns'
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type DnsCheck, makeProbeTarget, type ProbeTarget } from '@windrose/health'

@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { isLoopback } from '@windrose/core'
+import { isLoopback, type Server } from '@windrose/core'
 import { LastResult } from '@windrose/system'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
 import { groupZones, type NameServerSet, servedAddresses } from './follow-name-servers.ts'

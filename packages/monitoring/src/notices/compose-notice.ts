@@ -1,7 +1,6 @@
 import type { IncidentBody, Kind, Severity } from '@windrose/api'
 import type { ServiceChoice } from '@windrose/core'
-import type { Headline } from '@windrose/messages'
-import { connectedClientsWords, incidentText } from '@windrose/messages'
+import { connectedClientsWords, type Headline, incidentText } from '@windrose/messages'
 import { printFirst } from '@windrose/text'
 import { type Incident, printIncident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'

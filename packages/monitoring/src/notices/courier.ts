@@ -1,7 +1,6 @@
 import { KINDS } from '@windrose/api'
 import type { NotifyTarget } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { NoticeRefused } from '@windrose/core'
+import { NoticeRefused, type Server } from '@windrose/core'
 import type { Incident } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
 import type { Page } from '../incidents/records/record.ts'

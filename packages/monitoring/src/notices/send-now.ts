@@ -1,6 +1,5 @@
 import { type Contact, lacksContact } from '@windrose/fleet'
-import type { LivedTime } from '@windrose/system'
-import { maxOf } from '@windrose/system'
+import { type LivedTime, maxOf } from '@windrose/system'
 
 /** What a server knows about itself. All times in this file are in milliseconds since it started (LivedClock). */
 export interface Sender {

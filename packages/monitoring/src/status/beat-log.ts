@@ -1,5 +1,4 @@
-import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
-import { stateOn } from '@windrose/fleet'
+import { type Fleet, type IndexedEndpoint, stateOn } from '@windrose/fleet'
 import { evaluateRule, TargetState } from '@windrose/health'
 
 /** Time between two entries of the log. */

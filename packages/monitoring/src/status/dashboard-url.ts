@@ -1,7 +1,6 @@
 import { printListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { isLoopback } from '@windrose/core'
+import { isLoopback, type Server } from '@windrose/core'
 import { fieldsOf, type SharedPart } from '@windrose/fleet'
 import * as z from 'zod'
 

@@ -3,8 +3,7 @@ import { type Configuration, teamOfService } from '@windrose/config'
 import type { Server, ServiceChoice } from '@windrose/core'
 import { countEndpoints, printTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
-import type { HealthTable } from '@windrose/steering'
-import { cellVerdict, healthOf, Verdict } from '@windrose/steering'
+import { cellVerdict, type HealthTable, healthOf, Verdict } from '@windrose/steering'
 
 /** Selects the endpoints of a status; by default all. */
 export interface EndpointChoice {

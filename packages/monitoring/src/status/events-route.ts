@@ -1,6 +1,5 @@
 import { Readable } from 'node:stream'
-import type { Call, Server } from '@windrose/core'
-import { requireTeam } from '@windrose/core'
+import { type Call, requireTeam, type Server } from '@windrose/core'
 import type { FastifyRequest } from 'fastify'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { printControl, type Summary } from './summary.ts'

@@ -1,6 +1,5 @@
 import type { FoundBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { VERDICT_WORDS } from '@windrose/core'
+import { type Server, VERDICT_WORDS } from '@windrose/core'
 import { printName, ROOT, Rtype, readName } from '@windrose/dns'
 import { steeredNames, zoneNames } from '@windrose/snapshot'
 import { cellVerdict, healthOf } from '@windrose/steering'

@@ -1,7 +1,6 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { findDiffering, peerState, printTime } from '@windrose/core'
+import { findDiffering, peerState, printTime, type Server } from '@windrose/core'
 import {
   findGaps,
   inputsOfLosses,

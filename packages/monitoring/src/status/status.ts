@@ -1,7 +1,6 @@
 import { Readable } from 'node:stream'
 import type { OverridesBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { ApiError, chooseServices } from '@windrose/core'
+import { ApiError, chooseServices, type Server } from '@windrose/core'
 import { TimeSlice } from '@windrose/system'
 import type { ReadEnds } from '../credentials/credentials.ts'
 import { findErrorSites } from '../incidents/error-responses.ts'

@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net'
-import type { ThreadStatus } from '@windrose/answering'
-import { printListenAddress } from '@windrose/answering'
+import { printListenAddress, type ThreadStatus } from '@windrose/answering'
 import type { SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'

@@ -1,7 +1,6 @@
 import type { ChallengeBody, ChallengesBody } from '@windrose/api'
 import { readChallengeName } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { ApiError, authorOf, listServers, printTime, refuseExcess } from '@windrose/core'
+import { ApiError, authorOf, listServers, printTime, refuseExcess, type Server } from '@windrose/core'
 import { foldName, type Name, printName, ROOT } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'

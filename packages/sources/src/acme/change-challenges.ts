@@ -1,6 +1,5 @@
 import type { EffectBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { awaitServers } from '@windrose/core'
+import { awaitServers, type Server } from '@windrose/core'
 import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
 import { challengeKey } from '@windrose/snapshot'

@@ -1,6 +1,5 @@
 import type { Configuration, Grant } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { ApiError, findExcess, isLimited, refuseExcess } from '@windrose/core'
+import { ApiError, findExcess, isLimited, refuseExcess, type Server } from '@windrose/core'
 import type { ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 

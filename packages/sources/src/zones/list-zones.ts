@@ -1,6 +1,5 @@
 import type { ZoneBody, ZonesBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { printTime } from '@windrose/core'
+import { printTime, type Server } from '@windrose/core'
 import { Algorithm, keyTag, printName, Rtype } from '@windrose/dns'
 import type { ZoneSigner } from '@windrose/nameserver'
 import { maxOf } from '@windrose/system'

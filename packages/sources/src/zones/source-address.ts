@@ -1,6 +1,5 @@
 import { isLoopback } from '@windrose/core'
-import type { SocketAddress } from '@windrose/ip'
-import { isWildcard } from '@windrose/ip'
+import { isWildcard, type SocketAddress } from '@windrose/ip'
 
 /** The first listen address from which `to` can be reached; undefined leaves the choice to the system. */
 export function sourceAddress(

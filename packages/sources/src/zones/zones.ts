@@ -1,5 +1,4 @@
-import type { Server } from '@windrose/core'
-import { ApiError, authorOf, printTime } from '@windrose/core'
+import { ApiError, authorOf, printTime, type Server } from '@windrose/core'
 import { printName } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import type { Compiled } from '@windrose/snapshot'

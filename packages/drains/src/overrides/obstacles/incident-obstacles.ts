@@ -1,6 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { chooseServices } from '@windrose/core'
+import { chooseServices, type Server } from '@windrose/core'
 import type { Fleet } from '@windrose/fleet'
 import type { Incident, Summary } from '@windrose/monitoring'
 import { LastResult } from '@windrose/system'

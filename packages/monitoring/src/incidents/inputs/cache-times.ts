@@ -1,6 +1,5 @@
 import { leafPools } from '@windrose/guarantees'
-import type { HealthTable, Service } from '@windrose/steering'
-import { healthOf } from '@windrose/steering'
+import { type HealthTable, healthOf, type Service } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { AvoidedPool } from '../step-incidents.ts'
 

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import type { Server } from '@windrose/core'
-import { isDamage } from '@windrose/core'
+import { isDamage, type Server } from '@windrose/core'
 import { upgradeIncident } from '@windrose/migrations'
 import { minOf } from '@windrose/system'
 import { type IncidentRecord, readRecord } from './record.ts'

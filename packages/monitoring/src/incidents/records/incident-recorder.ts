@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Server } from '@windrose/core'
-import { countedLoad } from '@windrose/core'
+import { countedLoad, type Server } from '@windrose/core'
 import { fieldsOf, isInMinority, lacksContact } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import type { History } from '@windrose/history'

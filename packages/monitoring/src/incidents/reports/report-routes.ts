@@ -1,6 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { ApiError, chooseServices, printTime } from '@windrose/core'
+import { ApiError, chooseServices, printTime, type Server } from '@windrose/core'
 import type { History, TimeRange } from '@windrose/history'
 import { maxOf, type Source, TimeSlice } from '@windrose/system'
 import { matchGlob, printList } from '@windrose/text'

@@ -1,6 +1,5 @@
 import { findServicesProblem, type NotifyTarget } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { NoticeRefused } from '@windrose/core'
+import { NoticeRefused, type Server } from '@windrose/core'
 import { fieldsOf } from '@windrose/fleet'
 import { printableText } from '@windrose/text'
 import { compareReceivers, type Outline, outlineReceivers, readOutlines } from './compare-receivers.ts'

@@ -1,6 +1,5 @@
 import type { Fleet, Peer } from '@windrose/fleet'
-import type { PeerEntry } from '@windrose/store'
-import { levelNames } from '@windrose/store'
+import { levelNames, type PeerEntry } from '@windrose/store'
 import { BEAT_MS } from '@windrose/system'
 
 export const LIST_PARTS: ReturnType<typeof levelNames<'lists'>> = levelNames('lists')
