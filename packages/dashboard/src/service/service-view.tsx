@@ -1,6 +1,6 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, countAlive, shownVerdict, titlesOf } from '@windrose/messages'
-import { parseOverrideTarget, printCount, printList, printNumber } from '@windrose/text'
+import { parseOverrideTarget, poolOfId, printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -41,7 +41,11 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)
-  const own = status.overrides.filter(({ target }) => parseOverrideTarget(target).service === name)
+  // The service `web/fra` has the endpoints of that pool.
+  const own = status.overrides.filter(
+    ({ kind, target }) =>
+      parseOverrideTarget(target).service === name || (kind === 'endpoint' && poolOfId(target) === name),
+  )
   return (
     <>
       <Answer isHurt={listHarms(status.problems).some(({ service }) => service === name)} isOld={isOld} {...headline}>
