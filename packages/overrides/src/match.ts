@@ -78,9 +78,8 @@ export function matchOverrides(
   }
   return (endpointId) => {
     const parts = parseEndpointId(endpointId)
-    const { service, site, endpoint } = parts
-    const targets = [`site:${site}`, `service:${service}`, formatPoolId(parts), endpointId]
-    if (parseEndpointLabel(endpoint).listed !== endpoint) targets.push(listedId(endpointId))
+    const targets = [`site:${parts.site}`, `service:${parts.service}`, formatPoolId(parts), endpointId]
+    if (parseEndpointLabel(parts.endpoint).listed !== parts.endpoint) targets.push(listedId(endpointId))
     const positions: number[] = []
     for (const text of targets) for (const position of byTarget.get(text) ?? []) positions.push(position)
     for (const { position, matches } of patterns) if (matches(parts)) positions.push(position)
