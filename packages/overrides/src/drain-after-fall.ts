@@ -1,6 +1,14 @@
 import { createHash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
-import { type Override, type OverrideTarget, printOverrideTarget } from './override.ts'
+import {
+  formatOverrideTarget,
+  formatPoolId,
+  HOLD_AUTHOR,
+  isHold,
+  type OverrideTarget,
+  type PoolId,
+} from '@windrose/text'
+import type { Override } from './override.ts'
 
 /**
  * The drain for a pool with `failback: manual` that went down. It keeps the pool out of service until an operator clears it.
@@ -8,7 +16,7 @@ import { type Override, type OverrideTarget, printOverrideTarget } from './overr
  * `isElsewhere` tells a drain that has followed its addresses to another pool, and so no longer holds this one.
  */
 export function drainAfterFall(
-  { service, site }: { readonly service: string; readonly site: string },
+  { service, site }: PoolId,
   { made, cleared }: GrowingSet<Override>,
   timeMs: number,
   isElsewhere: (drain: Override) => boolean = () => false,
@@ -20,12 +28,12 @@ export function drainAfterFall(
   const id = idOf(count)
   if (made.has(id)) return undefined
   const target = { kind: 'pool', service, site } as const
-  return { id, target, action: 'drain', reason: reasonFor(target), author: AUTHOR, createdAt: timeMs }
+  return { id, target, action: 'drain', reason: reasonFor(target), author: HOLD_AUTHOR, createdAt: timeMs }
 }
 
 /** An override as it is shown where its addresses have another target. The reason of a hold has the command for that one. */
 export function movedTo(made: Override, target: OverrideTarget): Override {
-  if (printOverrideTarget(target) === printOverrideTarget(made.target)) return made
+  if (formatOverrideTarget(target) === formatOverrideTarget(made.target)) return made
   const renamed = (service: string): string =>
     'service' in made.target && 'service' in target && service === made.target.service ? target.service : service
   return {
@@ -43,12 +51,11 @@ function reasonFor(target: OverrideTarget): string {
 
 /** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
 export function printHeldPool(target: OverrideTarget): string {
-  return target.kind === 'endpoint' ? `${target.service}/${target.site}` : printOverrideTarget(target)
+  return target.kind === 'endpoint' ? formatPoolId(target) : formatOverrideTarget(target)
 }
 
+/** Whether an override is a hold (`isHold`). Unlike the API, a server still knows the target with which it was made: a pool. */
 export function isDrainAfterFall(override: Override): boolean {
   const { action, author, target, percent } = override.made ?? override
-  return action === 'drain' && author === AUTHOR && target.kind === 'pool' && percent === undefined
+  return target.kind === 'pool' && isHold({ action, author, percent, kind: target.kind })
 }
-
-const AUTHOR = 'windrose'

@@ -1,9 +1,9 @@
 import type { OrphanBody } from '@windrose/api'
 import { type Configuration, findOtherTeam, type Grant, teamsIn, templateOf } from '@windrose/config'
-import { findUnmatched, type Override, type OverrideTarget, printOverrideTarget } from '@windrose/overrides'
+import { findUnmatched, type Override } from '@windrose/overrides'
 import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { isGlob, printFirst } from '@windrose/text'
+import { formatOverrideTarget, isGlob, listedId, type OverrideTarget, printFirst } from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {
@@ -48,17 +48,15 @@ export function findIneffective(configuration: Configuration, referrers: Referre
 
 /** The endpoint that a target names as a configuration would: an alias for one of its addresses. Undefined for a pattern. */
 export function namedEndpoint(target: OverrideTarget): string | undefined {
-  const text = printOverrideTarget(target)
-  return target.kind !== 'endpoint' || isGlob(text) ? undefined : text.split('/', 3).join('/')
+  const text = formatOverrideTarget(target)
+  return target.kind !== 'endpoint' || isGlob(text) ? undefined : listedId(text)
 }
 
 const IDS = new WeakMap<Configuration['endpoints'], ReadonlySet<string>>()
 
 /** The ids of all endpoints. The set is made once for each configuration. */
 export function endpointIds({ endpoints }: Configuration): ReadonlySet<string> {
-  const ids = IDS.get(endpoints) ?? new Set(endpoints.map(({ endpoint }) => endpoint.id))
-  IDS.set(endpoints, ids)
-  return ids
+  return IDS.getOrInsertComputed(endpoints, () => new Set(endpoints.map(({ endpoint }) => endpoint.id)))
 }
 
 function findLack(
@@ -73,7 +71,7 @@ function findLack(
     return configuration.teams?.some(({ name }) => name === target.team)
       ? undefined
       : `there is no team "${target.team}"`
-  if (target.kind === 'site' || isGlob(printOverrideTarget(target))) return undefined
+  if (target.kind === 'site' || isGlob(formatOverrideTarget(target))) return undefined
   const pools = serviceOf(configuration, target.service)!.pools.filter(({ nested }) => nested === undefined)
   if (pools.length === 0) return `${target.service} consists of other services`
   if (target.kind === 'service') return undefined
@@ -85,7 +83,7 @@ function findLack(
 }
 
 function ofOverride({ id, action, target }: Override, why?: string): Orphan {
-  const message = `override ${id} (${action} ${printOverrideTarget(target)}) matches no endpoint${why ? `: ${why}` : ''}`
+  const message = `override ${id} (${action} ${formatOverrideTarget(target)}) matches no endpoint${why ? `: ${why}` : ''}`
   return { kind: 'override', name: id, message, publicMessage: message }
 }
 
@@ -95,14 +93,12 @@ function ofLists(configuration: Configuration, lists: Referrers['lists']): reado
   for (const { service, site, source, team } of lists) {
     // The servers empty the list of a file or an SRV name that is no longer declared.
     if (/^(file|srv):/.test(source)) continue
-    const name = `${service}/${site}`
-    if (!pools.has(name)) {
+    const pool = pools.getOrInsertComputed(`${service}/${site}`, () => {
       const found = findOpenPool(configuration, service, site)
       const problem = 'problem' in found ? found.problem : undefined
       const isSiteGone = problem !== undefined && lacks(configuration, 'site', site)
-      pools.set(name, { lack: isSiteGone ? printLack('site', site) : problem, sources: [] })
-    }
-    const pool = pools.get(name)!
+      return { lack: isSiteGone ? printLack('site', site) : problem, sources: [] }
+    })
     const problem = pool.lack ?? findOtherTeam(configuration, service, team)
     if (problem === undefined) continue
     pool.problem ??= problem

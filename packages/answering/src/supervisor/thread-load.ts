@@ -1,4 +1,5 @@
 import { countLoadCells, countPools, type Snapshot } from '@windrose/nameserver'
+import { formatPoolId, type PoolId } from '@windrose/text'
 import type { Layout } from './thread-cells.ts'
 
 /** The parts of a snapshot that determine the layout of the load cells. */
@@ -12,9 +13,7 @@ export const LOAD_LAYOUT: Layout<CountedSnapshot> = {
 }
 
 /** Number of answers that led to a pool. An answer with addresses from several pools is divided among them. */
-interface PoolAnswers {
-  readonly service: string
-  readonly site: string
+interface PoolAnswers extends PoolId {
   readonly answers: number
 }
 
@@ -52,7 +51,8 @@ function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
   // Cells of sites that no service uses have no name.
   const names: string[] = new Array(countLoadCells(services, sites)).fill('')
   let cell = 0
-  for (const { name, pools } of services) for (const { siteName } of pools) names[cell++] = poolName(name, siteName)
+  for (const { name: service, pools } of services)
+    for (const { siteName: site } of pools) names[cell++] = formatPoolId({ service, site })
   const siteNames = siteNamesOf(services)
   for (const [from, fromName] of siteNames) {
     for (const [to, toName] of siteNames) names[pairs + from * sites + to] = moveName(fromName, toName)
@@ -69,8 +69,4 @@ function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string
 /** Cannot be the name of a pool, because a site's name has no space. */
 function moveName(from: string, to: string): string {
   return `${from} ${to}`
-}
-
-function poolName(service: string, site: string): string {
-  return `${service}/${site}`
 }

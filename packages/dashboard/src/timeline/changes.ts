@@ -10,7 +10,7 @@ import {
   stagesOf,
   targetName,
 } from '@windrose/messages'
-import { printCount, printList } from '@windrose/text'
+import { isHold, parseOverrideTarget, parsePoolId, printCount, printList } from '@windrose/text'
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
@@ -40,9 +40,6 @@ export interface Happened {
 /** Verdicts that change within this time are taken to have one cause. */
 const TOGETHER_MS = 15_000
 
-/** The author of the drain that keeps a pool with manual failback out of service. */
-const FAILBACK_AUTHOR = 'windrose'
-
 /**
  * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
  * event. `now` is the time of the server, in epoch milliseconds.
@@ -69,7 +66,8 @@ export function listChanges(
 /** An endpoint that fails for the second time is flapping, and is called down only later. Its incident has told of that failure. */
 function confirmsOutage({ endpoint, from, to, at }: TransitionBody, incidents: readonly IncidentBody[]): boolean {
   if (from !== 'flapping' || to !== 'down') return false
-  const [[name, site], time] = [endpoint.split('/'), Date.parse(at)]
+  const { service: name, site } = parsePoolId(endpoint)
+  const time = Date.parse(at)
   return incidents.some(
     (one) =>
       one.site === site &&
@@ -91,7 +89,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
   for (const { endpoint, from, at, reason, ...turn } of [...transitions].sort((a, b) => a.sequence - b.sequence)) {
     const to = turn.isPassive ? 'passive' : turn.to
     if (from === 'unknown' && (to === 'up' || to === 'passive')) continue
-    const site = endpoint.split('/')[1] ?? ''
+    const { site } = parsePoolId(endpoint)
     const time = Date.parse(at)
     const group = groups.findLast((one) => one.site === site && one.to === to && time - one.at < TOGETHER_MS)
     if (group === undefined) groups.push({ site, to, at: time, endpoints: new Set([endpoint]), reason })
@@ -119,8 +117,8 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
   const drained = actions.flatMap((action) => {
-    if (action.kind !== 'override' || action.action !== 'made' || action.by !== FAILBACK_AUTHOR) return []
-    const [service = '', where] = action.override.target.split('/')
+    if (action.kind !== 'override' || action.action !== 'made' || !isHold(action.override)) return []
+    const { service = '', site: where } = parseOverrideTarget(action.override.target)
     return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
   })
   const [first, ...later] = stagesOf(incident)
@@ -224,7 +222,8 @@ function describeAction(action: AuditBody['actions'][number]): Change {
       ? `${made} by ${action.by}: ${reason}`
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
   // An override of a whole site must not hide among those of pools.
-  const series = [action.action, kind, action.by, target.includes('/') ? 'part' : target].join()
+  const isWhole = ['site', 'service'].includes(parseOverrideTarget(target).kind)
+  const series = [action.action, kind, action.by, isWhole ? target : 'part'].join()
   return { at, kind: 'override', isHarm: false, subject: targetName(target), text, series, names: [targetName(target)] }
 }
 

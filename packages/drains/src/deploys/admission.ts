@@ -1,12 +1,11 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import type { Server } from '@windrose/core'
-import { ApiError } from '@windrose/core'
+import { ApiError, type Server } from '@windrose/core'
 import { type Fleet, lacksContact } from '@windrose/fleet'
 import type { LostServers } from '@windrose/monitoring'
-import { findUnmatched, isOfPlatform, type Override, printOverrideTarget } from '@windrose/overrides'
+import { findUnmatched, isOfPlatform, type Override } from '@windrose/overrides'
 import { listInForce } from '@windrose/store'
-import { printFirst } from '@windrose/text'
+import { formatOverrideTarget, printFirst } from '@windrose/text'
 import { endOverride } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
@@ -165,5 +164,5 @@ function printOverload(message: string | undefined): string | undefined {
 }
 
 function refusal({ target }: Override, obstacle: string): ApiError {
-  return new ApiError(409, `the deploy of ${printOverrideTarget(target)} is refused: ${obstacle}`)
+  return new ApiError(409, `the deploy of ${formatOverrideTarget(target)} is refused: ${obstacle}`)
 }

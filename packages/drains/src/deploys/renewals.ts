@@ -1,8 +1,8 @@
-import type { Server } from '@windrose/core'
-import { openSavedValue, type SavedValue } from '@windrose/core'
+import { openSavedValue, type SavedValue, type Server } from '@windrose/core'
 import { goodFields, lacksContact, type SharedPart } from '@windrose/fleet'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
+import { formatOverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 
 interface Renewal {
@@ -61,7 +61,7 @@ export class Renewals {
         one.id !== id &&
         one.createdAt <= createdAt &&
         teamOfAuthor(one.author) === teamOfAuthor(author) &&
-        printOverrideTarget(one.target) === printOverrideTarget(target),
+        formatOverrideTarget(one.target) === formatOverrideTarget(target),
     )
   }
 

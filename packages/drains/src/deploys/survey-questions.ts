@@ -4,6 +4,7 @@ import { findClass, type Prefix } from '@windrose/ip'
 import { addressesIn } from '@windrose/monitoring'
 import { namesByService, type Served } from '@windrose/snapshot'
 import { type ClientClass, decide, type Family, type HealthTable, type Service, UNPLACED } from '@windrose/steering'
+import { parseEndpointLabel } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 
 export interface Question {
@@ -25,7 +26,7 @@ export function listSurveys({ compiled, snapshot }: Served['current'], target: D
   const { zones, configuration } = compiled
   const readsSubnets = snapshot.settings.clientSubnet && snapshot.settings.subnetResolvers === undefined
   const names = namesByService(zones, configuration.services.length, 1)
-  const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(label.split('/').at(-1)!)))
+  const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(parseEndpointLabel(label).answered)))
   const hasTarget = ({ answers }: Message): boolean => {
     const hosts = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.CNAME ? [nameInRdata(rtype, rdata)!] : []))
     return [...addressesIn(answers), ...hosts.map((one) => printName(one))].some((one) => labels.has(bare(one)))
@@ -56,8 +57,7 @@ function chooseQuestions(
     const address = networkNumber(i)
     const client = map === undefined ? UNPLACED : map.classes[findClass(map, address, 4)]
     if (client === undefined) continue
-    if (!moved.has(client)) moved.set(client, movedShares(service, client, target))
-    const [ipv4 = 0, ipv6 = 0] = moved.get(client)!
+    const [ipv4 = 0, ipv6 = 0] = moved.getOrInsertComputed(client, () => movedShares(service, client, target))
     if (ipv4 + ipv6 === 0) continue
     questions.push({ qtype: ipv4 >= ipv6 ? Rtype.A : Rtype.AAAA, client: { address, length: 24 } })
     hits += Math.max(ipv4, ipv6)

@@ -2,11 +2,10 @@ import { teamsIn } from '@windrose/config'
 import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { checkTimeMs } from '@windrose/health'
-import { compileTarget, type Override, printOverrideTarget } from '@windrose/overrides'
-import type { EndpointHealth } from '@windrose/steering'
-import { type Endpoint, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
+import { compileTarget, type Override } from '@windrose/overrides'
+import { type Endpoint, type EndpointHealth, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
-import { isGlob } from '@windrose/text'
+import { formatOverrideTarget, isGlob, isPoolReference } from '@windrose/text'
 import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
@@ -27,8 +26,8 @@ const REMEMBERED_MAX = 100
 
 /** A second attempt must also repair what the first has broken, so it is judged by the drain of that one. */
 export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
-  const name = printOverrideTarget(latest.target)
-  return overrides.inForce.find((one) => one.deploy && printOverrideTarget(one.target) === name) ?? latest
+  const name = formatOverrideTarget(latest.target)
+  return overrides.inForce.find((one) => one.deploy && formatOverrideTarget(one.target) === name) ?? latest
 }
 
 /**
@@ -41,7 +40,7 @@ export function readHealth(
   target: DrainedTarget,
 ): { readonly sick: readonly string[]; readonly excused: readonly string[] } {
   const { clock } = fleet
-  const [name, drain] = [printOverrideTarget(latest.target), firstAttempt(fleet, latest)]
+  const [name, drain] = [formatOverrideTarget(latest.target), firstAttempt(fleet, latest)]
   // A machine that restarts may leave its source, and register again later.
   if (drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0)
     return { sick: [`${name} (no longer listed)`], excused: [] }
@@ -95,8 +94,7 @@ function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
 function listSickPools({ target }: Override, { index: { configuration }, checked }: DrainedTarget): readonly string[] {
   if (target.kind === 'endpoint') return []
   const matches = compileTarget(target, teamsIn(configuration))
-  // `web/fra` is a pool of `web` that another service uses.
-  const services = configuration.services.filter(({ name }) => !name.includes('/'))
+  const services = configuration.services.filter(({ name }) => !isPoolReference(name))
   return services.flatMap((service) =>
     service.pools.flatMap((pool, position) => {
       if (pool.nested !== undefined || !matches({ service: service.name, site: pool.siteName, endpoint: '' })) return []

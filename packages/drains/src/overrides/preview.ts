@@ -1,8 +1,7 @@
 import type { DetourBody, PreviewBody } from '@windrose/api'
-import type { Server } from '@windrose/core'
-import { ApiError, describeOverride, printTime } from '@windrose/core'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
-import { printFirst, printMore } from '@windrose/text'
+import { ApiError, describeOverride, printTime, type Server } from '@windrose/core'
+import type { Override } from '@windrose/overrides'
+import { formatOverrideTarget, isFullDrain, printFirst, printMore } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { type Booking, listPeriods, type Period } from './calendar.ts'
 import { readTarget, tableUnder } from './obstacles/drained-target.ts'
@@ -79,16 +78,12 @@ export function preview(
         ...warnings,
         ...(rest
           ? [
-              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${printOverrideTarget(target)} an earlier end`,
+              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${formatOverrideTarget(target)} an earlier end`,
             ]
           : []),
       ],
     },
   }
-}
-
-function isFullDrain({ action, percent }: Override): boolean {
-  return action === 'drain' && percent === undefined
 }
 
 function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {

@@ -3,9 +3,10 @@ import { teamOfService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { stateBeforeLoss } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
-import { type Override, printOverrideTarget } from '@windrose/overrides'
+import type { Override } from '@windrose/overrides'
 import type { Compiled } from '@windrose/snapshot'
 import { isInForceAt } from '@windrose/store'
+import { formatOverrideTarget, listCoveringTargets, percentInForce } from '@windrose/text'
 import {
   type ClientsTask,
   type CountedClients,
@@ -70,7 +71,8 @@ export class ClientShares {
   }
 
   async of(asked: ClientsRequest, options: ShareOptions = {}): Promise<Answer> {
-    const isInForce = asked.from === undefined && this.#server.fleet.overrides.inForce.some(this.#isAsked(asked))
+    const covering = this.#server.fleet.overrides.inForce.filter(this.#covers(asked))
+    const isInForce = asked.from === undefined && percentInForce(covering) === askedPercent(asked)
     // The load of a drain in force has moved already.
     const { caller, signal, withLoads = asked.drain !== undefined && !isInForce } = options
     const kept = this.#findOrBegin(asked, caller, withLoads)
@@ -89,13 +91,12 @@ export class ClientShares {
     return { ...result.body, loads: loadsAfter(state.measured, result.moved, new LossPredictor(configuration, state)) }
   }
 
-  /** Whether an override has the effect of the drain that is asked about. */
-  #isAsked({ drain = '', service, only }: ClientsRequest): (override: Override) => boolean {
-    const [site, share = '100'] = drain.split('=')
+  /** Whether an override applies to all that the drain which is asked about would take. */
+  #covers({ drain = '', service, only }: ClientsRequest): (override: Override) => boolean {
+    const [site = ''] = drain.split('=')
     const team = teamOfService(this.#server.served.current.compiled.configuration, service)?.name
-    const targets = [`site:${site}`, ...(only ? [`${service}/${site}`, `team:${team}/${site}`] : [])]
-    return ({ action, percent = 100, target }) =>
-      action === 'drain' && percent === Number.parseInt(share, 10) && targets.includes(printOverrideTarget(target))
+    const targets = only ? listCoveringTargets(site, service, team) : listCoveringTargets(site)
+    return ({ target }) => targets.includes(formatOverrideTarget(target))
   }
 
   #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {
@@ -139,8 +140,9 @@ export class ClientShares {
     const { inForce, planned } = fleet.overrides
     const { from } = asked
     const all = from === undefined ? inForce : [...inForce, ...planned].filter((one) => isInForceAt(one, from))
-    const isAsked = this.#isAsked(asked)
-    const overrides = all.filter((one) => !isAsked(one))
+    const covers = this.#covers(asked)
+    // The state before the drain lacks those that already have its effect.
+    const overrides = all.filter((override) => !covers(override) || percentInForce([override]) !== askedPercent(asked))
     const present = { ...state, overrides, ...(isWhole && measured && { measured }), recent }
     const result = await host.whatIf.run(
       { kind: 'clients', present, asked, counted: this.#counted.get(geography) },
@@ -150,6 +152,10 @@ export class ClientShares {
     if ('counted' in result) this.#counted.set(geography, result.counted)
     return result
   }
+}
+
+function askedPercent({ drain = '' }: ClientsRequest): number {
+  return Number.parseInt(drain.split('=')[1] ?? '100', 10)
 }
 
 export function isComputed(result: Answer): result is ClientsBody {

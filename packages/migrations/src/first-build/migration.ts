@@ -1,7 +1,7 @@
-import { type Override, printOverrideTarget } from '@windrose/overrides'
-import type { Visit, Visitor } from '@windrose/store'
-import { type Clearing, type GrowingSet, isCleared, isExpired } from '@windrose/store'
+import type { Override } from '@windrose/overrides'
+import { type Clearing, type GrowingSet, isCleared, isExpired, type Visit, type Visitor } from '@windrose/store'
 import type { Clock, Disk, Log, StateFile } from '@windrose/system'
+import { formatOverrideTarget } from '@windrose/text'
 import { readEarlierOverrides } from './earlier-files.ts'
 import { type AuditEntry, earlierAcl, readEarlierStore } from './earlier-store.ts'
 import { withOwnId } from './stored-overrides.ts'
@@ -131,7 +131,7 @@ export class Migration {
     const made = this.#unknown(overrides)
     for (const one of made) {
       const { id: override, action, author, reason } = one
-      const fields = { override, target: printOverrideTarget(one.target), action, author, reason, source }
+      const fields = { override, target: formatOverrideTarget(one.target), action, author, reason, source }
       log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(one)}`)
     }
     await changeOverrides({ made, cleared })
@@ -171,7 +171,7 @@ export class Migration {
 }
 
 function describe({ action, target, author, reason }: Override): string {
-  return `${action} of ${printOverrideTarget(target)} (${author}: ${reason})`
+  return `${action} of ${formatOverrideTarget(target)} (${author}: ${reason})`
 }
 
 const DONE_FILE = 'migrated.json'

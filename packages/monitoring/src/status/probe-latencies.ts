@@ -1,6 +1,7 @@
 import type { EndpointIndex, Fleet } from '@windrose/fleet'
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { LastResult } from '@windrose/system'
+import { poolOfId } from '@windrose/text'
 
 const KEPT = 60
 
@@ -34,8 +35,7 @@ export class ProbeLatencies {
         sum += ms
         count++
       }
-      if (!this.#minutes.has(pool)) this.#minutes.set(pool, new Float32Array(KEPT))
-      this.#minutes.get(pool)![place] = sum / Math.max(1, count)
+      this.#minutes.getOrInsertComputed(pool, () => new Float32Array(KEPT))[place] = sum / Math.max(1, count)
     }
   }
 
@@ -54,10 +54,7 @@ export class ProbeLatencies {
 function listPools({ endpoints }: EndpointIndex): ReadonlyMap<string, readonly number[]> {
   const pools = new Map<string, number[]>()
   for (const { id, counting } of endpoints) {
-    if (counting.length === 0) continue
-    const pool = id.slice(0, id.indexOf('/', id.indexOf('/') + 1))
-    if (!pools.has(pool)) pools.set(pool, [])
-    for (const position of counting) pools.get(pool)!.push(position)
+    if (counting.length > 0) pools.getOrInsert(poolOfId(id), []).push(...counting)
   }
   return pools
 }

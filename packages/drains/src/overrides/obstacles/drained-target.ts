@@ -1,8 +1,8 @@
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type EndpointRecord, type Fleet, underOverride } from '@windrose/fleet'
-import { compileTarget, type Override, type OverrideTarget, rankOverrides, splitEndpointId } from '@windrose/overrides'
-import type { Endpoint, HealthTable, Service } from '@windrose/steering'
-import { changeRow, copyHealth } from '@windrose/steering'
+import { compileTarget, type Override, rankOverrides } from '@windrose/overrides'
+import { changeRow, copyHealth, type Endpoint, type HealthTable, type Service } from '@windrose/steering'
+import { type OverrideTarget, parseEndpointId } from '@windrose/text'
 import { Reliability } from './reliability.ts'
 
 /** The target of a drain at one moment. */
@@ -26,9 +26,8 @@ export interface DrainedTarget {
 /** Pipelines ask every second, so it reads only the services that the target concerns. */
 export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
   const { endpointIndex: index, verdicts } = fleet
-  if (!SCOPES.has(index)) SCOPES.set(index, new WeakMap())
-  const scope = SCOPES.get(index)!.get(target) ?? findScope(index, target)
-  SCOPES.get(index)!.set(target, scope)
+  const scopes = SCOPES.getOrInsertComputed(index, () => new WeakMap())
+  const scope = scopes.getOrInsertComputed(target, () => findScope(index, target))
   const { health } = index.table
   const checked = { ...copyHealth(health), changesAt: health.changesAt.slice() }
   verdicts.writeChecked(index, scope.nearby, checked)
@@ -57,7 +56,7 @@ const SCOPES = new WeakMap<EndpointIndex, WeakMap<OverrideTarget, Scope>>()
 
 function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Scope {
   const matches = compileTarget(target, teamsIn(configuration))
-  const matched = configuration.endpoints.filter(({ endpoint }) => matches(splitEndpointId(endpoint.id)))
+  const matched = configuration.endpoints.filter(({ endpoint }) => matches(parseEndpointId(endpoint.id)))
   const concerned = new Set(matched.flatMap(({ servedBy }) => servedBy))
   const nearby = new Set<number>()
   const nearbyOf = new Map([...concerned].map((service): [number, number[]] => [service, []]))

@@ -13,6 +13,7 @@ import {
   UNKNOWN,
   Verdict,
 } from '@windrose/steering'
+import { formatEndpointId, isFullDrain, parsePoolId } from '@windrose/text'
 import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
@@ -62,11 +63,8 @@ export function viewHealth(
   const find = (list: SourceList, address: string): Endpoint | undefined => byAddress(list.service).get(address)
   const cellOf = (endpoint: Endpoint | undefined): EndpointHealth =>
     endpoint ? healthOf(table.health, endpoint.index) : UNKNOWN
-  const isHeld = ({ id, source, label }: Endpoint): boolean => {
-    if (source === undefined) return false
-    const [service, site] = id.split('/') as [string, string]
-    return !isListed(listKey({ service, site, source }), label)
-  }
+  const isHeld = ({ id, source, label }: Endpoint): boolean =>
+    source !== undefined && !isListed(listKey({ ...parsePoolId(id), source }), label)
   const needs = new PoolNeeds(endpointIndex, ({ endpoint }) => isHeld(endpoint))
   const isInTable = remember((list: SourceList) => listedIn(list).every(({ address }) => find(list, address)))
 
@@ -74,29 +72,27 @@ export function viewHealth(
   let overrideOf: ReturnType<typeof rankOverrides> | undefined
   const isDrained = ({ service, site }: SourceList, address: string): boolean => {
     overrideOf ??= rankOverrides(overrides.inForce, clock.timeMs(), teamsIn(configuration))
-    const override = overrideOf(`${service}/${site}/${address}`)
-    return override?.action === 'drain' && override.percent === undefined
+    return isFullDrain(overrideOf(formatEndpointId({ service, site, endpoint: address })))
   }
 
   const counted = new Map<string, Successors>()
   const successorsOf = (list: SourceList, address: string): Successors => {
     const [family, mayBeDrained] = [FAMILIES[familyOf(address)], isDrained(list, address)]
     const key = `${list.service}/${list.site} ${family} ${mayBeDrained}`
-    if (!counted.has(key)) {
+    return counted.getOrInsertComputed(key, () => {
       const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}
       const usable = endpoints.filter(
         (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || !isDrainedCell(cellOf(one))),
       )
       const count = (verdict: Verdict, isStandby: boolean): number =>
         usable.filter((one) => presentResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
-      counted.set(key, {
+      return {
         up: count(Verdict.up, false),
         standbyUp: count(Verdict.up, true),
         unknown: count(Verdict.unknown, false),
         minHealthy,
-      })
-    }
-    return counted.get(key)!
+      }
+    })
   }
 
   return {
@@ -126,10 +122,7 @@ type Successors = Readonly<Record<'up' | 'standbyUp' | 'unknown' | 'minHealthy',
 
 function remember<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new Map<Key, Result>()
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key))
-    return results.get(key)!
-  }
+  return (key) => results.getOrInsertComputed(key, compute)
 }
 
 const FAMILIES = ['ipv4', 'ipv6'] as const
