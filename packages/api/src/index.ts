@@ -14,7 +14,6 @@ export {
   type CallOptions,
   createClient,
   FALLBACKS_MAX,
-  type Transport,
 } from './client.ts'
 export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'
 export { fitsLimit } from './fits-limit.ts'
@@ -35,12 +34,7 @@ export {
 export { readRequest } from './read-request.ts'
 export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
-export type {
-  AvailabilityBody,
-  AvailabilityDaysBody,
-  AvailabilityFiguresBody,
-  AvailabilityMinutesBody,
-} from './routes/availability.ts'
+export type { AvailabilityBody, AvailabilityDaysBody, AvailabilityFiguresBody } from './routes/availability.ts'
 export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'
 export type { PlannedChainBody } from './routes/changes/chain-fields.ts'
 export type { ConfigBody } from './routes/changes/config.ts'
@@ -87,7 +81,6 @@ export type {
   StatusBody,
 } from './routes/status.ts'
 export type { About, CauseBody } from './routes/status-problems.ts'
-export type { TeamBody } from './routes/teams.ts'
 export type { TrafficBody } from './routes/traffic.ts'
 export type {
   OrphanBody,

@@ -39,7 +39,6 @@ export {
   type KeptToken,
   printTokens,
   readTokens,
-  type TokenLimits,
 } from './process/control-tokens.ts'
 export {
   type ReceiverValue,
@@ -83,10 +82,8 @@ export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
 export {
   filesOfTeam,
   isBlank,
-  nameTeamFile,
   readTeamFileName,
   TEAM_FILE,
-  type TeamFiles,
   type TeamsFiles,
   type TeamTexts,
   upgradedTeamTexts,

@@ -13,7 +13,7 @@ export type { EdnsOptionValue } from './edns.ts'
 export { EdnsOption } from './edns-option.ts'
 export { Opcode, printRcode, Rcode } from './header-codes.ts'
 export { type Entry, EntryReader, findUnreadableInMaster } from './master-file/entries.ts'
-export { copyRecord, type MasterFileSource, readMasterFile, scanMasterFile } from './master-file/read-master-file.ts'
+export { copyRecord, readMasterFile, scanMasterFile } from './master-file/read-master-file.ts'
 export { settleRrsets } from './master-file/settle-rrsets.ts'
 export { HEADER_OCTETS, HeaderFlag, MESSAGE_OCTETS_MAX, type Message, type Question } from './message.ts'
 export {
@@ -27,7 +27,6 @@ export {
   LABEL_OCTETS_MAX,
   LOWER_CASE,
   labelCount,
-  labelsOf,
   NAME_OCTETS_MAX,
   type Name,
   nameKey,

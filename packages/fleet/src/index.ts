@@ -49,7 +49,6 @@ export { VotesWriter } from './replication/keyed/keyed-votes.ts'
 export { sourcesDiffer } from './replication/keyed/source-digest.ts'
 export { TargetSubscriber } from './replication/keyed/wanted-targets.ts'
 export type { Peer } from './replication/peers.ts'
-export { isVoting } from './replication/peers.ts'
 export type { SavedFleet } from './state/make-saved-fleet.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export type { IndexedEndpoint } from './table/endpoint-index.ts'
@@ -57,13 +56,7 @@ export { type EndpointIndex, indexEndpoints, reindexChanged, stateOn } from './t
 export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
 export { type CountedAnswers, countsBefore } from './verdicts/capacity/counted-answers.ts'
 export type { SiteUse } from './verdicts/capacity/load-sharing.ts'
-export {
-  type CapacityState,
-  INTERVAL_MS,
-  type MeasuredSite,
-  NOBODY_MOVED,
-  stepCapacity,
-} from './verdicts/capacity/step-capacity.ts'
+export { type CapacityState, type MeasuredSite, NOBODY_MOVED, stepCapacity } from './verdicts/capacity/step-capacity.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
 export { createReporter, describeFailures, type EndpointReport } from './verdicts/endpoint-report.ts'
 export { findKeptOut } from './verdicts/kept-out.ts'

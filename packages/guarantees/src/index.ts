@@ -5,15 +5,10 @@
  */
 
 export { classesOf, type Dependants, FAMILIES, kindsAt, kindsOf, listDependants } from './loss/dependants.ts'
-export type { PredictedConfiguration } from './loss/dependency-index.ts'
 export { type Demand, fillSites } from './loss/fill-sites.ts'
 export { listUnserved, type UnservedGroup } from './loss/list-unserved.ts'
 export { type Loss, NO_LOSS } from './loss/loss.ts'
-export {
-  LossPredictor,
-  type PredictedState,
-  type UnservedClients,
-} from './loss/loss-predictor.ts'
+export { LossPredictor, type PredictedState, type UnservedClients } from './loss/loss-predictor.ts'
 export type { MeasuredLoads } from './loss/measured-load.ts'
 export { printOverload, printPossibleOverload, printUse } from './loss/print-overload.ts'
 export { leafPools, shapeOf, treeOf } from './pools.ts'

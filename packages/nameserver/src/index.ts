@@ -5,7 +5,6 @@
  * `steered/` the cache of decisions, and `response/` writes a response from either.
  */
 
-export type { Answer } from './answer.ts'
 export { COUNTER_CELLS, Counter, TYPE_CELLS } from './counters.ts'
 export { createSignatures, piecesOf, validity } from './dnssec/signature-table.ts'
 export { keysFor } from './dnssec/signer.ts'
@@ -23,7 +22,6 @@ export { type ComposedQuestion, composeQuestion, DryRun, type LikelyAnswer, type
 export { type ExplainedQuestion, type Explanation, explain } from './explain/explain.ts'
 export type { ClientPick, ExplainedDecision, ExplainedHint, ExplainedName } from './explain/journal.ts'
 export { respondTraced } from './explain/respond-traced.ts'
-export { isServed } from './is-served.ts'
 export { prefetch } from './prefetch.ts'
 export { BATCH_MAX, type PacketBatch } from './prefetch-state.ts'
 export { createGains, GainLimit } from './protection/gain-limit.ts'
@@ -37,7 +35,6 @@ export { type ResponseSettings, type SiteKey, UDP_PAYLOAD } from './settings.ts'
 export { type AliasAddresses, poolAliasKey, type Snapshot, type UpdatedRrset, updatedRrsetKey } from './snapshot.ts'
 export { composeBodies } from './static/compose-bodies.ts'
 export { ACME_SERVICE, WHOAMI_SERVICE } from './steered/built-in-services.ts'
-export { Client, placeClient } from './steered/identify-client.ts'
 export { cellsByEndpoint, countLoadCells, countPools } from './steered/load-cells.ts'
 export { decideFor } from './steered/steer.ts'
 export { InfoCode } from './wire/extended-error.ts'

@@ -19,7 +19,6 @@ export {
   type Decision,
   FEW,
   isAllDown,
-  type Stage,
   type Variant,
 } from './decision.ts'
 export { canSpare } from './health/can-spare.ts'

@@ -4,8 +4,7 @@
  * Read `replicator.ts` first. `entry.ts` is the format of an entry, and `redis/` the only folder that speaks to Redis.
  */
 
-export type { LevelName } from './level-names.ts'
-export { levelNames, levelParts } from './level-names.ts'
+export { levelNames } from './level-names.ts'
 export type { PartName } from './parts.ts'
 export { AGENT_PARTS, PARTS, WRITTEN_BY_AGENTS } from './parts.ts'
 export type { PeerEntry, PeerPart } from './peer-entry.ts'
@@ -27,5 +26,5 @@ export {
   mergeSets,
   tidySet,
 } from './sets/growing-set.ts'
-export { hasId, idOfNumber, printRange, readRanges } from './sets/id-ranges.ts'
+export { idOfNumber, printRange, readRanges } from './sets/id-ranges.ts'
 export { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from './store.ts'

@@ -35,24 +35,17 @@ export { freshOrLast, loadRegularFile, loadSecret, loadText } from './load-file.
 export type { Log } from './log.ts'
 export { nameThread } from './name-thread.ts'
 export { Throttle, TimeShare, type Timing } from './pacing.ts'
-export { printProblem, printProblems } from './print-problem.ts'
+export { printProblems } from './print-problem.ts'
 export { readCells } from './read-cells.ts'
 export { type ReadProblem, readRegularFile, reasonOf, shared } from './read-regular-file.ts'
 export { findTextProblem, readSecret, readText, secretOf, streamLines, streamText } from './read-text.ts'
 export { readTime } from './read-time.ts'
 export type { Draft } from './replace-file.ts'
-export { replaceFile, replaceFileSync } from './replace-file.ts'
+export { replaceFileSync } from './replace-file.ts'
 export { collectGarbage, keepReturningMemory, shrinkHeap, shrinkHeapSoon } from './return-memory.ts'
 export { shareLookups } from './share-lookups.ts'
 export { type Source, Value } from './source.ts'
-export {
-  applyUpgrades,
-  type DamageReporter,
-  pathOfFormat,
-  type SavedContent,
-  StateFile,
-  type Upgrade,
-} from './state-file.ts'
+export { applyUpgrades, type DamageReporter, type SavedContent, StateFile, type Upgrade } from './state-file.ts'
 export {
   ownThread,
   preferThread,
@@ -64,7 +57,7 @@ export {
   yieldThread,
 } from './thread-priority.ts'
 export type { Clocks } from './time/beat.ts'
-export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS, startClocks } from './time/beat.ts'
+export { BEAT_MS, NOT_BEFORE_MS, SILENCE_MS, startClocks } from './time/beat.ts'
 export type { LivedTime, Moment, WallTime } from './time/lived-time.ts'
 export {
   addMs,

@@ -45,11 +45,4 @@ export {
   readPercent,
 } from './shares.ts'
 export { suggestName } from './suggest-name.ts'
-export {
-  type CommentRemover,
-  findUndecoded,
-  findUnreadable,
-  lineComments,
-  printUnreadable,
-  type Unreadable,
-} from './unreadable.ts'
+export { findUndecoded, findUnreadable, lineComments, printUnreadable, type Unreadable } from './unreadable.ts'
