@@ -1231,6 +1231,13 @@ importers:
       zod:
         specifier: 4.7.4
         version: 4.7.4
+    devDependencies:
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
 
   packages/simulator:
     dependencies:

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { printProblems } from '@windrose/system/print-problem'
+import { printProblems } from '@windrose/system'
 import { readConfiguration } from './read-configuration.ts'
 
 test('the configuration of the demo is valid, without warnings', async () => {

@@ -1,4 +1,4 @@
-import { startFeatures } from '@windrose/server/features'
+import { startFeatures } from '@windrose/server'
 import { CONFIG, openFixture, startAgain } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { realClock } from '@windrose/system'

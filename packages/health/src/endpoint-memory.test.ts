@@ -1,4 +1,5 @@
-import { BEAT_MS, LivedClock } from '@windrose/system/time/beat'
+import { BEAT_MS } from '@windrose/system'
+import { LivedClock } from '@windrose/system/time/beat'
 import fc from 'fast-check'
 import {
   type EndpointMemory,

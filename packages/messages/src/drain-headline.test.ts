@@ -1,4 +1,4 @@
-import type { ClientsBody } from '@windrose/api/routes/clients'
+import type { ClientsBody } from '@windrose/api'
 import { drainHeadline } from './drain-headline.ts'
 
 function load(site: string, before: number, after: number | null): ClientsBody['loads'][number] {

@@ -1,5 +1,5 @@
-import { matchGlob } from '@windrose/text/glob'
-import type { OverrideTarget } from '@windrose/text/overrides'
+import type { OverrideTarget } from '@windrose/text'
+import { matchGlob } from '@windrose/text'
 import fc from 'fast-check'
 import { findUnmatched, matchesOverride, matchOverrides, rankOverrides } from './match.ts'
 import type { Override } from './override.ts'

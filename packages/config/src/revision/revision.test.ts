@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { printProblems } from '@windrose/system/print-problem'
+import { printProblems } from '@windrose/system'
 import fc from 'fast-check'
 import { parse } from 'yaml'
 import { ownerOf } from '../owners.ts'

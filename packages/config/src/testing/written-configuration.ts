@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { printProblems } from '@windrose/system/print-problem'
+import { printProblems } from '@windrose/system'
 import { type ReadConfiguration, readConfiguration } from '../read-configuration.ts'
 
 /** Files by their path relative to the folder of windrose.yaml; a text alone is windrose.yaml. */

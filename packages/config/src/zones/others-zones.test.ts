@@ -1,6 +1,6 @@
 import { createECDH } from 'node:crypto'
 import { printName, printRr, printRtype } from '@windrose/dns'
-import { readZoneKey } from '@windrose/dnssec/zone-key'
+import { readZoneKey } from '@windrose/dnssec'
 import { zoneRecords } from '@windrose/zone'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { readWritten } from '../testing/written-configuration.ts'

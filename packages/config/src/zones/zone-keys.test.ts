@@ -3,11 +3,17 @@ import { chmodSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Algorithm, type Name, printRdata, printRr, Rtype, readName } from '@windrose/dns'
-import { dsRdata } from '@windrose/dnssec/ds-record'
-import { keyState } from '@windrose/dnssec/key-times'
-import { readKeyFolder } from '@windrose/dnssec/read-key-folder'
-import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/dnssec/zone-key'
-import { DNSKEY_TTL, signingOf, type ZoneSigning } from '@windrose/dnssec/zone-signing'
+import {
+  DNSKEY_TTL,
+  dsRdata,
+  keyState,
+  makeZoneKey,
+  printZoneKey,
+  readKeyFolder,
+  signingOf,
+  type ZoneKey,
+  type ZoneSigning,
+} from '@windrose/dnssec'
 import { zoneRecords } from '@windrose/zone'
 import { readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 

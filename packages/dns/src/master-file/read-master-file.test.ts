@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/text/problem'
+import type { Problem } from '@windrose/text'
 import fc from 'fast-check'
 import { type Name, nameKey } from '../name.ts'
 import { readName } from '../name-text.ts'

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { LostServers } from '@windrose/monitoring/name-servers/lost-servers'
+import { LostServers } from '@windrose/monitoring'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'
 import { EMPTY_SET } from '@windrose/store'

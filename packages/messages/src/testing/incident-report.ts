@@ -1,4 +1,4 @@
-import type { BoundsBody, IncidentReportBody } from '@windrose/api/routes/incident-report'
+import type { BoundsBody, IncidentReportBody } from '@windrose/api'
 import { second } from './incident.ts'
 
 type Service = IncidentReportBody['services'][number]

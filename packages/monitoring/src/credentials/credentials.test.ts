@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { CertificateWatch, filesOfChecks, filesOfStores, SCAN_MS } from '@windrose/core/credentials/certificate-watch'
+import { CertificateWatch, filesOfChecks, filesOfStores, SCAN_MS } from '@windrose/core'
 import { openStore } from '@windrose/server/host/open-store'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'

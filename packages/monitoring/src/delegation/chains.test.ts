@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Lifecycle } from '@windrose/core/lifecycle'
+import { Lifecycle } from '@windrose/core'
 import {
   printName,
   printRdata,
@@ -12,8 +12,7 @@ import {
   signatureHead,
 } from '@windrose/dns'
 import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
-import { startFeatures } from '@windrose/server/features'
-import { compileFirst, withSavedState } from '@windrose/server/first-load'
+import { compileFirst, startFeatures, withSavedState } from '@windrose/server'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 

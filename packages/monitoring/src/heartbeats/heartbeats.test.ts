@@ -1,4 +1,4 @@
-import { NoticeRefused } from '@windrose/core/host'
+import { NoticeRefused } from '@windrose/core'
 import { NO_ANSWER, ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG, type ServerFixture } from '@windrose/server/testing/server'
 

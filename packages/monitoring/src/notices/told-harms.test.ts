@@ -1,4 +1,4 @@
-import { NoticeRefused } from '@windrose/core/host'
+import { NoticeRefused } from '@windrose/core'
 import { ALERTMANAGER, HOOK, World } from '../testing/paging-world.ts'
 
 let world: World

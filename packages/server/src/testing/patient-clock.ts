@@ -1,6 +1,6 @@
 import { createHook } from 'node:async_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Host } from '@windrose/core/host'
+import type { Host } from '@windrose/core'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { realCompression } from '../host/real-host.ts'
 

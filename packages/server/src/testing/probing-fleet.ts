@@ -1,6 +1,5 @@
 import { type Prober, startProber } from '@windrose/agent'
-import type { CertificateScan } from '@windrose/core/credentials/certificate-watch'
-import type { Host } from '@windrose/core/host'
+import type { CertificateScan, Host } from '@windrose/core'
 import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { pino } from 'pino'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'

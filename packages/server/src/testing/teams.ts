@@ -1,6 +1,6 @@
 import type { Grant } from '@windrose/config'
+import type { GuardRules } from '@windrose/core'
 import { createGrants } from '@windrose/core/control/access/grants'
-import type { GuardRules } from '@windrose/core/control/access/guard'
 import { hashToken } from '@windrose/system'
 import { AUTHORIZED, openApi, type Reply, type TestApi, TOKEN } from './control-api.ts'
 import { CONFIG, openFixture, type ServerFixture, ZONE } from './server.ts'

@@ -1,5 +1,5 @@
-import { drainAfterFall } from '@windrose/overrides/drain-after-fall'
-import type { Override } from '@windrose/overrides/override'
+import type { Override } from '@windrose/overrides'
+import { drainAfterFall } from '@windrose/overrides'
 import fc from 'fast-check'
 import { EMPTY_SET, type GrowingSet, listInForce, listPlanned, mergeSets, tidySet } from './growing-set.ts'
 

@@ -1,5 +1,5 @@
 import { listTargets } from '@windrose/health'
-import { AGENT_PARTS } from '@windrose/store/parts'
+import { AGENT_PARTS } from '@windrose/store'
 import { TCP } from '../../testing/fleet.ts'
 import { printPublished, readPublished } from './published-checks.ts'
 

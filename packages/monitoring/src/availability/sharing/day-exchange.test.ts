@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { dayOf } from '@windrose/history/history/history-files'
+import { dayOf } from '@windrose/history'
 import { realCompression } from '@windrose/server/host/real-host'
 import { realClock, realDisk, StateFile } from '@windrose/system'
 import { DayFiles } from '../day-files.ts'

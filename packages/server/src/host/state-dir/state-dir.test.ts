@@ -13,7 +13,7 @@ import fs, {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { tokenFile } from '@windrose/core/control/access/grants'
+import { tokenFile } from '@windrose/core'
 import { realDisk, StateFile } from '@windrose/system'
 import { obtainServerName } from './server-name.ts'
 import { makeStateDir } from './state-dir.ts'

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { tokenFile } from '@windrose/core/control/access/grants'
+import { tokenFile } from '@windrose/core'
 import { pino } from 'pino'
 import { instantDisk } from '../../../../system/src/testing/instant-disk.ts'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
