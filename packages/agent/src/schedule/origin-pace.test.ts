@@ -87,6 +87,19 @@ test('a recovery goes on at the regular pace if a hurried probe fails', async ()
   expect(stateOf(world)).toBe(TargetState.up)
 })
 
+test('a kept connection that the origin has closed does not slow a recovery', async () => {
+  // Only a site of some size keeps connections.
+  const world = await watchSites([40], { ...DEFAULTS, rise: 5 })
+  world.origin = () => REFUSED
+  await world.pass(15_000)
+  const reset = new Set()
+  world.origin = (number, isKept) =>
+    isKept && !reset.has(number) && reset.add(number) ? { ...REFUSED, kind: 'closed' } : WELL
+  await world.pass(11_000)
+  expect(reset.size).toBeGreaterThan(0)
+  expect(new Set(world.prober.states(world.list))).toEqual(new Set([TargetState.up]))
+})
+
 test('an origin that rejects the sixth connection in 30 s returns, and keeps a slower pace', async () => {
   let times = []
   const world = await watch((now) => {

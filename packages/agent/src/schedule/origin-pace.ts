@@ -133,7 +133,8 @@ export class OriginPace {
     const { id, check } = target
     const { outcome, kind, isRateLimited, durationMs } = result
     if (isRateLimited && !result.isPassive) this.#limitedAt = now
-    if (outcome === 'inconclusive') return result
+    // Origins close idle connections, so the retry on a new one decides.
+    if (outcome === 'inconclusive' || (probe.isOnKept && kind === 'closed')) return result
     const isRefusal = outcome === 'failure' && isRateLimited && !('isStatusWritten' in check)
     // The follow-ups of a real failure can use a limit up before `down_after` has passed.
     if (isRefusal && probe.mayFall && this.#failures >= check.fall) return { ...this.#failure!, durationMs }
