@@ -175,8 +175,8 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
     return { ...history, endMs: 80_000 }
   },
   regret: () => writtenRegret(1),
-  burst: () => burstHistory(1),
-  'burst-that-moves-clients': () => burstHistory(1, Array(10).fill(false)),
+  burst: () => burstHistory(1, Array(12).fill(true)),
+  'burst-that-moves-clients': () => burstHistory(1, Array(12).fill(false)),
   overload: () => overloadHistory(1, SURGES['2 sites shed']),
   'private-address': () => behindFirewalls(1, [{ kind: 'private', at: 'ams' }], ['ams']),
   'errors-after-a-fire': () => shopHistory({}, 20_000, () => [spell([AMS], 'off', 1), spell([ORD], 'erring', 5)]),

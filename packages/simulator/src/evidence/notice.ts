@@ -116,3 +116,8 @@ export function hasRoutineCause(
     ) || addresses.some((one) => siteOf(layout, one) === subject && network.origins.mayHaveFailed(one, 0))
   )
 }
+
+/** Whether the news of a notice names a service. Its headline does not count, because that lists whatever is wrong. */
+export function isAboutService(notice: Notice, service: string): boolean {
+  return namesService({ ...notice, text: /\b(New|Resolved)\b.*/.exec(notice.text)?.[0] ?? '' }, service)
+}

@@ -1,4 +1,4 @@
-import { type Notice, namesService, noticesOf } from '../evidence/notice.ts'
+import { isAboutService, type Notice, noticesOf } from '../evidence/notice.ts'
 import type { History } from '../history.ts'
 import { play } from '../play.ts'
 import { badNight, EVENTS } from '../subjects/night/bad-night.ts'
@@ -47,14 +47,9 @@ async function* outageFigures(seed: number, receiver: object): AsyncGenerator<st
   const notices = await playForNotices(history)
   for (const [i, title] of Object.keys(OUTAGES).entries())
     yield `${title}: ${printNotices(
-      notices.filter((one) => concerns(one, names[i]!)),
+      notices.filter((one) => isAboutService(one, names[i]!)),
       FAILS_AT,
     )}`
-}
-
-/** The headline of a message may name the services of other receivers. */
-function concerns(notice: Notice, service: string): boolean {
-  return namesService({ ...notice, text: /\b(New|Resolved)\b.*/.exec(notice.text)?.[0] ?? '' }, service)
 }
 
 async function playForNotices(history: History): Promise<readonly Notice[]> {

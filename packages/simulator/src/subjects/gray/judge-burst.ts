@@ -1,4 +1,4 @@
-import { namesService, noticesOf } from '../../evidence/notice.ts'
+import { isAboutService, noticesOf } from '../../evidence/notice.ts'
 import { WARM_MS } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
@@ -10,7 +10,7 @@ export function judgeBurst(world: World, { name, pools }: InitService, isManual:
   const [first] = pools
   const hasFallen = first!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
   if (world.timeline.now < WARM_MS || hasFallen) return
-  const page = noticesOf(world).find((one) => namesService(one, name))
+  const page = noticesOf(world).find((one) => isAboutService(one, name))
   world.rule('C8 burst', brokenBy(page && `${name} had only a burst, but ${page.from.name} sends "${page.text}"`))
   if (!isManual) return
   const mover = world.servers.find((one) =>
