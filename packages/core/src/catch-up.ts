@@ -24,7 +24,7 @@ interface Requirement {
 /**
  * The way from reading the stores to answering with what they had:
  *
- *   fleet.replication.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed ─▶ all of `require` ─▶ `fleet.replication.hasHeard` for good
+ *   hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed ─▶ all of `require` ─▶ `hasHeard` for good
  *
  * The first answer waits for this while a store is being read. Until a server has come this way once, it denies nothing that the
  * fleet may know: see `Unheard`.

@@ -12,11 +12,11 @@ import { type Move, NO_MOVE } from './move.ts'
  *   reason                 in this record                       in the cells                           it ends when
  *   it has failed          `state` is down or small             too few are up                         enough are up
  *   it is not ready        `state` is empty, starting or open   too few are known to be up             enough are up
- *   it has failed lately   `falls` flap, or their ramp runs     FLAPPING or a ramp, without REJOINED   `returnsAt` and the ramp are over
+ *   it has failed lately   `falls` flap, or their ramp runs     a `limit`, without `isRejoined`        `returnsAt` and the ramp are over
  *   it half works          `move` sheds some clients, or all    the same                               it recovers, or its substitute is worse
- *   it is kept out         `keptOutUntil` has no end            DRAINED, or FORCED down                the override ends
- *   it awaits failback     nothing: its fall made an override   HELD                                   an operator clears that
- *   it is a replica        nothing                              PASSIVE                                a check finds it active
+ *   it is kept out         `keptOutUntil` has no end            a `drain`, or forced down              the override ends
+ *   it awaits failback     nothing: its fall made an override   the `drain` of a hold                  an operator clears that
+ *   it is a replica        nothing                              the state `passive`                    a check finds it active
  *
  * A pool that is well loses clients only by a partial drain, by the service's policy, or because its site is full.
  */
