@@ -2,7 +2,7 @@ import type { KnownAgentBody, SiteBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
 import type { HealthTable } from '@windrose/steering'
-import { cellVerdict, createHealthTable, healthOf, isDrained, isNeverUp, setHealth } from '@windrose/steering'
+import { cellVerdict, healthOf, isDrained, isNeverUp } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 import { VERDICT_WORDS } from './transition-log.ts'
 
@@ -39,9 +39,7 @@ export function countEndpointsBySite(
   health: HealthTable,
   endpoints: Configuration['endpoints'],
 ): readonly EndpointCounts[] {
-  const own = createHealthTable(endpoints.length)
-  for (const [row, { endpoint }] of endpoints.entries()) setHealth(own, row, healthOf(health, endpoint.index))
-  return countCells({ ...configuration, endpoints }, own, 'site')
+  return countCells({ ...configuration, endpoints }, health, 'site', (at) => endpoints[at]!.endpoint.index)
 }
 
 const COUNTS = {
@@ -53,15 +51,16 @@ function countCells(
   { endpoints, ...configuration }: Configuration,
   health: HealthTable,
   by: 'service' | 'site',
+  rowAt: (at: number) => number = (at) => at,
 ): readonly EndpointCounts[] {
   const none = { total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0, failing: 0 }
   const counts = configuration[`${by}s`].map((): typeof none & { flappingDown?: number; passive?: number } => ({
     ...none,
   }))
   const groups = groupsOf(endpoints, by)
-  for (let row = 0; row < groups.length; row++) {
-    const cell = healthOf(health, row)
-    const count = counts[groups[row]!]!
+  for (let at = 0; at < groups.length; at++) {
+    const cell = healthOf(health, rowAt(at))
+    const count = counts[groups[at]!]!
     count.total++
     if (cell.state === 'passive') count.passive = (count.passive ?? 0) + 1
     else count[VERDICT_WORDS[cellVerdict(cell)]!]++

@@ -114,3 +114,11 @@ test.each([
   const { cell } = cellOf(memory, { ...more, override })
   expect(cell).toMatchObject({ ...marks, drain: { owner: 'platform', percent: 25 } })
 })
+
+test.each([
+  [UP, { isUnreached: true }],
+  [DOWN, { isOutranked: true }],
+])('a hold does not raise the rank of an endpoint', (memory, marks) => {
+  const override = { action: 'drain', author: 'windrose', target: { kind: 'pool', service: 'web', site: 'fra' } }
+  expect(cellOf(memory, { ...marks, override }).cell).toMatchObject({ ...marks, drain: { owner: 'hold' } })
+})

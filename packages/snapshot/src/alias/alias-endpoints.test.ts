@@ -150,7 +150,7 @@ describe.each([
     [
       'the clients of another service can use only its pool',
       '  outer: { policy: failover, pools: { ams: { service: web/ams } } }',
-      0,
+      undefined,
     ],
   ])('an old address stays if %s', async (_, more, drain) => {
     const resolve = await open({ more })

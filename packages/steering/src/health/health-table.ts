@@ -129,7 +129,11 @@ export function mapHealth(
   table: HealthTable,
   change: (cell: EndpointHealth, row: number) => EndpointHealth,
 ): HealthTable {
-  const cells = table.cells.map((word, at) => packHealth(change(unpackHealth(word), at % table.endpoints)))
+  const cells = table.cells.map((word, at) => {
+    const cell = unpackHealth(word)
+    const changed = change(cell, at % table.endpoints)
+    return changed === cell ? word : packHealth(changed)
+  })
   return { ...table, cells }
 }
 
@@ -144,8 +148,10 @@ interface Rows {
 export function copyRows(from: Rows, to: Rows, count = 1): void {
   const source = from.view * from.table.endpoints + from.row
   const target = to.view * to.table.endpoints + to.row
-  to.table.cells.set(from.table.cells.subarray(source, source + count), target)
-  to.table.roundTrips.set(from.table.roundTrips.subarray(source, source + count), target)
+  for (let i = 0; i < count; i++) {
+    to.table.cells[target + i] = from.table.cells[source + i]!
+    to.table.roundTrips[target + i] = from.table.roundTrips[source + i]!
+  }
 }
 
 /** Makes an endpoint unknown in all views, without round trips. */
@@ -210,8 +216,7 @@ function packCondition(cell: EndpointHealth): number {
   if (cell.isForced) return cell.state === 'up' ? Code.forcedUp : Code.forcedDown
   switch (cell.state) {
     case 'up': {
-      const { reason, percent } = cell.limit ?? {}
-      const limit = LIMITS.findIndex((known) => known?.reason === reason && known?.percent === percent)
+      const limit = cell.limit === undefined ? 0 : packLimit(cell.limit)
       return Code.up | +cell.isRejoined | (+cell.isSharing << 1) | (+cell.isUnreached << 2) | (limit << 3)
     }
     case 'down': {
@@ -223,6 +228,10 @@ function packCondition(cell: EndpointHealth): number {
     case 'unknown':
       return Code.unknown | +cell.isFlapping | (+cell.isStale << 1) | (FAILURES.indexOf(cell.failsWith) << 2)
   }
+}
+
+function packLimit({ reason, percent }: Limit): number {
+  return LIMITS.findIndex((known) => known?.reason === reason && known.percent === percent)
 }
 
 function unpackCondition(code: number): EndpointHealth {

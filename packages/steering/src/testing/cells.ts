@@ -85,3 +85,10 @@ export const anyCell = fc
     stability: fc.oneof(fc.nat(400), fc.constant(Number.POSITIVE_INFINITY)),
   })
   .map(({ cell, ...rest }) => ({ ...cell, ...rest }))
+
+/** Like `anyCell`, but also with those marks. */
+export const anyMarkedCell = fc
+  .tuple(anyCell, fc.boolean(), fc.constantFrom(0, 0, 1, 50))
+  .map(([cell, isMarked, percent]) =>
+    withPartialDrain({ ...cell, isUnreached: isMarked, isFailoverPending: isMarked }, percent),
+  )

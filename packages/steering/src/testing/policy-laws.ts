@@ -6,12 +6,12 @@ import { decide } from '../decide.ts'
 import type { Decision, Stage } from '../decision.ts'
 import { FEW } from '../decision.ts'
 import type { EndpointHealth } from '../health/endpoint-health.ts'
-import { Verdict } from '../health/endpoint-health.ts'
-import { healthOf, mapHealth } from '../health/health-table.ts'
+import { UNKNOWN, Verdict } from '../health/endpoint-health.ts'
+import { healthOf, mapHealth, packHealth } from '../health/health-table.ts'
 import { splitTiers } from '../policies/tiers.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
-import { anyCell } from './cells.ts'
+import { anyMarkedCell } from './cells.ts'
 import {
   anyClient,
   anyFixture,
@@ -35,7 +35,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     client: anyClient,
     shares: anyShares,
     other: anyClient,
-    anyCells: fc.iterator(anyCell),
+    anyCells: fc.iterator(anyMarkedCell),
   })
 
   // Decisions take most of the time, so they are made once for all laws. If a law is broken, it is run again alone to find a
@@ -210,7 +210,9 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
       const before = decide(unbounded, family, client, health, shares)
       const { cells } = mapHealth(health, (cell) => {
         const { stability, drain, isForced } = cell
-        return stability < before.ttl && !isForced ? { ...anyCells.next().value!, stability, drain, isForced } : cell
+        return stability < before.ttl && !isForced
+          ? { ...(anyCells.next().value ?? UNKNOWN), stability, drain, isForced }
+          : cell
       })
       if (cells.join() === health.cells.join()) return
       const after = decide(unbounded, family, client, { ...health, cells }, shares)
@@ -220,7 +222,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
     holds('keeps its decision until `validUntil`: no override that ends sooner changes it', (facts) => {
       const { service, family, client, health, shares, anyCells, decision } = facts
       const { cells } = mapHealth(health, (cell, row) =>
-        health.changesAt[row]! < decision.validUntil ? anyCells.next().value! : cell,
+        health.changesAt[row]! < decision.validUntil ? (anyCells.next().value ?? UNKNOWN) : cell,
       )
       if (cells.join() === health.cells.join()) return
       const after = decide(service, family, client, { ...health, cells }, shares)
@@ -377,7 +379,8 @@ function checkShares(
   const buckets = decision.buckets?.length ?? Number.POSITIVE_INFINITY
   const isAlike = splitTiers(service.steps, [], { client, health }).draw === 'round_robin'
   const weigh = ({ weight }: Endpoint): number => (isAlike ? 1 : weight)
-  const stateOf = ({ kind, index, standby }: Endpoint): string => `${kind} ${healthOf(health, index)} ${standby}`
+  const stateOf = ({ kind, index, standby }: Endpoint): string =>
+    `${kind} ${packHealth(healthOf(health, index))} ${standby}`
   for (const { endpoints } of service.pools) {
     for (const state of new Set(endpoints.filter(({ kind }) => kind === family).map(stateOf))) {
       const equals = endpoints.filter((endpoint) => stateOf(endpoint) === state).sort((a, b) => weigh(a) - weigh(b))

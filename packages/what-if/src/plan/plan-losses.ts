@@ -106,7 +106,7 @@ function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly Unse
 /** An endpoint that flaps or has no verdict yet must not hide that a change takes it away. */
 function withoutDoubts(side: Side): Side {
   const health = mapHealth(side.snapshot.health, (cell) => {
-    if (cell.state === 'up') return { ...cell, limit: undefined, isRejoined: false }
+    if (cell.state === 'up') return cell.limit ? { ...cell, limit: undefined, isRejoined: false } : cell
     return cellVerdict(cell) === Verdict.down ? cell : { ...UP, drain: cell.drain, stability: cell.stability }
   })
   return { ...side, snapshot: { ...side.snapshot, health } }

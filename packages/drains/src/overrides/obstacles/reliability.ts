@@ -53,7 +53,7 @@ export class Reliability {
   /** Whether some vantage sees it up, or most did a moment ago. A score does not change once all probes fail. */
   showsLife({ id }: Endpoint, cell: EndpointHealth): boolean {
     const { verdicts, clock } = this.#fleet
-    const isSeenUp = cell.state === 'up' || isDisputed(cell)
+    const isSeenUp = cell.state === 'up' || isDisputed(cell) || (cell.state === 'unknown' && cell.isStale)
     return isSeenUp || clock.now() - verdicts.memoryOf(id).fellAt < LATELY_MS
   }
 

@@ -168,7 +168,7 @@ function tablesOf({
   return {
     repaired,
     unheld: changed(unhold),
-    unforced: changed((cell) => ({ ...withoutFullDrain(cell), isForced: false })),
+    unforced: changed((cell) => withoutFullDrain(cell.isForced ? { ...cell, isForced: false } : cell)),
   }
 }
 
