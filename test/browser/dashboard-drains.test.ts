@@ -99,11 +99,16 @@ ${fleet.health(vantage)}
 
   test('a start of the current minute is now, and the dialog names the day of an earlier one', async () => {
     await openDialog()
-    await page.clock.setFixedTime('2126-03-01T14:10:40Z')
-    await page.getByLabel('Start').fill('14:09')
-    await inDialog('Starts tomorrow, 2126-03-02, at 14:09 UTC.')
-    await page.getByLabel('Start').fill('14:10')
-    await inDialog('Starts now.')
+    const typeStart = (time: number) => page.getByLabel('Start').fill(new Date(time).toISOString().slice(11, 16))
+    const earlier = Date.now() - 120_000
+    await typeStart(earlier)
+    const [day, time] = new Date(earlier + 86_400_000).toISOString().split('T')
+    await inDialog(`, ${day}, at ${time.slice(0, 5)} UTC.`)
+    // The page takes its time from the server, so no test can stop it, and the minute may end before it is typed.
+    await eventually(
+      () => typeStart(Date.now() - 2000).then(() => page.locator('dialog').innerText()),
+      (text) => text.includes('Starts now.'),
+    )
     await confirm().click()
     await page.getByRole('button', { name: 'Undrain fra' }).waitFor()
   })
