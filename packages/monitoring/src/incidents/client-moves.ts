@@ -57,6 +57,8 @@ export class ClientMoves {
     // During an outage the probes need the processor more.
     if (due.length > FEW) await clock.sleep(Math.min(REST_MAX_MS, REST * (clock.monotonicMs() - startedAt)))
     this.#isComputing = false
+    // Answers that have changed meanwhile would wait for the next beat, and a short move would be missed.
+    if (due.length <= FEW && !lifecycle.stopping.aborted) void this.#compute()
   }
 
   /** One task for all services is quicker than many, but takes the whole state. */
