@@ -61,10 +61,12 @@ test('a start finds the damage of each file and folder', async () => {
 })
 
 test('each state file of a feature has its loss described', () => {
-  const folder = 'packages/server/src'
-  const sources = readdirSync(folder, { recursive: true }).filter((name) => /^[^.]+\.ts$/.test(name))
+  const sources = ['core', 'sources', 'history', 'monitoring', 'drains', 'changes', 'server']
+    .map((name) => `packages/${name}/src`)
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
+    .filter((name) => /^[^.]+\.ts$/.test(name))
   const opened = sources.flatMap((name) =>
-    [...readFileSync(join(folder, name), 'utf8').matchAll(/(?:stateFile\(|openSavedValue\(server, )'(.*?)'/g)].map(
+    [...readFileSync(name, 'utf8').matchAll(/(?:stateFile\(|openSavedValue\(server, )'(.*?)'/g)].map(
       ([, file]) => file,
     ),
   )

@@ -54,7 +54,7 @@ export class ProbeLatencies {
 function listPools({ endpoints }: EndpointIndex): ReadonlyMap<string, readonly number[]> {
   const pools = new Map<string, number[]>()
   for (const { id, counting } of endpoints) {
-    if (counting.length > 0) pools.getOrInsert(poolOfId(id), []).push(...counting)
+    for (const position of counting) pools.getOrInsert(poolOfId(id), []).push(position)
   }
   return pools
 }
