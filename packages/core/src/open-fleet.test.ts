@@ -10,6 +10,8 @@ test('during a takeover only the old server writes the state file, so a failed t
   await old.fleet.save()
   const { state } = old.fleet
   old.lifecycle.leave()
+  // A write of the start may still be under way.
+  await old.fleet.save()
   rmSync(file)
   const successor = startAgain(old, state)
   await Promise.all([old.fleet.save(), successor.fleet.save()])
