@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
-import { healthOf } from '@windrose/steering'
+import { healthOf, packedRows } from '@windrose/steering'
 import type { Replicator } from '@windrose/store'
 import { LastResult } from '@windrose/system'
 import { comparedBits, countComparable } from '../table/comparable-cells.ts'
@@ -129,8 +129,9 @@ export class Announcer {
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
 export function digestOf({ configuration, table }: EndpointIndex): string {
-  return DIGESTS.of(table, [table.health.cells], () => {
-    const verdicts = new Uint8Array(countComparable(configuration.endpoints))
+  const count = countComparable(configuration.endpoints)
+  return DIGESTS.of(table, [packedRows(table.health, count)], () => {
+    const verdicts = new Uint8Array(count)
     for (let row = 0; row < verdicts.length; row++) verdicts[row] = comparedBits(healthOf(table.health, row))
     return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
   })

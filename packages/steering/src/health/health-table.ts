@@ -79,6 +79,11 @@ export function healthInViews(table: HealthTable, row: number): readonly Endpoin
   return Array.from({ length: countViews(table) }, (_, view) => healthOf(table, row, view))
 }
 
+/** The packed global cells of the first `count` endpoints, to find out whether any of them has changed. It is no copy. */
+export function packedRows({ cells }: HealthTable, count: number): Uint32Array {
+  return cells.subarray(0, count)
+}
+
 /** Whether any cell of any view passes a test. */
 export function someHealth({ cells }: HealthTable, test: (cell: EndpointHealth) => boolean): boolean {
   return cells.some((word) => test(unpackHealth(word)))
