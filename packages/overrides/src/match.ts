@@ -100,7 +100,10 @@ export function compileTarget(target: OverrideTarget, teamOf: TeamOf): (endpoint
   if (target.kind === 'team') return (endpoint) => site(endpoint.site) && teamOf(endpoint.service) === target.team
   const address = 'endpoint' in target ? compileGlob(target.endpoint) : isAny
   // What applies to an alias applies to its addresses.
-  const isNamed = (label: string): boolean => address(label) || address(parseEndpointLabel(label).listed)
+  const isNamed = (label: string): boolean => {
+    const { listed } = parseEndpointLabel(label)
+    return address(label) || (listed !== label && address(listed))
+  }
   return (endpoint) => service(endpoint.service) && site(endpoint.site) && isNamed(endpoint.endpoint)
 }
 
