@@ -67,6 +67,7 @@ export {
   healthOf,
   isSameState,
   mapHealth,
+  packedRows,
   packHealth,
   roundTripAt,
   setHealth,

@@ -97,7 +97,7 @@ function siteTexts(status: StatusBody, site: string): readonly string[] {
   const losses = lossLines({ ...status, losses: status.losses.filter(({ of }) => of === site) })
   const overrides = [...status.overrides, ...status.planned].filter(
     ({ id, target }) =>
-      parseOverrideTarget(target).site === site || status.endpoints.some((one) => one.override === id),
+      parseOverrideTarget(target).site === site || status.endpoints.some(({ override }) => override === id),
   )
   return [
     [...incidents, ...losses].join('\n'),

@@ -27,7 +27,7 @@ const REMEMBERED_MAX = 100
 /** A second attempt must also repair what the first has broken, so it is judged by the drain of that one. */
 export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
   const name = formatOverrideTarget(latest.target)
-  return overrides.inForce.find((one) => one.deploy && formatOverrideTarget(one.target) === name) ?? latest
+  return overrides.inForce.find(({ deploy, target }) => deploy && formatOverrideTarget(target) === name) ?? latest
 }
 
 /**
@@ -47,7 +47,9 @@ export function readHealth(
   const beganAt = livedTimeOf(drain.createdAt, { now: clock.now(), timeMs: clock.timeMs() })
   const all = endpointsIn(target, target.rows)
   const idsWith = (test: (cell: EndpointHealth, record: EndpointRecord) => boolean): string[] =>
-    all.flatMap((one) => (test(healthOf(target.checked, one.index), recordOf(target, one)) ? one.id : []))
+    all.flatMap((endpoint) =>
+      test(healthOf(target.checked, endpoint.index), recordOf(target, endpoint)) ? endpoint.id : [],
+    )
   const [notUp, idle] = [idsWith((cell) => !isWorking(cell)), listIdle(drain, target)]
   const sick = new Set([
     ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),

@@ -48,7 +48,7 @@ export function listPeriods(
     if (periods.size === countMax) break
     const overrides = others.filter((one) => (time === undefined ? !future.has(one) : isInForceAt(one, time)))
     const key = overrides
-      .map((one) => `${formatOverrideTarget(one.target)} ${one.action} ${one.percent}`)
+      .map((override) => `${formatOverrideTarget(override.target)} ${override.action} ${override.percent}`)
       .sort()
       .join()
     if (!periods.has(key))

@@ -1,6 +1,6 @@
 import type { Fleet } from '@windrose/fleet'
 import { isUnready, TargetState } from '@windrose/health'
-import { healthOf, isDrained, presentResult, Verdict } from '@windrose/steering'
+import { healthOf, isDrained, isForcedDown, presentResult, Verdict } from '@windrose/steering'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
 /** Finds the endpoints that have worked, and are down. One that has never worked has no verdict. */
@@ -16,7 +16,7 @@ export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): re
     if (verdict !== TargetState.down || passive === 'now') continue
     // A source can also report an endpoint as not ready that has never served.
     if (isUnready(rule) && !counting.some((position) => votes.global[position] === TargetState.down)) continue
-    const isTakenOut = isDrained(cell) || (isDown && isForced) || configuration.endpoints[row]!.endpoint.weight === 0
+    const isTakenOut = isDrained(cell) || isForcedDown(cell) || configuration.endpoints[row]!.endpoint.weight === 0
     found.push(faultAt(endpointIndex, row, isTakenOut))
   }
   return found

@@ -138,13 +138,9 @@ function qualify(cell: EndpointHealth): string {
       if (cell.isUnreached) return 'most vantages have never reached it'
       return cell.limit?.reason === 'shedding' ? `sheds ${100 - cell.limit.percent} % of its clients` : ''
     case 'down':
-      return cell.isDisputed
-        ? 'up from some vantage'
-        : cell.isOutranked
-          ? 'not ready'
-          : cell.isSilent
-            ? 'unreachable'
-            : ''
+      if (cell.isDisputed) return 'up from some vantage'
+      if (cell.isOutranked) return 'not ready'
+      return cell.isSilent ? 'unreachable' : ''
     case 'passive':
       return ''
     case 'unknown':

@@ -58,7 +58,7 @@ function listFates(
       const site = sites[endpoints[row]!.site]?.name ?? ''
       if (presentResult(cell) === Verdict.down)
         return variant.endpoints.every(
-          (one) => presentResult(healthOf(health, one.index, client.view)) === Verdict.down,
+          ({ index }) => presentResult(healthOf(health, index, client.view)) === Verdict.down,
         )
           ? { kind: 'down', site }
           : []

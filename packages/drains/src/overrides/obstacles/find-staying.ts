@@ -86,7 +86,7 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
   const all = pools.flatMap((reached) => reached[family])
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
-  const isUnchecked = all.every((one) => healthOf(checked, one.index).state === 'unknown')
+  const isUnchecked = all.every(({ index }) => healthOf(checked, index).state === 'unknown')
   const kinds = kindsOf(service, index.maps)
   const canLeave = sites
     .flatMap((site) => kindsAt(service, index.maps, site).filter((_, i) => clients.includes(kinds[i]!)))

@@ -20,7 +20,7 @@ export function findTroubles(
       // A pool that is forced down is out of service, not troubled.
       const isDown = pools[position]!.state !== 'ok' || cells.every(({ state }) => state === 'down')
       if (isDown) down.push(`${service.name}/${siteName}`)
-      else if (cells.every((cell) => isDrained(cell))) drained.push(`${service.name}/${siteName}`)
+      else if (cells.every(isDrained)) drained.push(`${service.name}/${siteName}`)
     }
   }
   const full = capacity.sites(endpointIndex).filter((use) => use.site !== site && use.excess > 0)
