@@ -51,8 +51,6 @@ const sandboxed = {
     '^undici$': '<rootDir>/test/support/native-undici.cjs',
     // The languages of zod's messages are a sixth of all modules that a configuration needs.
     '^\\.\\./locales/index\\.cjs$': '../locales/en.cjs',
-    '^@windrose/([^/]+)$': '<rootDir>/packages/$1/src/index.ts',
-    '^@windrose/([^/]+)/(.+)$': '<rootDir>/packages/$1/src/$2.ts',
   },
   // These libraries are only ES modules. Fastify's `inject` needs the first.
   transformIgnorePatterns: ['/node_modules/(?!.*(cookie/dist|commander|fast-check|@exodus/bytes)/)'],

@@ -39,6 +39,10 @@ packages:
   - packages/simulator
   - bench
 
+# Tests may import any package.
+publicHoistPattern:
+  - "@windrose/*"
+
 # Nothing that a dependency brings may run at install time.
 allowBuilds:
   "@swc/core": false

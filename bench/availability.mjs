@@ -6,14 +6,14 @@ import { copyFileSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-const load = (file) => import(`../packages/monitoring/dist/availability/${file}.js`)
+const load = (file) => import(`@windrose/monitoring/availability/${file}`)
 const { DayFiles, DAYS_KEPT } = await load('day-files')
 const { Days } = await load('days')
 const { ShareRecorder } = await load('share-recorder')
 const { sumServices } = await load('sum-days')
 const { DAY_MS, MINUTE_MS } = await load('tally')
-const { realCompression } = await import('../packages/server/dist/host/real-host.js')
-const { realMachine } = await import('../packages/system/dist/index.js')
+const { realCompression } = await import('@windrose/server/host/real-host')
+const { realMachine } = await import('@windrose/system')
 
 const GOALS = { megabytes: 50, reportMs: 1000 }
 const NAMES = new Set(Array.from({ length: 1000 }, (_, i) => `service-${i}`))

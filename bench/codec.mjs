@@ -9,18 +9,11 @@
  */
 import { createRequire } from 'node:module'
 import { cpus } from 'node:os'
-import {
-  composeMessage,
-  parseMessage,
-  queryMessage,
-  Rtype,
-  readMasterFile,
-  readName,
-} from '../packages/dns/dist/index.js'
-import { readPrefix } from '../packages/ip/dist/index.js'
-import { ambientFrom, composeBodies, Exchange, Runtime, respond } from '../packages/nameserver/dist/index.js'
-import { createHealthTable, createSiteShares, fillHealth, UP } from '../packages/steering/dist/index.js'
-import { buildZone, linkZones } from '../packages/zone/dist/index.js'
+import { composeMessage, parseMessage, queryMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { readPrefix } from '@windrose/ip'
+import { ambientFrom, composeBodies, Exchange, Runtime, respond } from '@windrose/nameserver'
+import { createHealthTable, createSiteShares, fillHealth, UP } from '@windrose/steering'
+import { buildZone, linkZones } from '@windrose/zone'
 
 const { Packet } = createRequire(import.meta.url)('dns2')
 

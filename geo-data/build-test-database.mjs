@@ -1,11 +1,11 @@
 /**
- * Writes test.mmdb from test-database.json. Run `npm run build` before.
+ * Writes test.mmdb from test-database.json. Run `npm run setup` before.
  *
  *   node geo-data/build-test-database.mjs
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { composeMmdb } from '../packages/geo/dist/index.js'
-import { readPrefix } from '../packages/ip/dist/index.js'
+import { composeMmdb } from '@windrose/geo'
+import { readPrefix } from '@windrose/ip'
 
 const { networks, ...head } = JSON.parse(readFileSync(new URL('test-database.json', import.meta.url), 'utf8'))
 const entries = Object.entries(networks).map(([text, record]) => ({ prefix: readPrefix(text).prefix, record }))

@@ -10,7 +10,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { equalEarth } from '../packages/geo/dist/shapes/equal-earth.js'
+import { equalEarth } from '@windrose/geo/shapes/equal-earth'
 
 const [atlasDir, isoDir] = process.argv.slice(2)
 const atlas = JSON.parse(readFileSync(join(atlasDir, 'countries-50m.json'), 'utf8'))

@@ -14,6 +14,7 @@ if (platform !== 'linux' || (arch !== 'x64' && arch !== 'arm64')) {
 }
 const node = realpathSync(join(await fetchPackage(`node-linux-${arch}`, NODE.version, NODE[arch], CACHE), 'bin/node'))
 if (process.execPath !== node) {
-  await import('./build.mjs')
+  await import('./setup.mjs')
+  await import('./bundle-bench.mjs')
   process.exit(exitCodeOf([node, ...process.argv.slice(1)]))
 }

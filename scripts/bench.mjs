@@ -5,13 +5,16 @@ import { run } from './run.mjs'
 
 /** The measurements that have a program and options of their own, by the option that chooses them. */
 const PROGRAMS = new Map([
-  ['--nearest', ['bench/dist/nearest/main.js']],
+  ['--nearest', ['bench/dist/bundle/nearest.js']],
   // Its own garbage collection would wait for helpers of a low priority, and the answers with it.
-  ['--takeover', ['--single-threaded-gc', 'bench/dist/takeover/main.js']],
+  ['--takeover', ['--single-threaded-gc', 'bench/dist/bundle/takeover.js']],
   ['--availability', ['bench/availability.mjs']],
   ['--codec', ['bench/codec.mjs']],
 ])
 
 const args = process.argv.slice(2)
 const chosen = args.find((arg) => PROGRAMS.has(arg)) ?? ''
-run(process.execPath, [...(PROGRAMS.get(chosen) ?? ['bench/dist/main.js']), ...args.filter((arg) => arg !== chosen)])
+run(process.execPath, [
+  ...(PROGRAMS.get(chosen) ?? ['bench/dist/bundle/bench.js']),
+  ...args.filter((arg) => arg !== chosen),
+])

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { ROOT } from './run.mjs'
 
-const NOT_SOURCE = /^(node_modules|dist)$|^\.|\.tsbuildinfo$/
+const NOT_SOURCE = /^(node_modules|dist)$|^\./
 
 /**
  * The files below folders of the workspace, except installed, built and hidden ones.

@@ -15,10 +15,11 @@ const PATH_PACKAGES = ['text', 'ip', 'dns', 'zone', 'steering', 'nameserver']
 const SOURCES = PACKAGES.flatMap(sourcesOf)
 
 describe('the packages', () => {
-  test('the packages are in the same order in the workspace and in the TypeScript project', () => {
-    const project = JSON.parse(readFileSync(join(ROOT, 'tsconfig.json'), 'utf8')) as { references: { path: string }[] }
-    const packages = PACKAGES.map((name) => `packages/${name}`)
-    expect(project.references.map(({ path }) => path)).toEqual([...packages, 'bench'])
+  test('every package is found by its exports, which point at its source', () => {
+    const manifests = PACKAGES.filter((name) => name !== 'dashboard').map((name) =>
+      JSON.parse(readFileSync(join(ROOT, 'packages', name, 'package.json'), 'utf8')),
+    )
+    for (const { exports } of manifests) expect(exports).toEqual({ '.': './src/index.ts', './*': './src/*.ts' })
   })
 
   test.each(PACKAGES)('%s imports only packages before it, and lists them in its package.json', (name) => {
@@ -104,13 +105,9 @@ describe('the path packages', () => {
   const sources = SOURCES.filter((source) => PATH_PACKAGES.includes(source.package))
 
   test('the path packages are compiled without Node and without the DOM', () => {
-    for (const name of PATH_PACKAGES) {
-      const config = JSON.parse(readFileSync(join(ROOT, 'packages', name, 'tsconfig.json'), 'utf8')) as {
-        compilerOptions: { types?: string[]; lib?: string[] }
-      }
-      expect(config.compilerOptions.types).toEqual([])
-      expect(config.compilerOptions.lib ?? ['es2025']).toEqual(['es2025'])
-    }
+    const { compilerOptions, include } = JSON.parse(readFileSync(join(ROOT, 'tsconfig.pure.json'), 'utf8'))
+    expect(compilerOptions).toEqual({ types: [] })
+    expect(include).toEqual(PATH_PACKAGES.map((name) => `packages/${name}/src`))
   })
 
   test("import nothing that is not the project's own", () => {

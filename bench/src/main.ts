@@ -158,7 +158,7 @@ async function runSuite(
   const flaw = findFlaw(section)
   if (flaw !== undefined) throw new Error(`the run of ${name} does not count: ${flaw}`)
   if (mustWrite) {
-    const page = new URL(`../${PAGES.find(({ suites }) => name in suites)!.file}`, import.meta.url)
+    const page = new URL(`../../${PAGES.find(({ suites }) => name in suites)!.file}`, import.meta.url)
     writeFileSync(page, replaceSection(readFileSync(page, 'utf8'), name, text))
   }
   return section.goals

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { openDatabase } from '../../packages/geo/dist/databases/open-database.js'
-import { reduceDatabases } from '../../packages/geo/dist/databases/reduce-databases.js'
-import { composeGazetteer } from '../../packages/geo/dist/places/compose-gazetteer.js'
+import { openDatabase } from '@windrose/geo/databases/open-database'
+import { reduceDatabases } from '@windrose/geo/databases/reduce-databases'
+import { composeGazetteer } from '@windrose/geo/places/compose-gazetteer'
 
 /**
  * Large regions whose name at DB-IP is in neither list.

@@ -41,8 +41,8 @@ const COMPILE_ENTRY = { 'compile-code': 'server/src/host/threads/compile-code.ts
 const entryPointsOf = (entries) =>
   Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, 'packages', file)]))
 
-/** Writes the program into the folder `out`, which is replaced. Returns esbuild's list of what went into it. */
-export async function bundleProgram(out, { minify = false } = {}) {
+/** Writes the program into the folder `out`, which is replaced. `entries` are further ones. Returns esbuild's list of what went into it. */
+export async function bundleProgram(out, { minify = false, entries = {} } = {}) {
   await rm(out, { recursive: true, force: true })
   const options = {
     outdir: out,
@@ -68,9 +68,14 @@ export async function bundleProgram(out, { minify = false } = {}) {
     },
   }
   const compiler = await build({ ...options, splitting: false, entryPoints: entryPointsOf(COMPILE_ENTRY) })
-  const external = [...options.external, './compile-code.js']
+  const external = [...options.external, './compile-code.js', 'playwright-core']
   const define = { ...options.define, WINDROSE_COMPILER: JSON.stringify(await hashCompiler(out)) }
-  const { metafile } = await build({ ...options, external, define, entryPoints: entryPointsOf(ENTRIES) })
+  const { metafile } = await build({
+    ...options,
+    external,
+    define,
+    entryPoints: { ...entryPointsOf(ENTRIES), ...entries },
+  })
   const hot = await bundleHotThreads({ ...options, entryPoints: entryPointsOf(HOT_ENTRIES) })
   const page = await bundleDashboard(join(out, 'dashboard'))
   await writeFile(join(out, 'included.mmdb'), gunzipSync(await readFile(join(ROOT, 'geo-data/included.mmdb.gz'))))

@@ -1,19 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { ROOT } from '../run.mjs'
+import { fileURLToPath } from 'node:url'
 
 /**
- * A plugin for esbuild: packages are read from their sources, and names come from the files that define them, not from the
- * index of their package. With the index, every thread would load all that the package has.
+ * A plugin for esbuild: names come from the files that define them, not from the index of their package. With the index, every
+ * thread would load all that the package has, even with `"sideEffects": false`.
  */
 export const directImports = {
   name: 'direct-imports',
-  setup({ onLoad, onResolve }) {
-    onResolve({ filter: /^@windrose\// }, ({ path }) => {
-      const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(path)
-      return { path: join(sourcesOf(name), `${file}.ts`) }
-    })
+  setup({ onLoad }) {
     onLoad({ filter: /\/(packages\/[^/]+|bench)\/src\/.*\.tsx?$/ }, async ({ path }) => ({
       contents: (await readFile(path, 'utf8')).replace(
         /^import \{([^}]*)\} from '@windrose\/([^/']+)'$/gm,
@@ -26,8 +22,6 @@ export const directImports = {
     }))
   },
 }
-
-const sourcesOf = (name) => join(ROOT, 'packages', name, 'src')
 
 /** The names in the braces of an import or export, without types: as they were, and as they are called from there on. */
 function readNames(text) {
@@ -47,12 +41,11 @@ const known = new Map()
 function exportsOf(name) {
   if (known.has(name)) return known.get(name)
   const exported = new Map()
-  const lines = readFileSync(join(sourcesOf(name), 'index.ts'), 'utf8').matchAll(
-    /^export \{([^}]*)\} from '([^']+)'$/gm,
-  )
+  const index = fileURLToPath(import.meta.resolve(`@windrose/${name}`))
+  const lines = readFileSync(index, 'utf8').matchAll(/^export \{([^}]*)\} from '([^']+)'$/gm)
   for (const [, names, file] of lines) {
     for (const { name: original, as } of readNames(names)) {
-      exported.set(as, { original, file: join(sourcesOf(name), file) })
+      exported.set(as, { original, file: join(index, '..', file) })
     }
   }
   known.set(name, exported)

@@ -63,7 +63,7 @@ ${SERVICES.toLocaleString('en')} services: from the call of the API until all th
 
 const PAUSE_MS = 100
 const SETTLE_MS = 2000
-const WATCHER = new URL('../load/watch-answers.js', import.meta.url)
+const WATCHER = new URL('./watch-answers.js', import.meta.url)
 
 function writeFiles(folder: string, port: number): void {
   const count = (length: number, line: (i: number) => string): string =>

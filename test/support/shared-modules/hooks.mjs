@@ -16,10 +16,9 @@ export function resolve(specifier, context, next) {
   // The hooks also see each `require` of a library, which must not be redirected.
   if (context.parentURL?.includes('/node_modules/') && !specifier.startsWith('file:')) return next(specifier, context)
   if (specifier === 'fast-check') return next(`${ROOT}test/support/seeded-fast-check.cjs`, context)
-  const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? []
-  const path = name === undefined ? specifier : `${ROOT}packages/${name}/src/${file}.ts`
-  if (!path.endsWith('.ts')) return next(specifier, context)
-  const url = new URL(path, context.parentURL)
+  const resolved = next(specifier, context)
+  if (!resolved.url.endsWith('.ts')) return resolved
+  const url = new URL(resolved.url)
   // The runner adds a query to each test file. With it, the file gets helpers of its own, which may count or call `afterEach`.
   if (HELPER.test(url.href.replace(ROOT, ''))) url.search = new URL(context.parentURL).search
   return { url: url.href, shortCircuit: true }
