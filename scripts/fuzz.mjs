@@ -57,7 +57,8 @@ function runOnce() {
 /** @param {number} minutes Since the start of this process. */
 async function runFor(minutes) {
   const endMs = Math.max(0, Math.round(minutes * 60_000 - performance.now()))
-  const [timeUp, overdue] = [AbortSignal.timeout(endMs), AbortSignal.timeout(endMs + OVERTIME_MINUTES * 60_000)]
+  const timeUp = AbortSignal.timeout(endMs)
+  const overdue = AbortSignal.timeout(endMs + OVERTIME_MINUTES * 60_000)
   timeUp.onabort = () => console.log(`The time is up. The running turns have ${OVERTIME_MINUTES} min to finish.`)
   const lanes = availableParallelism()
   // Each lane listens to both.

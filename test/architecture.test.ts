@@ -256,7 +256,8 @@ function folderOf(path: string): string {
 function linkSiblings(sources: readonly Pick<SourceFile, 'path' | 'valueImports'>[]) {
   const links = sources.flatMap(({ path, valueImports }) =>
     valueImports.filter(isOwnFile).map((target) => {
-      const [from, to] = [path.split('/'), target.split('/')]
+      const from = path.split('/')
+      const to = target.split('/')
       const depth = 1 + from.findIndex((name, i) => name !== to[i])
       return { from: from.slice(0, depth).join('/'), to: to.slice(0, depth).join('/') }
     }),

@@ -11,7 +11,8 @@ import { freePort } from '../packages/store/src/testing/free-port.ts'
 
 jest.setTimeout(60_000)
 
-const [SILENT, WORKING] = ['127.0.0.2', '127.0.0.1']
+const SILENT = '127.0.0.2'
+const WORKING = '127.0.0.1'
 const NODE_DEFAULT_MS = 250
 
 let port: number

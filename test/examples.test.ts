@@ -115,7 +115,8 @@ test('company steers 40 services with pools of 1 to 12, and each address belongs
 })
 
 test('the files of the five teams of company fit their grants without a warning', async () => {
-  const [read, pathOf] = [(path) => readFileSync(path, 'latin1'), (name) => join(folder, 'company', name)]
+  const read = (path) => readFileSync(path, 'latin1')
+  const pathOf = (name) => join(folder, 'company', name)
   const files = {
     'windrose.yaml': read(pathOf('gslb.yaml')),
     'gslb.example.com.zone': read(pathOf('gslb.example.com.zone')),

@@ -8,7 +8,8 @@ import { startServer, type TestServer } from './support/server.ts'
 import { statusOf } from './support/status.ts'
 import { TESTBURG, ZONE } from './support/zone.ts'
 
-const [FRA, IAD] = ['127.0.6.10', '127.0.7.10']
+const FRA = '127.0.6.10'
+const IAD = '127.0.7.10'
 const servers: TestServer[] = []
 let origins: Origin[]
 let fleet: TestFleet

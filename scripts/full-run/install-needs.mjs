@@ -29,7 +29,8 @@ async function buildLastRelease() {
 
 /** Puts the programs from conda-forge on the PATH of the tests. If that fails, says what to install and ends with 1. */
 function installCondaPeers() {
-  const [programs, packages] = [Object.keys(CONDA_PEERS), Object.values(CONDA_PEERS).flat()]
+  const programs = Object.keys(CONDA_PEERS)
+  const packages = Object.values(CONDA_PEERS).flat()
   /** @type {string[] | undefined} */
   const found = findPrograms(programs, packages, join(ROOT, 'node_modules/.cache'))
   if (found === undefined) {

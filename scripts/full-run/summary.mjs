@@ -19,7 +19,8 @@ export function printSummary(results) {
 /** Returns a function that prints the time since now, and how much of it the cores of the machine were idle. */
 export function startStopwatch() {
   const idleMs = () => cpus().reduce((sum, { times }, _, all) => sum + times.idle / all.length, 0)
-  const [startedAt, idleBefore] = [performance.now(), idleMs()]
+  const startedAt = performance.now()
+  const idleBefore = idleMs()
   return () => {
     const ms = performance.now() - startedAt
     return `${(ms / 60_000).toFixed(1)} min, cores ${Math.round((100 * (idleMs() - idleBefore)) / ms)} % idle`

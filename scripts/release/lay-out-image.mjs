@@ -12,7 +12,8 @@ installWorkspace(ROOT)
 // With what has just been installed.
 const [{ writePackage }, { placeExample }] = await Promise.all([import('./npm-package.mjs'), import('./image.mjs')])
 const { version } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-const [work, program] = [join(ROOT, 'release/.work'), join(ROOT, 'release/.work/package')]
+const work = join(ROOT, 'release/.work')
+const program = join(ROOT, 'release/.work/package')
 await writePackage(program, { version, work, processors: [process.arch] })
 for (const part of ['bin', 'dist', 'demo', 'package.json', 'LICENSE', 'LICENSES.txt', 'NOTICE'])
   await cp(join(program, part), join(root, 'usr/lib/windrose', version, part), { recursive: true })

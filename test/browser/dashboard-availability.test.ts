@@ -8,7 +8,8 @@ import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
-const [STEADY, SHAKY] = ['127.0.11.1', '127.0.11.2']
+const STEADY = '127.0.11.1'
+const SHAKY = '127.0.11.2'
 
 let origin: Origin
 let server: TestServer

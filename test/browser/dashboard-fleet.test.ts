@@ -12,7 +12,9 @@ import { startServer, type TestServer } from '../support/server.ts'
 import { COUNTRIES, ZONE } from '../support/zone.ts'
 
 const EVERYWHERE = ['web', 'api', 'auth', 'mail', 'media', 'search', 'shop', 'static', 'vpn', 'ws']
-const [AMS, ORD, SIN] = ['127.0.8.10', '127.0.8.20', '127.0.8.30']
+const AMS = '127.0.8.10'
+const ORD = '127.0.8.20'
+const SIN = '127.0.8.30'
 
 describe('the dashboard of three sites with twelve services, where admin runs only in Amsterdam', () => {
   let ams: TestServer

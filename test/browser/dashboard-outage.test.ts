@@ -32,7 +32,8 @@ const SITES = {
 const EVERYWHERE = ['web', 'api', 'auth', 'mail', 'media', 'search', 'shop', 'static', 'vpn', 'ws', 'docs']
 const CLIENTS = [LONDON, '128.59.0.0/24', '217.0.0.0/24', '128.32.0.0/24', '133.11.0.0/24', '200.160.0.0/24']
 const POOLS = Object.keys(SITES).map((site, i) => `${site}: [127.0.9.${i + 1}]`)
-const [FRA, BILLING_AT_AMS] = ['127.0.9.1', '127.0.9.20']
+const FRA = '127.0.9.1'
+const BILLING_AT_AMS = '127.0.9.20'
 const VIEWS = [
   'now',
   'explain?name=web.gslb.example&client=DE',

@@ -9,7 +9,10 @@ import { ZONE } from '../support/zone.ts'
 const ADDRESSES = { fra: '127.0.9.1', iad: '127.0.9.2', sin: '127.0.9.3' }
 const LIMITED = 'the-token-of-frankfurt'
 const failing = new Set()
-let [browser, origin, server, page] = []
+let browser
+let origin
+let server
+let page
 
 beforeAll(async () => {
   const port = await freePort('0.0.0.0')

@@ -8,7 +8,9 @@ import { startServer, type TestServer } from '../support/server.ts'
 import { composeQuery, UdpClient } from '../support/udp-client.ts'
 import { COUNTRIES, LONDON, ZONE } from '../support/zone.ts'
 
-const [FRA, IAD, SIN] = ['127.0.19.1', '127.0.19.2', '127.0.19.3']
+const FRA = '127.0.19.1'
+const IAD = '127.0.19.2'
+const SIN = '127.0.19.3'
 const SIZES = [
   { width: 1440, height: 900 },
   { width: 390, height: 660 },

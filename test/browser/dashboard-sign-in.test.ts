@@ -14,7 +14,8 @@ import { headersOf, startServer, type TestServer } from '../support/server.ts'
 import { WebProxy } from '../support/web-proxy.ts'
 import { FILES } from '../support/zone.ts'
 
-const [ALICE, BOB] = ['token-of-alice', 'token-of-bob']
+const ALICE = 'token-of-alice'
+const BOB = 'token-of-bob'
 /** The server trusts no proxy on loopback, so the proxy connects from this machine's other address. */
 const PROXY_ADDRESS = Object.values(networkInterfaces())
   .flatMap((addresses) => addresses ?? [])

@@ -17,7 +17,8 @@ import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { COUNTRIES, ZONE } from '../support/zone.ts'
 
-const [FRA, IAD] = ['127.0.15.10', '127.0.15.20']
+const FRA = '127.0.15.10'
+const IAD = '127.0.15.20'
 const HOUR_MS = 3_600_000
 
 let fleet: TestFleet

@@ -25,7 +25,8 @@ const IAD = '127.0.6.20'
 
 /** The longest time that this process could not run: on a busy machine that is not the server's fault. */
 function watchLag(): { stop(): number } {
-  let [last, max] = [performance.now(), 0]
+  let last = performance.now()
+  let max = 0
   const timer = setInterval(() => {
     max = Math.max(max, performance.now() - last - 50)
     last = performance.now()

@@ -49,7 +49,8 @@ export function sectionOf(all: readonly Played[]): Section {
   const rows = [...groups].map(([name, outcomes]) => {
     const sum = (key: keyof Outcome): string => `${outcomes.reduce((all, outcome) => all + outcome[key], 0)}`
     const sorted = (key: keyof Outcome): number[] => outcomes.map((outcome) => outcome[key]).sort((a, b) => a - b)
-    const [dead, healed] = [sorted('lastDead'), sorted('healed')]
+    const dead = sorted('lastDead')
+    const healed = sorted('healed')
     const middle = dead[dead.length >> 1] ?? 0
     const seconds = [middle, dead.at(-1) ?? 0, healed.at(-1) ?? 0].map((value) => value.toFixed(1))
     return [name, `${outcomes.length}`, sum('asked'), sum('lost'), ...seconds, sum('astray')]

@@ -89,7 +89,8 @@ async function playStep(
   if (fault.figure !== undefined) await pause(SILENCE_MS + BEAT_MS)
   const beganAt = performance.now()
   clients.note(`${SITES[site]}: ${fault.name}`)
-  const [port, next] = [network.port(site), network.port((site + 1) % kind.sites)]
+  const port = network.port(site)
+  const next = network.port((site + 1) % kind.sites)
   if (port !== undefined && next !== undefined)
     network.drop([...lasting(world, step), ...(fault.drops?.(port, next) ?? [])])
   const end = await fault.begin?.(world, site, clients)

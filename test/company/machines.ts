@@ -51,7 +51,8 @@ export async function writeFleetFiles(lab: Lab, hasTeams: boolean): Promise<void
 
 /** Gives each team a token, which is `TEAM.token` in the operator's home. Then all teams apply their files at once. */
 export async function applyTeams(lab: Lab): Promise<void> {
-  const [operator, tokens] = [lab.on('operator'), '/etc/windrose/tokens.yaml']
+  const operator = lab.on('operator')
+  const tokens = '/etc/windrose/tokens.yaml'
   for (const team of TEAMS)
     await lab.on('ns1').run(`windrose keys token ${team}-ci --team ${team} --file ${tokens} > ${team}.token`)
   for (const { server } of SITES.slice(1)) await lab.on('ns1').run(`scp ${tokens} ${server}:${tokens}`)

@@ -24,7 +24,8 @@ export async function measureDeploys(company: Company, operator: string, usesDra
   const pipelines = TEAMS.flatMap((team) =>
     servicesOf(team).map((service) => ({ team, pools: redundantPools(company, service) })),
   )
-  const [startedAt, pagesBefore] = [performance.now(), company.pages().length]
+  const startedAt = performance.now()
+  const pagesBefore = company.pages().length
   const failedDeploys: string[] = []
   const stopRequests = makeRequests(company)
   await Promise.all(

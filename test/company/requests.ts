@@ -44,7 +44,8 @@ async function isServed(company: Company, { addresses: [host], endpoints }: Answ
   const check = endpoint.checks.find(({ type }) => !['push', 'icmp', 'dns'].includes(type))
   // Such an application has no TCP port in the lab.
   if (check === undefined) return company.conditionAt(endpoint.address) === 'healthy'
-  const [target, limit] = [{ host, port: portOf(check) }, { signal: AbortSignal.timeout(TIMEOUT_MS) }]
+  const target = { host, port: portOf(check) }
+  const limit = { signal: AbortSignal.timeout(TIMEOUT_MS) }
   if (check.type === 'http') {
     const request = get({ ...target, agent: false }).on('error', () => undefined)
     const [response] = await once(request, 'response', limit).finally(() => request.destroy())

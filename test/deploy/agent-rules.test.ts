@@ -7,7 +7,8 @@ import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 
-const [FRA, IAD] = ['127.33.0.53', '127.34.0.53']
+const FRA = '127.33.0.53'
+const IAD = '127.34.0.53'
 const API = `http://${FRA}:8053`
 const ENDPOINTS = ['127.33.0.10', '127.34.0.10']
 const ADDED = '127.33.0.11'
@@ -17,7 +18,9 @@ describe('a fleet of init whose stores lack the rule for the votes of an agent',
   const dir = mkdtempSync(join(tmpdir(), 'windrose-agent-rules-'))
   const settingsOf = (server) => join(dir, server, 'redis/redis-windrose.conf')
   const startStore = (server) => new Running('redis-server', [settingsOf(server)])
-  let [origins, stores, programs] = [[], [], []]
+  let origins = []
+  let stores = []
+  let programs = []
 
   const until = (isRight) =>
     eventually(async () => {
@@ -36,7 +39,8 @@ describe('a fleet of init whose stores lack the rule for the votes of an agent',
   }
 
   beforeAll(async () => {
-    const [check, dns] = [await freePort(), await freePort()]
+    const check = await freePort()
+    const dns = await freePort()
     origins = [...ENDPOINTS, ADDED].map((address) => Origin.http(address, check))
     for (const origin of origins) await origin.open()
     await windrose(

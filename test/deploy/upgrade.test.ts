@@ -26,7 +26,8 @@ async function makePackages(): Promise<void> {
   expect([await writing.closed, writing.output]).toEqual([0, ''])
   cpSync(join(folder, 'now'), join(folder, 'next'), { recursive: true })
   const program = join(folder, 'next/dist/bundle')
-  let [fields, versions] = [0, 0]
+  let fields = 0
+  let versions = 0
   for (const name of readdirSync(program).filter((one) => one.endsWith('.js'))) {
     const text = readFileSync(join(program, name), 'utf8')
     const later = text

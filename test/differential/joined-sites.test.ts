@@ -20,7 +20,8 @@ test.each(SEEDS)(
     const random = seededRandom(seed)
     const sets = randomSets(random, 40).map((set) => withFewAddresses(set, random))
     const folder = mkdtempSync(join(tmpdir(), 'windrose-joined-'))
-    const [records, healthChecks] = [join(folder, 'sets'), join(folder, 'checks')]
+    const records = join(folder, 'sets')
+    const healthChecks = join(folder, 'checks')
     const ids = new Set(sets.flatMap(({ HealthCheckId }) => HealthCheckId ?? []))
     const checks = [...ids].map((Id) => ({ Id, HealthCheckConfig: { Type: 'TCP', Port: 443, IPAddress: Id.slice(1) } }))
     writeFileSync(records, JSON.stringify({ ResourceRecordSets: sets }))

@@ -19,7 +19,8 @@ test.each(SEEDS)(
     try {
       const random = seededRandom(seed)
       const records = Array.from({ length: 100 }, () => randomLua(random))
-      const [zone, clients] = [join(folder, 'example.com'), join(folder, 'clients.mmdb')]
+      const zone = join(folder, 'example.com')
+      const clients = join(folder, 'clients.mmdb')
       const lines = records.map(({ lua }, i) => `r${i} LUA A "${lua}"\n`).join('')
       writeFileSync(zone, `$TTL 60\n@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n${lines}`)
       writeFileSync(clients, composeClientsDatabase(random, ['all clients in a /24 or /56 have the same location']))

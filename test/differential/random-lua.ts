@@ -25,7 +25,8 @@ export function randomLua(random: () => number): Code<Shares> {
     return { lua, of: () => new Map(answers.map(([answer, weight]) => [answer, weight / sum])) }
   }
   const answer = (): Code<Shares> => {
-    const [one, addresses] = [address(), several()]
+    const one = address()
+    const addresses = several()
     return oneOf([
       () => fixed(`'${one}'`, [[one, 1]]),
       () => fixed(quoted(addresses), [[addresses.toSorted().join(' '), 1]]),
@@ -44,7 +45,8 @@ export function randomLua(random: () => number): Code<Shares> {
     ])()
   }
   const condition = (depth: number): Code<boolean> => {
-    const [country, continent] = [oneOf(['DE', 'FR', 'US', 'JP']), oneOf(['EU', 'NA', 'AS'])]
+    const country = oneOf(['DE', 'FR', 'US', 'JP'])
+    const continent = oneOf(['EU', 'NA', 'AS'])
     const simple: readonly Code<boolean>[] = [
       { lua: `country('${country}')`, of: (client) => client.country === country },
       { lua: `country({'${country}', 'GB'})`, of: (client) => [country, 'GB'].includes(client.country) },
@@ -56,7 +58,8 @@ export function randomLua(random: () => number): Code<Shares> {
       { lua: "netmask({'10.0.0.0/8'})", of: (client) => client.address.startsWith('10.') },
     ]
     if (depth === 0 || random() < 0.6) return oneOf(simple)
-    const [one, other] = [condition(depth - 1), condition(depth - 1)]
+    const one = condition(depth - 1)
+    const other = condition(depth - 1)
     return oneOf([
       { lua: `(${one.lua} and ${other.lua})`, of: (client) => one.of(client) && other.of(client) },
       { lua: `(${one.lua} or ${other.lua})`, of: (client) => one.of(client) || other.of(client) },
@@ -66,7 +69,10 @@ export function randomLua(random: () => number): Code<Shares> {
   const block = (depth: number): Code<Shares> => {
     const last = answer()
     if (depth === 0) return { lua: `return ${last.lua}`, of: last.of }
-    const [one, other, choice, more] = [condition(2), condition(1), block(depth - 1), answer()]
+    const one = condition(2)
+    const other = condition(1)
+    const choice = block(depth - 1)
+    const more = answer()
     const rest = oneOf([
       `return ${more.lua} end return ${last.lua}`,
       `pool = ${more.lua} else pool = ${last.lua} end return pool`,
@@ -77,7 +83,9 @@ export function randomLua(random: () => number): Code<Shares> {
     }
   }
   if (random() < 0.3) {
-    const [is, then, otherwise] = [condition(2), answer(), answer()]
+    const is = condition(2)
+    const then = answer()
+    const otherwise = answer()
     return {
       lua: `${is.lua} and ${then.lua} or ${otherwise.lua}`,
       of: (client) => (is.of(client) ? then : otherwise).of(client),

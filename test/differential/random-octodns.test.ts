@@ -28,7 +28,8 @@ test('answers as octoDNS promises for 100 random dynamic records', async () => {
   try {
     const random = seededRandom(1)
     const records = Array.from({ length: 100 }, (_, i) => randomRecord(random, i))
-    const [zone, clients] = [join(folder, 'example.com.yaml'), join(folder, 'clients.mmdb')]
+    const zone = join(folder, 'example.com.yaml')
+    const clients = join(folder, 'clients.mmdb')
     const all = records.map((dynamic, i) => [`r${i}`, { type: 'A', ttl: 60, value: last(i), dynamic }])
     writeFileSync(zone, JSON.stringify(Object.fromEntries(all)))
     writeFileSync(clients, composeClientsDatabase(random, ['all clients in a /24 or /56 have the same location']))

@@ -154,7 +154,8 @@ test(
   async () => {
     const random = seededRandom(SEED)
     const settings = platformSettings()
-    const [platform, mail] = [platformFiles(settings), { files: MAIL_FILES }]
+    const platform = platformFiles(settings)
+    const mail = { files: MAIL_FILES }
     const before = await compile(platform, { mail })
     assert.equal(before.refusal, undefined, JSON.stringify(before.problems))
     const responses = responsesOf(before)

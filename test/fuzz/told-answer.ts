@@ -10,7 +10,8 @@ export function differences({ names }: Explanation, response: Message, { aliases
   const found: string[] = []
   const { qtype } = response.questions[0]!
   const expect = (what: string, told: unknown, sent: unknown): void => {
-    const [a, b] = [JSON.stringify(told), JSON.stringify(sent)]
+    const a = JSON.stringify(told)
+    const b = JSON.stringify(sent)
     if (a !== b) found.push(`${what}: told ${a}, sent ${b}`)
   }
   const scopes = names.flatMap((name) => [name, ...(name.hints ?? [])]).map(({ scope }) => scope ?? 0)
@@ -97,7 +98,8 @@ function paramOf(rdata: Uint8Array, wanted: number): number[] {
   let at = 2
   while (rdata[at]! > 0) at += 1 + rdata[at]!
   for (at += 1; at < rdata.length;) {
-    const [key, length] = [(rdata[at]! << 8) | rdata[at + 1]!, (rdata[at + 2]! << 8) | rdata[at + 3]!]
+    const key = (rdata[at]! << 8) | rdata[at + 1]!
+    const length = (rdata[at + 2]! << 8) | rdata[at + 3]!
     if (key === wanted) return [...rdata.slice(at + 4, at + 4 + length)]
     at += 4 + length
   }

@@ -41,7 +41,8 @@ function converse(world: World, random: () => number, counts: Counts): void {
     const asked = dialogue.next()
     const { question, response } = asked
     const explanation = explain(question, snapshot)!
-    const [told, sent] = [printMessage(explanation.response), printMessage(response)]
+    const told = printMessage(explanation.response)
+    const sent = printMessage(response)
     if (told !== sent) fail(asked, [`the explanation has another response: ${told}`, sent])
     const found = differences(explanation, response, snapshot)
     if (found.length > 0) fail(asked, found)
@@ -52,7 +53,8 @@ function converse(world: World, random: () => number, counts: Counts): void {
     counts.neighbours++
     const other = dialogue.neighbour(question, scope)
     const isWhole = question.client.length >= (question.client.address.length === 4 ? 24 : 56)
-    const [own, others] = [distribution(question, snapshot, isWhole), distribution(other, snapshot, isWhole)]
+    const own = distribution(question, snapshot, isWhole)
+    const others = distribution(other, snapshot, isWhole)
     if (own !== others)
       fail(asked, [`inside its scope ${scope} ${other.client!.address} gets a different answer`, own, others])
   }

@@ -18,13 +18,11 @@ import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 
 /** A private Internet: a name server for the root and "example", a resolver that starts there, and our server. */
-const [ROOT, RESOLVER, NS1, NS2, UDP_ONLY] = [
-  '127.0.0.1',
-  '127.0.53.2',
-  '127.0.53.3',
-  '127.0.53.4',
-  '127.0.53.5',
-] as const
+const ROOT = '127.0.0.1'
+const RESOLVER = '127.0.53.2'
+const NS1 = '127.0.53.3'
+const NS2 = '127.0.53.4'
+const UDP_ONLY = '127.0.53.5'
 
 /**
  * For each zone, by its first label: its second name server, and the records of the parent. `ds` stands for the correct DS

@@ -6,7 +6,8 @@ import { startServer, type TestServer } from '../support/server.ts'
 import { metric } from '../support/status.ts'
 import { ASHBURN, SINGAPORE, THREE_SITES, ZONE } from '../support/zone.ts'
 
-const [RESOLVER, OTHER] = ['127.0.1.1', '127.0.2.1']
+const RESOLVER = '127.0.1.1'
+const OTHER = '127.0.2.1'
 
 describe.each([
   ['as they came', ''],

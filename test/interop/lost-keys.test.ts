@@ -6,7 +6,10 @@ import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 
 /** Name servers ask each other on port 53. */
-const [PARENT, RESOLVER, NS1, NS2] = ['127.0.54.1', '127.0.54.2', '127.0.54.3', '127.0.54.4']
+const PARENT = '127.0.54.1'
+const RESOLVER = '127.0.54.2'
+const NS1 = '127.0.54.3'
+const NS2 = '127.0.54.4'
 const SOA = '$TTL 60\n@ SOA ns1 host 1 1h 15m 1w 30\n'
 const HOSTS = `@ NS ns1\n@ NS ns2\nns1 A ${NS1}\nns2 A ${NS2}\n`
 const folder = mkdtempSync(join(tmpdir(), 'windrose-lost-keys-'))
@@ -74,7 +77,8 @@ zones: { shop.example: { records: zone, dnssec: { keys: ${keysAt(address)} } } }
 `
     return serve(address, configuration, `${SOA}${HOSTS}www A 192.0.2.1\n* A 192.0.2.2\n`)
   }
-  const [ns1, ns2] = [await serveSigned(NS1), await serveSigned(NS2)]
+  const ns1 = await serveSigned(NS1)
+  const ns2 = await serveSigned(NS2)
   const loseKeys = async (server: TestServer, address: string) => {
     await eventually(async () => existsSync(join(server.folder, 'state/chains.json')), Boolean)
     await server.halt()

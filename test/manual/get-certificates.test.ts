@@ -7,7 +7,8 @@ const certbotFor = (name) => CERTBOT.replace(/-d \S+ -d \S+/, `-d ${name}`)
 const namesIn = (machine, file) => machine.run(`openssl x509 -noout -ext subjectAltName -in ${file}`)
 
 testHowTo('get-certificates', async (lab, page) => {
-  const [operator, web1] = [lab.on('operator'), await lab.add('web1', '192.0.2.99')]
+  const operator = lab.on('operator')
+  const web1 = await lab.add('web1', '192.0.2.99')
   const [ns1, ns2] = SERVERS.map((name) => lab.on(name))
   await startAuthority(lab, [operator, web1, ns1, ns2])
   await page.through('certbot certonly')

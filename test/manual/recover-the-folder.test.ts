@@ -3,9 +3,11 @@ import { keepAsking } from './lab/keep-asking.ts'
 import { testHowTo } from './lab/page.ts'
 
 testHowTo('recover-the-folder', async (lab, page) => {
-  const [operator, ns2] = [lab.on('operator'), lab.on('ns2')]
+  const operator = lab.on('operator')
+  const ns2 = lab.on('ns2')
   await lab.add('client', '203.0.113.9')
-  const [members, stopAsking] = [operator.read('operator/members.yaml'), keepAsking(lab)]
+  const members = operator.read('operator/members.yaml')
+  const stopAsking = keepAsking(lab)
   await operator.run('mkdir /srv/lost && mv * /srv/lost')
   const askAsOldClient = () =>
     operator.shell('windrose status --ca-file /srv/lost/operator/ca.crt --token-file /srv/lost/operator/admin.token')

@@ -4,7 +4,8 @@ const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
 const ADDRESSES = ['192.0.2.53', '198.51.100.53']
 
 testHowTo('rotate-secrets', async (lab, page) => {
-  const [operator, ns1] = [lab.on('operator'), lab.on('ns1')]
+  const operator = lab.on('operator')
+  const ns1 = lab.on('ns1')
   const untilStatus = (address: string, token: string, code: number) =>
     lab.untilShown(
       'operator',
@@ -13,7 +14,8 @@ testHowTo('rotate-secrets', async (lab, page) => {
     )
   await operator.run('windrose drain fra --reason "signed with the old key"')
 
-  const [admin, own] = [operator.read('operator/admin.token'), ns1.read('/var/lib/windrose/token')]
+  const admin = operator.read('operator/admin.token')
+  const own = ns1.read('/var/lib/windrose/token')
   await page.through('/var/lib/windrose/token')
   for (const address of ADDRESSES) {
     await untilStatus(address, operator.read('operator/admin.token'), 200)

@@ -36,7 +36,8 @@ describeAsRoot('windrose setup', () => {
     await ns1.run(
       'windrose init --zone gslb.example --site fra=192.0.2.10 --check tcp:443 --servers 192.0.2.53,198.51.100.53',
     )
-    const [own, installed] = ['ns1/windrose/windrose.yaml', '/etc/windrose/windrose.yaml']
+    const own = 'ns1/windrose/windrose.yaml'
+    const installed = '/etc/windrose/windrose.yaml'
     ns1.merge(own, { health: { control: [`${PARENT}:53`] } })
     const refusal = async (words: string, code = 1) => {
       const result = await ns1.shell(words)

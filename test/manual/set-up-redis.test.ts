@@ -1,7 +1,9 @@
 import { testHowTo } from './lab/page.ts'
 
 testHowTo('set-up-redis', async (lab, page) => {
-  const [internet, operator, ns1] = [lab.on('internet'), lab.on('operator'), lab.on('ns1')]
+  const internet = lab.on('internet')
+  const operator = lab.on('operator')
+  const ns1 = lab.on('ns1')
   internet.write(
     'redis.conf',
     'port 0\ntls-port 6379\ntls-cert-file web.crt\ntls-key-file web.key\ntls-auth-clients no\nprotected-mode no\nmaxmemory 512mb\n',

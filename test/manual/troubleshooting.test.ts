@@ -4,7 +4,8 @@ const LONDON = 'www.gslb.example.com +subnet=81.2.69.0/24'
 
 // Each section gets the fault that its example shows.
 testHowTo('troubleshooting', async (lab, page) => {
-  const [operator, ns1] = [lab.on('operator'), lab.on('ns1')]
+  const operator = lab.on('operator')
+  const ns1 = lab.on('ns1')
   const refusalOf = async (command: string): Promise<string> => (await operator.shell(command)).output
   await page.through('windrose status')
 

@@ -21,7 +21,8 @@ test('two-vps.md has at most 800 words, and needs two commands after the install
 testHowTo(
   'two-vps',
   async (lab, page) => {
-    const [operator, internet] = [lab.on('operator'), lab.on('internet')]
+    const operator = lab.on('operator')
+    const internet = lab.on('internet')
     const resolve = (question: string, pattern: RegExp) =>
       lab.untilShown('operator', `dig @${UNBOUND} +short ${question}`, pattern)
     for (const name of SERVERS) {

@@ -102,10 +102,8 @@ afterAll(async () => {
 })
 
 test('an Alertmanager below a path keeps installations apart, ends alerts despite a wrong clock, and gets them again after a restart', async () => {
-  const [{ web: prod }, { web: staging }] = [
-    await startInstallation('prod', 0),
-    await startInstallation('staging', 172_800_000),
-  ]
+  const { web: prod } = await startInstallation('prod', 0)
+  const { web: staging } = await startInstallation('staging', 172_800_000)
   const untilPaged = (page: string) =>
     eventually(
       () => pages,

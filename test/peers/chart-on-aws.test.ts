@@ -35,7 +35,8 @@ test('the example for AWS in docs/how-to/clusters.md asks for a public address f
   await cluster.run('kubectl', ['apply', `--filename=${dir}/fra/secret.yaml`])
   await cluster.run('helm', ['install', 'gslb', CHART, `--values=${dir}/fra/values.yaml`])
   const get = async (object: string) => JSON.parse(await cluster.run('kubectl', ['get', object, '--output=json']))
-  const [names, store] = [await get('service/gslb-windrose'), await get('service/gslb-windrose-store')]
+  const names = await get('service/gslb-windrose')
+  const store = await get('service/gslb-windrose-store')
   for (const { metadata, spec } of [names, store]) {
     expect(spec).toMatchObject({ type: 'LoadBalancer', loadBalancerClass: 'service.k8s.aws/nlb' })
     expect(spec).not.toHaveProperty('loadBalancerIP')

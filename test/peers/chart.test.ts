@@ -175,7 +175,8 @@ test('the store gets its values and only its own files, in a restricted pod that
 test('before an upgrade, a restricted pod checks the new files with the variables and Secrets of the servers', async () => {
   const hooks = (values) => template(values, '--no-hooks=false', '--show-only=templates/check.yaml')
   const [files, job] = (await dryRun(await hooks(ALL))).items
-  const [{ metadata, spec }, servers] = [await podOf(job), await apply(ALL)]
+  const { metadata, spec } = await podOf(job)
+  const servers = await apply(ALL)
   expect([files, job].map((one) => one.metadata.annotations['helm.sh/hook'])).toEqual(['pre-upgrade', 'pre-upgrade'])
   expect(files.data).toEqual(servers.files)
   expect(metadata.labels['app.kubernetes.io/name']).toBe('windrose-check')

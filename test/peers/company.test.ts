@@ -122,7 +122,8 @@ describeAsRoot('the company', () => {
       const lucky = clients.filter((one) => !needsFrankfurt(one))
       const watched = lucky.filter(({ service }) => !SPREAD.includes(service) && keepsEnough(`${service}/fra`))
       stopWatching = watchDepartures(inventory, watched, 'fra', SITES[1]!.ipv4)
-      const [from, pagesBefore] = [Date.now(), company.pages().length]
+      const from = Date.now()
+      const pagesBefore = company.pages().length
       await company.burn('fra')
       fire = { from, to: Date.now(), pagesBefore }
       // Pushes that cannot arrive are not votes, so only the probed endpoints are sure to go down.

@@ -93,7 +93,8 @@ async function restartAs(program: string, signal?: NodeJS.Signals): Promise<void
 async function expectPagesToEnd(): Promise<void> {
   for (const address of ['192.0.2.31', '192.0.2.32']) await push(address, 'ok')
   for (const site of ['fra', 'iad']) {
-    const [opened, resolved] = [await pager.until('down', site), await pager.until('up', site)]
+    const opened = await pager.until('down', site)
+    const resolved = await pager.until('up', site)
     expect(resolved.incident.id).toBe(opened.incident.id)
   }
   expect(pager.pages).toHaveLength(4)

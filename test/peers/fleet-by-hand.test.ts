@@ -17,7 +17,8 @@ async function addAndRemove(lab: Lab) {
   for (const name of SERVERS)
     lab.on(name).merge('/etc/windrose/windrose.yaml', { notify: [{ url: 'https://hooks.example.com/oncall' }] })
   await operator.run('scp ns1:/etc/windrose/windrose.yaml ns1/windrose/ && ssh ns1 systemctl reload windrose')
-  const [stores, stopAsking] = [pidsOfStores(lab), keepAsking(lab)]
+  const stores = pidsOfStores(lab)
+  const stopAsking = keepAsking(lab)
 
   expect(
     1 + (await followSteps(lab, await readSteps(operator, 'windrose fleet add --server sin=203.0.113.53'))).length,

@@ -5,7 +5,9 @@ import { Lab } from '../manual/lab/lab.ts'
 import { nameHost, requireSudo } from '../manual/lab/ssh.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
-const [NS1, NS2, NS3] = ['192.0.2.53/10.0.1.5', '198.51.100.53/10.0.2.5', '192.0.2.54/10.0.1.6']
+const NS1 = '192.0.2.53/10.0.1.5'
+const NS2 = '198.51.100.53/10.0.2.5'
+const NS3 = '192.0.2.54/10.0.1.6'
 const PACKAGE = '--package ~/windrose.deb'
 
 describeAsRoot('behind NAT, through sudo, and killed after each step, "fleet sync"', () => {

@@ -6,7 +6,9 @@ import { ADDRESSES, Lab, SERVERS } from '../manual/lab/lab.ts'
 import { readSteps } from '../manual/lab/page.ts'
 import { describeAsRoot } from '../support/veth.ts'
 
-const [OLD, NEW, OTHER] = [ADDRESSES.ns1, '192.0.2.55', ADDRESSES.ns2]
+const OLD = ADDRESSES.ns1
+const NEW = '192.0.2.55'
+const OTHER = ADDRESSES.ns2
 const ZONE = `$TTL 1h
 @    IN SOA ns.provider.example. hostmaster 1 1h 15m 1w 1h
 @    IN A   ${OLD}

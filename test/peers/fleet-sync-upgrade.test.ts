@@ -88,7 +88,8 @@ describeAsRoot('on the folder and the machines of the last release, "fleet sync"
   }, 900_000)
 
   test('installs an edit of the folder, takes a wrong one back, and starts a stopped agent', async () => {
-    const [own, before] = ['ns2/windrose/windrose.yaml', lab.on('ns2').read('/etc/windrose/windrose.yaml')]
+    const own = 'ns2/windrose/windrose.yaml'
+    const before = lab.on('ns2').read('/etc/windrose/windrose.yaml')
     lab.on('operator').merge(own, { server: { nsid: ['wrong'] } })
     expect(await sync()).toMatchObject({ code: 1, output: expect.stringContaining('its former files again') })
     expect(lab.on('ns2').read('/etc/windrose/windrose.yaml')).toBe(before)

@@ -24,7 +24,10 @@ import { ZONE } from '../support/zone.ts'
 
 jest.setTimeout(900_000)
 
-const [FRA, IAD, DEAD, APPLIED] = ['127.0.8.1', '127.0.8.2', '127.0.8.3', '127.0.8.4']
+const FRA = '127.0.8.1'
+const IAD = '127.0.8.2'
+const DEAD = '127.0.8.3'
+const APPLIED = '127.0.8.4'
 /** The primary of `first` is out of reach for the server that is upgraded first, and that of `last` for the other one. */
 const CUT_OFF = ['first', 'last']
 /** Each has the addresses and the check of one of those, on port 80. */
@@ -143,11 +146,9 @@ async function untilAnswered(answers: Readonly<Record<string, string>>): Promise
 
 /** Asks a server for all names until it is stopped. */
 function watch({ port }: TestServer): typeof stopWatching {
-  const [client, moves, stopAsking] = [
-    new UdpClient('127.0.0.1', port),
-    new Set<string>(),
-    askOn(port, 'db.gslb.example'),
-  ]
+  const client = new UdpClient('127.0.0.1', port)
+  const moves = new Set<string>()
+  const stopAsking = askOn(port, 'db.gslb.example')
   let isOver = false
   const asking = (async () => {
     for (; !isOver; await sleep(20)) {

@@ -13,8 +13,12 @@ const VANTAGES = ['ams', 'ord', 'sin']
 
 /** The tests are one story: each begins with the revision that the one before has left. */
 describe('rollouts among three servers with two stores', () => {
-  let [fleet, servers, origin] = []
-  let [ams, ord, sin] = []
+  let fleet
+  let servers
+  let origin
+  let ams
+  let ord
+  let sin
   /** While this is a list, probes of /held wait in it. */
   let held: ServerResponse[] | undefined
   const release = () => {

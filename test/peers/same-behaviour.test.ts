@@ -9,7 +9,8 @@ import { buildRelease, LAST_RELEASE, programIn } from '../support/release-build.
 
 jest.setTimeout(600_000)
 
-let [earlier, folder] = []
+let earlier
+let folder
 beforeAll(() => {
   earlier = buildRelease(LAST_RELEASE)
   // A bundle looks for the included files beside itself.

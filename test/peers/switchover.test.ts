@@ -19,7 +19,8 @@ import { ZONE } from '../support/zone.ts'
 
 jest.setTimeout(900_000)
 
-const [FRA, IAD] = ['127.0.7.1', '127.0.7.2']
+const FRA = '127.0.7.1'
+const IAD = '127.0.7.2'
 const MANUAL = readFileSync(join(ROOT, 'docs/checks.md'), 'utf8')
 const exampleOf = (heading) => parse(/```yaml\n(.*?)```/s.exec(MANUAL.slice(MANUAL.indexOf(`# ${heading}\n`)))[1])
 const { checks } = exampleOf('passive_when')
@@ -29,7 +30,8 @@ checks: { role: ${JSON.stringify(check)} }
 services: { db: { policy: all, checks: [role], pools: { fra: [${FRA}], iad: [${IAD}] } } }
 `
 
-let [folder, stops] = []
+let folder
+let stops
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'windrose-switchover-'))
   chmodSync(folder, 0o777)
@@ -90,9 +92,11 @@ zones: { gslb.example: { records: zone, steer: { db: db } } }`
 }
 
 async function startPatroni() {
-  const [store, peers] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`]
+  const store = `127.0.0.1:${await freePort()}`
+  const peers = `127.0.0.1:${await freePort()}`
   run(...etcdCommand(`http://${store}`, `http://${peers}`))
-  const [port, postgresPort] = [await freePort(FRA), await freePort(FRA)]
+  const port = await freePort(FRA)
+  const postgresPort = await freePort(FRA)
   const ask = (address, path, options) => fetch(`http://${address}:${port}${path}`, options)
   const statusAt = (address, path) => ask(address, path).then(({ status }) => status, String)
   // PostgreSQL does not run as root.

@@ -28,7 +28,8 @@ export function neighbourOf(network, i) {
 export const addressOf = (network) => network.split('/')[0]
 
 function contains(prefix, network) {
-  const [outer, address] = [readPrefix(prefix).prefix, readAddress(addressOf(network))]
+  const outer = readPrefix(prefix).prefix
+  const address = readAddress(addressOf(network))
   return outer.address.length === address.length && containsAddress(outer, address)
 }
 

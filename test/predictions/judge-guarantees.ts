@@ -64,7 +64,8 @@ function drawGuarantees({ settings, draw }) {
 function isTighter(one, other) {
   if (['clients', 'service', 'lost'].some((key) => one[key] !== other[key])) return false
   if (one.within && other.within) return DISTANCES.indexOf(one.within) < DISTANCES.indexOf(other.within)
-  const [few, many] = [one.served_by, other.served_by]
+  const few = one.served_by
+  const many = other.served_by
   return few && many && few.length < many.length && few.every((site) => many.includes(site))
 }
 
@@ -95,13 +96,15 @@ async function playLosses(fleet, proofs) {
     past.hasBeenFull = true
     return fillSites(fleet, sites)
   }
-  const [some, count] = [() => draw.pick(SITE_NAMES), () => draw.between(1, 3)]
+  const some = () => draw.pick(SITE_NAMES)
+  const count = () => draw.between(1, 3)
   const twice = (steps) => [...steps, ...draw.some(steps, steps.length)]
   const killing = (what) => () => toggle(what)
   const maintenance = draw
     .some(SITE_NAMES, 4)
     .map((site) => twice([draw.chance(0.75) ? killing(site) : () => toggleDrain(site)]))
-  const [drained, limited] = [some(), limitedSites(fleet.settings)]
+  const drained = some()
+  const limited = limitedSites(fleet.settings)
   const outages = [
     twice(draw.some(SITE_NAMES, 1 + count()).map(killing)),
     twice([() => toggleDrain(drained), killing(some())]),

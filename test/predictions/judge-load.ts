@@ -110,7 +110,8 @@ async function judgeAlarms(fleet, names, losses, guarantees) {
 async function judgeProven(fleet, proof, name, lost) {
   const { settings } = fleet
   const { load } = proof.guarantee
-  const [count, seconds] = [SPREAD.length * 4, []]
+  const count = SPREAD.length * 4
+  const seconds = []
   fleet.note(`${name.name} gets ${load} queries a second`)
   fleet.traffic = () => seconds.push(send(fleet, name, count, load))
   if (lost !== undefined) fleet.kill(lost)

@@ -53,12 +53,14 @@ async function judge(draw, before, { settings, path }) {
   const after = { ...(await openConfiguration({ file })), settings }
   if (after.compiled === undefined) return undefined
   const isLost = draw.pick([NO_LOSS, draw.pick(LOSSES)])
-  const [was, is] = [stateUnder(before, isLost), stateUnder(after, isLost)]
+  const was = stateUnder(before, isLost)
+  const is = stateUnder(after, isLost)
   const probe = async (targets) =>
     new Map(targets.map(({ id, address }) => [id, { outcome: isLost(address) ? 'failure' : 'success', reason: '' }]))
   const planOf = (contents) =>
     runPlan(was.present, { file, contents }, { states: was.states }, CLOCK, probe, readSource)
-  const [plan, beside] = [await planOf(), await planOf(withNewRecord())]
+  const plan = await planOf()
+  const beside = await planOf(withNewRecord())
   if (!('changed' in plan)) return undefined
   const headline = planHeadline({ ...plan, chains: [] })
   const effect = () => (answersDiffer(before, after) ? 'changes answers' : 'changes no answer')

@@ -13,7 +13,8 @@ import { SupervisorSocket } from '../support/supervisor-socket.ts'
 import { describeAsRoot } from '../support/veth.ts'
 import { FILES } from '../support/zone.ts'
 
-const [LATE_4, LATE_6] = ['192.0.2.53', '2001:db8::53']
+const LATE_4 = '192.0.2.53'
+const LATE_6 = '2001:db8::53'
 const METRICS = `[${LATE_6}]:9153`
 
 describeAsRoot('addresses that the machine lacks', () => {
@@ -99,7 +100,8 @@ describeAsRoot('addresses that the machine lacks', () => {
 
   test('an upgrade keeps missing addresses and adds one, but does not give up an address that works for it', async () => {
     await start({ listen: (port) => [`127.0.0.1:${port}`, `${LATE_4}:${port}`] })
-    const [own, added] = [`"127.0.0.1:${server.port}"`, `"[${LATE_6}]:${server.port}"`]
+    const own = `"127.0.0.1:${server.port}"`
+    const added = `"[${LATE_6}]:${server.port}"`
     replaceInFile(own, added)
     expect(await server.verb('upgrade')).toMatchObject({
       code: 3,
@@ -135,7 +137,8 @@ describeAsRoot('addresses that the machine lacks', () => {
   })
 
   test('a port that is in use stays an error on a missing address', async () => {
-    const [tcp, udp] = [createServer().listen(5301, '0.0.0.0'), createSocket('udp4').bind(5302)]
+    const tcp = createServer().listen(5301, '0.0.0.0')
+    const udp = createSocket('udp4').bind(5302)
     endings.push(
       () => tcp.close(),
       () => udp.close(),

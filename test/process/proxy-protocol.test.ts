@@ -13,7 +13,10 @@ import { type Answered, composeQuery, readResponse, UdpClient } from '../support
 import { ASHBURN, FRANKFURT, THREE_SITES, ZONE } from '../support/zone.ts'
 
 /** The first two are in the geo database of test servers. */
-const [GERMAN, AMERICAN, SECONDARY, PRIMARY] = ['5.1.1.9', '17.1.1.9', '198.51.100.7', '127.0.0.9']
+const GERMAN = '5.1.1.9'
+const AMERICAN = '17.1.1.9'
+const SECONDARY = '198.51.100.7'
+const PRIMARY = '127.0.0.9'
 const WWW = composeQuery({ name: 'www.gslb.example' })
 const WHO = composeQuery({ name: 'who.gslb.example', type: 'TXT' })
 const LONG = composeQuery({ name: 'long.gslb.example', type: 'TXT' })

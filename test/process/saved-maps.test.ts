@@ -18,7 +18,8 @@ const feed = (country: string): string => `81.2.69.0/24,${country},,\n`
 
 test('a restart uses the saved client map, unless it is damaged or the database is another under the same name', async () => {
   const server = await startServer({ 'windrose.yaml': CONFIG, zone, 'feed.csv': feed('DE') })
-  const [folder, database] = [join(server.folder, 'state/client-maps'), join(server.folder, 'feed.csv')]
+  const folder = join(server.folder, 'state/client-maps')
+  const database = join(server.folder, 'feed.csv')
   const saved = () =>
     readdirSync(folder).flatMap((name) => {
       const found = name.includes('.new-') ? undefined : statSync(join(folder, name), { throwIfNoEntry: false })

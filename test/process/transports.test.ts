@@ -146,7 +146,8 @@ ${COUNTRIES}server: { ${NO_OWN_CHECKS}, udp_threads: 1, xdp: [${isXdp ? 'eth0' :
   test('2,000 noisy and damaged packets over UDP and 200 over TCP leave every thread alive and answering', async () => {
     const random = seededRandom(4711)
     const good = composeQuery({ name: 'www.gslb.example', subnet: LONDON, id: 7 })
-    const [noise, asker] = [new UdpClient(hosts[4], server.port), new UdpClient(hosts[4], server.port)]
+    const noise = new UdpClient(hosts[4], server.port)
+    const asker = new UdpClient(hosts[4], server.port)
     closers.push(noise, asker)
     for (let i = 0; i < 2000; i++) {
       noise.send(hostilePacket(good, random))

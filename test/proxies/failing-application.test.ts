@@ -113,7 +113,8 @@ describe('with the health check in the recipe for nginx', () => {
     await until('fra')
     health.set('fra', 'hangs')
     await pause(HEALTH_CHECK_MS)
-    const [began, before] = [performance.now(), paths.length]
+    const began = performance.now()
+    const before = paths.length
     for (let i = 0; i < 3; i++)
       expect(await Promise.all(Array.from({ length: 10 }, () => ask({ isHttp2: true })))).toEqual(Array(10).fill('fra'))
     const checks = paths.slice(before).filter((path) => path === '/healthz').length

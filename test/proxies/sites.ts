@@ -50,7 +50,9 @@ export function useSites() {
   /** The path of each request that the applications got, without probes. */
   const paths: string[] = []
   let stops: (() => unknown)[] = []
-  let [server, port, agent] = [undefined as unknown as TestServer, 0, new Agent()]
+  let server = undefined as unknown as TestServer
+  let port = 0
+  let agent = new Agent()
 
   /** Replaces windrose by one that has seen no site come and go. */
   async function startWindrose() {

@@ -5,7 +5,11 @@ import { startServer, type TestServer } from '../support/server.ts'
 import { statusOf, verdictOf } from '../support/status.ts'
 import { UdpClient } from '../support/udp-client.ts'
 
-const [ONE, TWO, DEAD, NEW, BACKUP] = ['127.0.29.1', '127.0.29.2', '127.0.29.3', '127.0.29.4', '127.0.29.9']
+const ONE = '127.0.29.1'
+const TWO = '127.0.29.2'
+const DEAD = '127.0.29.3'
+const NEW = '127.0.29.4'
+const BACKUP = '127.0.29.9'
 const ALIAS = 'web/fra/group.cloud.example.'
 const HEAD = '$TTL 5\n@ SOA ns1 hostmaster 1 1h 15m 1w 30s\n@ NS ns1\nns1 A 127.0.0.1\n'
 const groupOf = (...addresses: string[]): string => HEAD + addresses.map((one) => `group A ${one}\n`).join('')

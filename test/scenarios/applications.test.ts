@@ -5,7 +5,8 @@ import { eventually } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
-const [FRA, IAD] = ['127.0.7.1', '127.0.7.2']
+const FRA = '127.0.7.1'
+const IAD = '127.0.7.2'
 /** `blog` and `shop` have the proxy of Frankfurt in the file. `wiki` and `mail` get it from a source. */
 const SETTINGS = `
 sites: { fra: { country: DE }, iad: { country: US } }
@@ -24,7 +25,9 @@ const proxy = Origin.http(FRA, 80, ({ headers }, response) =>
   response.writeHead(dead.has(headers.host.split('.')[0]) ? 502 : 200).end(),
 )
 const spare = Origin.http(IAD, 80)
-let [fleet, agent, server] = []
+let fleet
+let agent
+let server
 
 beforeAll(async () => {
   await Promise.all([proxy.open(), spare.open()])

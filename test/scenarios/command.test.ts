@@ -76,7 +76,8 @@ test('a slow verb shows progress on a terminal and erases it, but not with --jso
   const verb = `"${process.execPath}" "${WINDROSE}" override list --api http://127.0.0.1:${api.address().port}`
   const start = (rest: string) => new Terminal(`${verb} ${rest}`, { env: { ...process.env, TERM: 'xterm' } })
   try {
-    const [json, piped] = [start('--json'), start('2>&1 | cat')]
+    const json = start('--json')
+    const piped = start('2>&1 | cat')
     await eventually(
       () => waiting.length,
       (count) => count === 2,

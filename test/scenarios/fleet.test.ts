@@ -141,7 +141,8 @@ health:
       )
     }
     // They may begin like options.
-    const [one, two] = ['-V'.padEnd(43, 'a'), '-h'.padEnd(43, 'b')]
+    const one = '-V'.padEnd(43, 'a')
+    const two = '-h'.padEnd(43, 'b')
     const { code, output } = await servers[0]!.verb('acme', 'present', 'www.gslb.example', one)
     expect([code, output]).toEqual([0, expect.stringContaining('answered at ams/ns1, ord/ns1\n')])
     // With lego's spelling of the name.

@@ -167,7 +167,8 @@ describe('kinds of checks', () => {
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'windrose-certificate-'))
-    const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
+    const key = join(folder, 'key.pem')
+    const cert = join(folder, 'cert.pem')
     const subject = ['-subj', '/CN=www.gslb.example', '-addext', 'subjectAltName=DNS:www.gslb.example']
     const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes']
     execFileSync('openssl', ['req', '-x509', ...curve, '-keyout', key, '-out', cert, '-days', '2', ...subject], {

@@ -140,7 +140,8 @@ test('each server opens its metrics on no public address, and has the URL for pa
 
 test('init writes the fleet settings for git, which check and plan accept without the keys and databases of the servers', async () => {
   await init(...SITES, '--servers', 'fra=192.0.2.53,iad=198.51.100.53')
-  const [file, own] = [join(dir, 'gslb/gslb.yaml'), join(dir, 'ns1/windrose/windrose.yaml')]
+  const file = join(dir, 'gslb/gslb.yaml')
+  const own = join(dir, 'ns1/windrose/windrose.yaml')
   expect(readdirSync(join(dir, 'gslb')).sort()).toEqual(['gslb.example.com.zone', 'gslb.yaml'])
   expect(await packRevision(own)).toEqual(await packRevision(file))
   expect(await windrose('check', file)).toMatchObject({ code: 0, output: expect.stringContaining('valid, 0 warnings') })

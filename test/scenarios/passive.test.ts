@@ -8,7 +8,9 @@ import { eventually, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
-const [A, B, C] = ['127.0.6.1', '127.0.6.2', '127.0.6.3']
+const A = '127.0.6.1'
+const B = '127.0.6.2'
+const C = '127.0.6.3'
 /** What Patroni responds to GET /primary. */
 const RESPONSES = {
   primary: [200, '{"state": "running", "postmaster_start_time": "2026-01-01", "role": "primary"}'],
@@ -16,7 +18,12 @@ const RESPONSES = {
   broken: [503, '{"state": "stopped", "role": "replica"}'],
 }
 const roles = { [A]: 'primary', [B]: 'replica', [C]: 'replica' }
-let [fleet, agent, server, origins, port, pages] = []
+let fleet
+let agent
+let server
+let origins
+let port
+let pages
 
 const settings = (path = '/primary', status = 'status: [503], ') => `
 sites: { fra: { country: DE }, iad: { country: US } }

@@ -6,7 +6,8 @@ import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { verdictOf } from '../support/status.ts'
 
-const [AMS, ORD] = ['127.0.47.1', '127.0.47.2']
+const AMS = '127.0.47.1'
+const ORD = '127.0.47.2'
 
 let server: TestServer
 let origins: Origin[]

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { ROOT } from '../source-files.ts'
 import { evaluate } from '../support/scripts.ts'
 
-const [SHARED, SANDBOXED] = [0, 1]
+const SHARED = 0
+const SANDBOXED = 1
 const PASSES = `test('a', () => {});`
 const HANGS = `test('b', () => new Promise(() => {}), 1);`
 const waits = (file, call) => `import * as helper from '${join(ROOT, file)}'; test('c', () => helper.${call});`

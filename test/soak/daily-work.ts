@@ -82,7 +82,8 @@ export class DailyWork {
   }
 
   async #replaceAndDrain(round: number): Promise<void> {
-    const [fleet, server] = [this.#fleet, SERVERS[round % 2]!]
+    const fleet = this.#fleet
+    const server = SERVERS[round % 2]!
     const endpoints = Array.from({ length: NEW_ADDRESSES }, (_, i) => `198.18.${round}.${i + 1}`)
     await fleet.call(server, 'PUT', '/api/v1/services/shop/pools/fra/sources/scaler', { endpoints })
     await this.#expect({ name: 'shop', allowed: endpoints })

@@ -59,7 +59,8 @@ test.each(Object.entries({ 'resident MB': 60, threads: 0, descriptors: 2, 'metri
 )
 
 test('the soak waits for a late result, and counts a lasting fault once', async () => {
-  const [patient, impatient] = [new Scorecard(() => undefined), new Scorecard(() => undefined, 0)]
+  const patient = new Scorecard(() => undefined)
+  const impatient = new Scorecard(() => undefined, 0)
   const looks = [['late'], []]
   await patient.addLasting('answers', () => looks.shift()!)
   expect(patient.figures.every(passes)).toBe(true)

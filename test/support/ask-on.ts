@@ -8,7 +8,9 @@ import { composeQuery, UdpClient } from './udp-client.ts'
  */
 export function askOn(port: number, name: string): () => Promise<{ asked: number; lost: number }> {
   const client = new UdpClient('127.0.0.1', port)
-  let [asked, lost, isOver] = [0, 0, false]
+  let asked = 0
+  let lost = 0
+  let isOver = false
   const ask = async (once: () => Promise<boolean>): Promise<void> => {
     while (!isOver) {
       asked++

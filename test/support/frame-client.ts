@@ -6,8 +6,13 @@ import { readInterface } from '@windrose/answering/transport/xdp/network-interfa
 import type { Libc } from '@windrose/system'
 import { type Datagram, readFrame, words } from './frames.ts'
 
-const [AF_PACKET, SOCK_RAW, SOL_PACKET, SO_RCVBUFFORCE] = [17, 3, 263, 33]
-const [PACKET_AUXDATA, PACKET_IGNORE_OUTGOING, TP_STATUS_VLAN_VALID] = [8, 23, 0x10]
+const AF_PACKET = 17
+const SOCK_RAW = 3
+const SOL_PACKET = 263
+const SO_RCVBUFFORCE = 33
+const PACKET_AUXDATA = 8
+const PACKET_IGNORE_OUTGOING = 23
+const TP_STATUS_VLAN_VALID = 0x10
 const ROOM = 4096
 
 /** Sends and receives whole frames on an interface of the present namespace (packet(7)). */

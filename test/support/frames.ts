@@ -28,7 +28,8 @@ export function composeFrame(
   extras: IpExtras = {},
   udp: Uint8Array = composeUdp(datagram),
 ): Buffer {
-  const [source, destination] = [readAddress(datagram.source)!, readAddress(datagram.destination)!]
+  const source = readAddress(datagram.source)!
+  const destination = readAddress(datagram.destination)!
   const { options = new Uint8Array(0), protocol = 17, id = 0, fragment = 0 } = extras
   const macs = Buffer.from(`${datagram.destinationMac}${datagram.sourceMac}`.replaceAll(':', ''), 'hex')
   const ethernet = Buffer.concat([macs, words(...datagram.tags.flatMap((tag) => [tag >>> 16, tag & 0xffff]))])
@@ -57,7 +58,8 @@ export function readFrame(octets: Uint8Array): Datagram | undefined {
   const tags: number[] = []
   let at = 12
   for (; [0x8100, 0x88a8].includes(frame.readUInt16BE(at)); at += 4) tags.push(frame.readUInt32BE(at))
-  const [type, ip] = [frame.readUInt16BE(at), frame.subarray(at + 2)]
+  const type = frame.readUInt16BE(at)
+  const ip = frame.subarray(at + 2)
   const isIpv4 = type === 0x0800 && ip[0] === 0x45 && ip[9] === 17 && (ip.readUInt16BE(6) & 0x3fff) === 0
   if (!isIpv4 && !(type === 0x86dd && ip[0]! >> 4 === 6 && ip[6] === 17)) return undefined
   const [first, size, udp] = isIpv4 ? [12, 4, ip.subarray(20)] : [8, 16, ip.subarray(40)]

@@ -38,7 +38,9 @@ export interface TestCluster extends ClusterAccess {
 export async function startCluster(): Promise<TestCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-cluster-'))
   const loopback = async (): Promise<string> => `http://127.0.0.1:${await freePort()}`
-  const [port, store, peers] = [await freePort(), await loopback(), await loopback()]
+  const port = await freePort()
+  const store = await loopback()
+  const peers = await loopback()
   const access = writeCredentials(folder, port)
 
   const PATH = [process.env['PATH'], join(ROOT, 'node_modules/.bin'), dirname(process.execPath)].join(':')

@@ -28,7 +28,8 @@ export function mutated(text: string, random: () => number): string {
   const special = ['(', ')', '"', '\\', ';', '\0', '\n', '\t', ':', '{', '}', '*', '&a', '$INCLUDE ', '$GENERATE 1-3 ']
   let changed = text
   for (let i = below(random, 4); i >= 0; i--) {
-    const [at, from] = [below(random, changed.length + 1), below(random, changed.length + 1)]
+    const at = below(random, changed.length + 1)
+    const from = below(random, changed.length + 1)
     const length = below(random, 20)
     const piece = random() < 0.5 ? changed.slice(from, from + length) : special[below(random, special.length)]!
     changed = changed.slice(0, at) + piece + changed.slice(at + below(random, 2) * length)

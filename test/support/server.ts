@@ -82,7 +82,8 @@ export async function startServer(
     env = {},
   } = typeof options === 'string' ? { host: options } : options
   const folder = mkdtempSync(join(tmpdir(), 'windrose-'))
-  const [port, control] = [await freePort(host), await freePort()]
+  const port = await freePort(host)
+  const control = await freePort()
   const api = `http://127.0.0.1:${control}`
   const addresses = JSON.stringify(listen?.(port) ?? [`${host}:${port}`, `[::1]:${port}`])
   const geo = /^geo:/m.test(files['windrose.yaml'] ?? '') ? '' : `geo: { databases: [${CITIES}] }\n`

@@ -18,8 +18,10 @@ export interface VethPair {
 
 export async function vethPair(queues = 1): Promise<VethPair> {
   const libc = (await loadLibc()) as Libc
-  const [serverFd, clientFd] = [newNamespace(libc), newNamespace(libc)]
-  const [server, client] = [namespaceOf(libc, serverFd), namespaceOf(libc, clientFd)]
+  const serverFd = newNamespace(libc)
+  const clientFd = newNamespace(libc)
+  const server = namespaceOf(libc, serverFd)
+  const client = namespaceOf(libc, clientFd)
   const shape = (mac: string) => `address ${mac} numrxqueues ${queues} numtxqueues ${queues}`
   const peer = `peer name eth0 ${shape(CLIENT.mac)} netns /proc/${process.pid}/fd/${clientFd}`
   await server.run(`ip link add eth0 ${shape(SERVER.mac)} type veth ${peer}`)

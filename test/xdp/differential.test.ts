@@ -75,7 +75,8 @@ describeAsRoot('AF_XDP beside sockets', () => {
     expect(xdp.length).toBe(sockets.length)
     expect(xdp.length).toBeGreaterThan(PACKETS / 2)
     // Both ways were used, and the name server saw the same queries.
-    const [split, whole] = [await sides[0]!.server.counted(), await sides[1]!.server.counted()]
+    const split = await sides[0]!.server.counted()
+    const whole = await sides[1]!.server.counted()
     expect(split.xdp).toBeGreaterThan(0.4 * PACKETS)
     expect(split.udp).toBeGreaterThan(0.1 * PACKETS)
     expect(split.xdp + split.udp).toBe(whole.udp)

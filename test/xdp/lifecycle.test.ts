@@ -86,7 +86,9 @@ describeAsRoot('a server with AF_XDP', () => {
     expect((await server.status()).pid).toBe(server.running.process.pid)
     expect(capabilitiesOf(server.running.process.pid!)).toEqual(ONLY_ITS_OWN)
     await untilOverXdp()
-    let [asked, lost, isOver] = [0, 0, false]
+    let asked = 0
+    let lost = 0
+    let isOver = false
     const askers = Array.from({ length: 16 }, async () => {
       for (; !isOver; await sleep(1), asked++)
         if ((await client.ask({ name: 'www.gslb.example' })) === undefined) lost++

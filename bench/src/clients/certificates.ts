@@ -13,7 +13,8 @@ export interface Certificates {
 export function makeCertificates(folder: string, name: string): Certificates {
   mkdirSync(folder, { recursive: true })
   const make = (file: string, ...more: string[]): string => {
-    const [key, certificate] = [join(folder, `${file}.key`), join(folder, `${file}.crt`)]
+    const key = join(folder, `${file}.key`)
+    const certificate = join(folder, `${file}.crt`)
     const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', key]
     const args = ['req', '-x509', ...newKey, '-out', certificate, '-subj', `/CN=${file}`, '-days', '2', ...more]
     execFileSync('openssl', args, { cwd: folder, stdio: 'pipe' })

@@ -43,7 +43,8 @@ export async function deploy(server: RunningPeer, service: string, site: Site, h
       ),
   )
   await once(machine.listen(0, '127.0.0.1'), 'listening')
-  const [folder, { port }] = [join(server.folder, `deploy-${service}`), machine.address() as AddressInfo]
+  const folder = join(server.folder, `deploy-${service}`)
+  const { port } = machine.address() as AddressInfo
   mkdirSync(folder)
   for (const name of ['ssh', 'rsync']) {
     const standIn = `#!/bin/sh\nexec curl -sS --fail-with-body --data "${name} $*" http://127.0.0.1:${port} >&2\n`

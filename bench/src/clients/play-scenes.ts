@@ -35,7 +35,8 @@ interface Trial {
 
 /** Plays the scenes at once, each with a service and two sites of its own. Throws if a deploy fails. */
 export async function playScenes(folder: string, scenes: readonly Scene[], hasHttp2: boolean): Promise<Played> {
-  const [certificates, port] = [makeCertificates(folder, `*.${ZONE}`), takePort()]
+  const certificates = makeCertificates(folder, `*.${ZONE}`)
+  const port = takePort()
   const trials = scenes
     .flatMap((scene) => Array<Scene>(scene.trials ?? 1).fill(scene))
     .map((scene, i) => makeTrial(scene, i, { folder, certificates, hasHttp2, nameServer: `127.0.0.1:${port}` }))
@@ -64,7 +65,8 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
       })),
     )
     await pause(firstAt - Date.now())
-    const [busyBefore, from] = [machineTime(), performance.now()]
+    const busyBefore = machineTime()
+    const from = performance.now()
     const play = async (trial: Trial, index: number): Promise<Outcome> => {
       const { scene, url } = trial
       await pause(Math.max(0, atOf(index) - Date.now()))
@@ -102,7 +104,8 @@ interface Stage {
 
 function makeTrial(scene: Scene, index: number, { folder, nameServer, ...stage }: Stage): Trial {
   const name = `s${index}`
-  const [host, addresses] = [`${name}.${ZONE}`, [`127.${10 + index}.1.1`, `127.${10 + index}.2.1`] as const]
+  const host = `${name}.${ZONE}`
+  const addresses = [`127.${10 + index}.1.1`, `127.${10 + index}.2.1`] as const
   const [fra, iad] = ['fra', 'iad'].map(
     (site, i) =>
       new Site(

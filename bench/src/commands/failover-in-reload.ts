@@ -27,7 +27,8 @@ export async function delayOfFailover(fleet: TimedFleet, say: (line: string) => 
     say(`failover ${round + 1} of ${ROUNDS}: ${seconds.toFixed(1)} s`)
     return seconds
   }
-  const [calm, reloading]: [number[], number[]] = [[], []]
+  const calm: number[] = []
+  const reloading: number[] = []
   for (let round = 0; round < ROUNDS / 2; round++) calm.push(await failOver(round))
   let isOver = false
   const reloadOften = async (): Promise<void> => {

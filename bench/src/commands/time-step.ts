@@ -40,7 +40,8 @@ export function medianCosts(runs: readonly (readonly Cost[])[]): readonly Cost[]
 /** Starts to count what the first server uses beyond its time at rest. */
 export function watchServer(fleet: TimedFleet): () => number {
   if (fleet.servers.length === 0) return () => 0
-  const [from, before] = [performance.now(), fleet.serverSeconds()]
+  const from = performance.now()
+  const before = fleet.serverSeconds()
   return () => Math.max(0, fleet.serverSeconds() - before - (fleet.idleRate * (performance.now() - from)) / 1000)
 }
 

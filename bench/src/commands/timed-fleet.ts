@@ -63,7 +63,8 @@ export class TimedFleet {
   /** Starts the next server, and resolves with its first answer. */
   async startServer(): Promise<void> {
     while (this.stores.length < 2) this.stores.push(await RedisProcess.start())
-    const [n, port] = [this.servers.length + 1, takePort()]
+    const n = this.servers.length + 1
+    const port = takePort()
     const vantage = n === 1 ? 'fra' : 'iad'
     const keys = { keys: '../keys/fleet.yaml', signing_key: `../keys/server-${vantage}-ns${n}.pem` }
     const settings = {

@@ -150,7 +150,8 @@ class Services {
 
   #policy(sites: readonly string[]): string {
     const [first, second] = sites
-    const [continent, country] = [this.pick(['EU', 'NA', 'AS']), this.pick(['US', 'DE', 'JP', 'BR', 'FR', 'IN'])]
+    const continent = this.pick(['EU', 'NA', 'AS'])
+    const country = this.pick(['US', 'DE', 'JP', 'BR', 'FR', 'IN'])
     const areas = `{ "continent:${continent}": [${first}], "country:${country}": [${second}, ${first}], default: [] }`
     return this.pick([
       ...['nearest', 'nearest', 'nearest', '[nearest, weighted]', '[nearest, consistent]'],

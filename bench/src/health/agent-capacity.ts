@@ -97,7 +97,8 @@ async function measure(folder: string, kind: AgentOrder['kind']): Promise<AgentF
 }
 
 async function startOrigin(folder: string, kind: AgentOrder['kind'], port: number): Promise<ChildProcess> {
-  const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
+  const key = join(folder, 'key.pem')
+  const cert = join(folder, 'cert.pem')
   if (kind === 'https') {
     const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes']
     const names = ['-subj', '/CN=bench', '-days', '2', '-keyout', key, '-out', cert]

@@ -88,7 +88,8 @@ async function measureServer({ server, fleet, storeMegabytes }: RunningFleet): P
   }
   const quiet = await measure()
   fleet.report(failsAtOneAgent)
-  const [failing, megabytes] = [await measure(), await storeMegabytes()]
+  const failing = await measure()
+  const megabytes = await storeMegabytes()
   const readings: number[] = []
   for (let i = 0; i < READINGS; i++) readings.push(await fleet.readAll(`reader-${i}`))
   return { quiet, failing, megabytes, readings }
@@ -120,7 +121,9 @@ async function withFleet<T>(command: string, use: (running: RunningFleet) => Pro
   const fleet = new BenchFleet(stores.map(({ url }) => url))
   try {
     const empty = await stores[0]!.info('used_memory')
-    const [dns, control, origin] = [await freePort(), await freePort(), await freePort()]
+    const dns = await freePort()
+    const control = await freePort()
+    const origin = await freePort()
     children.push(fork(fileURLToPath(new URL('./origin-process.js', import.meta.url)), ['tcp', `${origin}`]))
     writeFiles(folder, { dns, control, origin }, stores)
     const server = run('serve', '-c', join(folder, 'windrose.yaml'))

@@ -52,7 +52,8 @@ endpoint, see [above](#metrics-and-status-of-many-endpoints).`,
 
 async function measureCalls(command: string, paths: readonly string[]): Promise<CallCost[]> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-watching-'))
-  const [dns, control] = [await freePort(), await freePort()]
+  const dns = await freePort()
+  const control = await freePort()
   writeFiles(folder, { dns, control })
   const server = spawn(process.execPath, [command, 'serve', '-c', join(folder, 'windrose.yaml')], { stdio: 'ignore' })
   const cpuMs = (): number => threadTimes(server.pid!).get(server.pid!)!.ns / 1e6

@@ -81,7 +81,8 @@ http { log_format one x; access_log probes.log one; split_clients $request_id $i
 
 /** Makes `origin.key` and `origin.crt`, and returns their paths. */
 export function writeCertificate(folder: string): [string, string] {
-  const [key, certificate] = [join(folder, 'origin.key'), join(folder, 'origin.crt')]
+  const key = join(folder, 'origin.key')
+  const certificate = join(folder, 'origin.crt')
   const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=${ZONE} -addext subjectAltName=DNS:${ZONE}`
   execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', certificate], { stdio: 'ignore' })
   return [key, certificate]

@@ -41,9 +41,11 @@ export async function measureWatcher(
     const startCpu = api === undefined ? Number.NaN : processSeconds(pid)
     if (hasReaders) startReaders(api!, readers.signal)
     await pause(api === undefined ? HAPROXY_SETTLE_MS : SETTLE_MS)
-    const [usedBefore, probesBefore] = [processSeconds(pid), estate.probes]
+    const usedBefore = processSeconds(pid)
+    const probesBefore = estate.probes
     await pause(QUIET_MS)
-    const [used, probes] = [processSeconds(pid) - usedBefore, estate.probes - probesBefore]
+    const used = processSeconds(pid) - usedBefore
+    const probes = estate.probes - probesBefore
     const quietMegabytes = residentMegabytes(pid).now
     watcher.look()
     await pause(LOOK_MS)

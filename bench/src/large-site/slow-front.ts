@@ -94,7 +94,8 @@ async function play(
   command: string,
   { endpoints, vantages, settings, interrupt }: Scene,
 ): Promise<{ seconds: number; falls: number }> {
-  const [folder, port] = [mkdtempSync(join(bench.folder, 'front-')), takePort()]
+  const folder = mkdtempSync(join(bench.folder, 'front-'))
+  const port = takePort()
   const api = `http://127.0.0.1:${port + 1}`
   const front = fork(fileURLToPath(new URL('./front-process.js', import.meta.url)), writeCertificate(folder))
   // A real front has a machine of its own. One that waits for a processor would fall below its rate.

@@ -33,7 +33,8 @@ export function startWindrose(
   command: string,
   { edit = String, more = '' }: { readonly edit?: (check: string) => string; readonly more?: string } = {},
 ): Watcher & Pick<RunningPeer, 'folder' | 'target'> {
-  const [folder, port] = [mkdtempSync(join(bench.folder, 'large-')), takePort()]
+  const folder = mkdtempSync(join(bench.folder, 'large-'))
+  const port = takePort()
   const written = edit(checkOfInit(join(folder, 'init'), `${scheme}://${ZONE}/healthz`, command))
   const names = Array.from({ length: services }, (_, n) => `n${n}`)
   const poolsOf = (n: number): string => SITES.map((site) => `s${site}: [${addressesOf(site, n)}]`).join(', ')

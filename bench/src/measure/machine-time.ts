@@ -15,7 +15,8 @@ export function machineTime(): number {
 /** Starts a measurement. Its function returns the share of the cores' time that a hypervisor has given to others since. */
 export function watchSteal(): () => number {
   const stolen = (): number => Number(/^cpu +(?:\d+ ){7}(\d+)/.exec(readFileSync('/proc/stat', 'utf8'))![1])
-  const [before, start] = [stolen(), performance.now()]
+  const before = stolen()
+  const start = performance.now()
   return () => ((stolen() - before) * NS_PER_TICK) / ((performance.now() - start) * 1e6 * cpus().length)
 }
 

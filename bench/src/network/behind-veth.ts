@@ -65,7 +65,8 @@ async function watchXdp({ peer, pid, pair, target, output }: PeerBehindVeth): Pr
     before = datagramsReceived(pid)
   }
   return () => {
-    const [overSockets, responses] = [datagramsReceived(pid) - before, packetsReceived(pair.device)]
+    const overSockets = datagramsReceived(pid) - before
+    const responses = packetsReceived(pair.device)
     if (overSockets > responses * OVER_SOCKETS_MAX) {
       throw failure(`its sockets received ${overSockets} queries, for ${responses} responses`)
     }

@@ -27,7 +27,8 @@ export async function openVethPair(): Promise<VethPair> {
   await once(holder.stdout, 'readable')
   if (holder.stdout.read() === null) throw new Error('cannot make a network namespace for a server')
   const device = `to-server${++pairs}`
-  const [client, address] = [`198.18.${pairs}.1`, `198.18.${pairs}.2`]
+  const client = `198.18.${pairs}.1`
+  const address = `198.18.${pairs}.2`
   const enter = ['nsenter', `--net=/proc/${holder.pid}/ns/net`]
   const run = (command: string, before: readonly string[] = []): void => {
     const [program, ...args] = [...before, ...command.split(' ')]

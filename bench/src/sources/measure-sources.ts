@@ -77,7 +77,8 @@ export async function loadWhileChanging({ generator }: Bench, fleet: SourceFleet
     await pause(SETTLE_MS / 2)
   }
   const costOf = (read: (sample: Sample) => number): Cost => {
-    const [quiet, changing] = [taken.map((one) => read(one.quiet)), taken.map((one) => read(one.changing))]
+    const quiet = taken.map((one) => read(one.quiet))
+    const changing = taken.map((one) => read(one.changing))
     return { quiet: median(quiet), changing: median(changing), ratio: median(ratios(changing, quiet)) }
   }
   const sum = (read: (round: (typeof taken)[number]) => number): number =>
@@ -96,7 +97,8 @@ const LOAD_MS = 3000
 /** The mean of the octets that all servers send to the store for a change, without what they send when nothing changes. */
 export async function countOctets({ redis, change }: SourceFleet, count: number): Promise<number> {
   const during = async (work: () => Promise<unknown>): Promise<{ octets: number; ms: number }> => {
-    const [before, start] = [await redis.info('total_net_input_bytes'), performance.now()]
+    const before = await redis.info('total_net_input_bytes')
+    const start = performance.now()
     await work()
     await pause(SETTLE_MS)
     return { octets: (await redis.info('total_net_input_bytes')) - before, ms: performance.now() - start }

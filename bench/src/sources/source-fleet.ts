@@ -87,7 +87,8 @@ function openCalls(servers: readonly RunningPeer[], redis: RedisProcess): Source
   const token = readFileSync(join(folder, 'state', 'token'), 'utf8').trim()
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   const agent = new Agent({ keepAlive: true, maxSockets: CALLS_MAX })
-  let [addresses, changes] = [0, 0]
+  let addresses = 0
+  let changes = 0
   const newAddress = (): string => `127.${1 + (++addresses >> 16)}.${(addresses >> 8) & 255}.${addresses & 255}`
   const put: SourceFleet['put'] = (list, endpoints) =>
     new Promise((resolve, reject) => {

@@ -46,7 +46,8 @@ export const terraform: Suite = async (bench) => {
   }
   const place = { folder: join(bench.folder, 'terraform'), port: takePort(), database: '' }
   const server = await startPeer(peer, WORLD, place, '0,1')
-  const [timed, proxyPort]: [TimedMessage[], number] = [[], takePort()]
+  const timed: TimedMessage[] = []
+  const proxyPort: number = takePort()
   const proxy = await startTimingProxy(proxyPort, place.port, timed)
   try {
     writeFileSync(join(place.folder, 'main.tf'), mainTf(proxyPort, secret))
@@ -81,7 +82,9 @@ async function apply(tofu: Tofu, ttl: number, port: number, timed: TimedMessage[
   resolver.setServers([`127.0.0.1:${port}`])
   const answered = new Set<number>()
   const start = performance.now()
-  let [answeredMs, denials, end] = [Number.POSITIVE_INFINITY, 0, Number.POSITIVE_INFINITY]
+  let answeredMs = Number.POSITIVE_INFINITY
+  let denials = 0
+  let end = Number.POSITIVE_INFINITY
   const ask = async (host: number): Promise<void> => {
     try {
       await resolver.resolve4(`h${host}.apps.${ZONE}`)

@@ -29,7 +29,10 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
   if (!version) throw new Error('kube-apiserver is not on the PATH: bench/README.md shows how to install it with etcd')
   const folder = join(outer, 'kubernetes')
   mkdirSync(folder)
-  const [dns, store, api, origin] = [takePort(), takePort(), takePort(), takePort()]
+  const dns = takePort()
+  const store = takePort()
+  const api = takePort()
+  const origin = takePort()
   const access = writeCredentials(folder, api)
   writeConfiguration(folder, dns, origin)
   const programs: ChildProcess[] = []

@@ -30,7 +30,8 @@ export const loading: Suite = async (bench) => {
   const measure = async (what: string, peer: Peer, records = 2, starts = STARTS): Promise<Cost> => {
     const costs: Cost[] = []
     for (let i = 0; i < starts; i++) costs.push(await withRecords(bench, peer, records, async (one) => costOf(one)))
-    const [seconds, megabytes] = [median(costs.map((one) => one.seconds)), median(costs.map((one) => one.megabytes))]
+    const seconds = median(costs.map((one) => one.seconds))
+    const megabytes = median(costs.map((one) => one.megabytes))
     rows.push([what, peer.name, seconds.toFixed(2), megabytes.toFixed(0)])
     bench.say(`loading: ${rows.at(-1)!.join(', ')}`)
     return { seconds, megabytes }
@@ -44,7 +45,9 @@ export const loading: Suite = async (bench) => {
     zones.push({ empty, full, added: beyond(full, empty) })
   }
   // Ratios between servers count only what each uses beyond an empty zone.
-  const [ours, ofGdnsd, ofKnot] = [zones[0]!, zones[1]!.added, zones[2]!.added]
+  const ours = zones[0]!
+  const ofGdnsd = zones[1]!.added
+  const ofKnot = zones[2]!.added
   const faster = Math.min(ofGdnsd.seconds, ofKnot.seconds)
   goal('a million records: CPU, windrose / the faster peer', ours.added.seconds / faster, 2)
   goal('a million records: peak memory, windrose / Knot', ours.added.megabytes / ofKnot.megabytes, 1)
@@ -68,7 +71,8 @@ export const loading: Suite = async (bench) => {
   for (const { what, key, count, maxMegabytes } of LISTS) {
     const sized = (size: number): Promise<Cost> =>
       measure(`${size.toLocaleString('en')} ${what}`, windroseWith({ [key]: size }), 2, 1)
-    const [small, large] = [await sized(count / 10), await sized(count)]
+    const small = await sized(count / 10)
+    const large = await sized(count)
     grow(what, small, large)
     if (maxMegabytes) goal(`${count.toLocaleString('en')} ${what}: peak memory`, large.megabytes, maxMegabytes, ' MB')
   }
@@ -117,7 +121,8 @@ async function reloadCosts(server: RunningPeer): Promise<{ readonly unchanged: n
     await controlCall(server, 'POST', '/reload')
     return processSeconds(server.pid) - before
   }
-  const [unchanged, changed]: [number[], number[]] = [[], []]
+  const unchanged: number[] = []
+  const changed: number[] = []
   for (let i = 0; i < RELOADS; i++) unchanged.push(await reload())
   for (let i = 0; i < RELOADS; i++) {
     writeFileSync(join(server.folder, SMALL_ZONE), smallZone(i + 2))

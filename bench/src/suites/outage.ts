@@ -11,7 +11,8 @@ import type { Bench, Suite } from './bench.ts'
 /** How long users are sent to a site whose service has stopped. All balancers watch the same origins at the same time. */
 export const outage: Suite = async (bench) => {
   const sites = SITES.map((site) => ({ ...site, labels: labelsOf(site), spare: SPARE }))
-  const [origins, rivals] = [new Origins(), new Rivals(bench.folder, sites)]
+  const origins = new Origins()
+  const rivals = new Rivals(bench.folder, sites)
   const watched: Watched[] = []
   await origins.start()
   try {
@@ -22,7 +23,8 @@ export const outage: Suite = async (bench) => {
       await rivals.gdnsd('gdnsd, `interval` 5, `down_thresh` 3', { interval: 5, down_thresh: 3 }, INIT_TTL_S),
       await rivals.gdnsd('gdnsd, defaults'),
     ]) {
-      const [direct, cached] = [new MoveWatch(rival.port, DIRECT_MS), new MoveWatch(rival.resolverPort, CACHED_MS)]
+      const direct = new MoveWatch(rival.port, DIRECT_MS)
+      const cached = new MoveWatch(rival.resolverPort, CACHED_MS)
       watched.push({ rival, direct, cached })
     }
     const delay = monitorEventLoopDelay()

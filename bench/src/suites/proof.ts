@@ -27,7 +27,8 @@ export const proof: Suite = async (bench) => {
       proven: check(),
       before: other ? check({ command: other }) : Number.NaN,
     }))
-    const [simulated, proven] = [median(runs.map((run) => run.simulated)), median(runs.map((run) => run.proven))]
+    const simulated = median(runs.map((run) => run.simulated))
+    const proven = median(runs.map((run) => run.proven))
     const change = other ? median(runs.map((run) => run.proven / run.before)) : undefined
     const figures = [simulated.toFixed(2), proven.toFixed(2), (proven / simulated).toFixed(1), change?.toFixed(2) ?? '']
     rows.push([String(sites), what, ...figures])

@@ -28,7 +28,8 @@ zones: { ${ZONE}: { records: zone, steer: { web0: web, web1: web } } }
 }
 
 async function measure(bench: Bench, { servers, originPort }: RunningFleet): Promise<Section> {
-  const [before, after] = [filesOf(0, originPort), filesOf(1, originPort)]
+  const before = filesOf(0, originPort)
+  const after = filesOf(1, originPort)
   let head: string | null = null
   const change = async (i: number, files?: PlatformFiles): Promise<number> => {
     const start = performance.now()
@@ -64,7 +65,8 @@ async function measure(bench: Bench, { servers, originPort }: RunningFleet): Pro
   const count = (isCounted: (response: string) => boolean): number =>
     counts.reduce((sum, [response, n]) => sum + (isCounted(response) ? n : 0), 0)
   const sent = watches.reduce((sum, watch) => sum + watch.sent, 0)
-  const [lost, mixed] = [sent - count(() => true), count((response) => !right.has(response))]
+  const lost = sent - count(() => true)
+  const mixed = count((response) => !right.has(response))
   const whole = (n: number): string => Math.round(n).toLocaleString('en')
   const what = `${bench.changes} applies and rollbacks`
   return {

@@ -73,15 +73,14 @@ export const signed: Suite = (bench) => {
     ] as const) {
       bench.say(`signed answers: memory, ${kind}`)
       const world: World = { ...WORLD, names: MANY_NAMES, only }
-      const [own, other] = [
-        await sharedMegabytes(signedWindrose, world, join(bench.folder, `signed-${only[0]}`)),
-        await sharedMegabytes(windrose, world, join(bench.folder, `plain-${only[0]}`)),
-      ]
+      const own = await sharedMegabytes(signedWindrose, world, join(bench.folder, `signed-${only[0]}`))
+      const other = await sharedMegabytes(windrose, world, join(bench.folder, `plain-${only[0]}`))
       const names = `${MANY_NAMES.toLocaleString('en')} ${kind} names`
       rows.push([`memory, ${names}`, `${own.toFixed(0)} MB`, `${other.toFixed(0)} MB`, '', ''])
       goals.push({ what: `memory of signatures, ${names}`, value: own - other, max, unit: ' MB' })
     }
-    const [made, possible] = [signaturesASecond(), opensslSpeed()]
+    const made = signaturesASecond()
+    const possible = opensslSpeed()
     rows.push(['signatures a second', made.toFixed(0), `${possible.toFixed(0)} (openssl speed)`, '', ''])
     goals.push({ what: 'signatures a second, openssl speed / windrose', value: possible / made, max: 1.82, unit: '' })
     return {

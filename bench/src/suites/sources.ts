@@ -18,7 +18,8 @@ const COUNTED = 40
 
 /** Changes endpoints through the API of two servers with a common Redis: how soon they answer, and what that costs. */
 export const sources: Suite = async (bench) => {
-  const [plain, checked] = [await measure(bench, false), await measure(bench, true)]
+  const plain = await measure(bench, false)
+  const checked = await measure(bench, true)
   const row = (what: string, print: (figures: Figures) => string): string[] => [what, print(plain), print(checked)]
   const cost = ({ quiet, changing, ratio }: Cost): string =>
     `${quiet.toFixed(2)}, ${changing.toFixed(2)}, ${ratio.toFixed(2)}`

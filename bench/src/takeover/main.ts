@@ -36,7 +36,8 @@ if (values.help) {
   console.log(USAGE)
   process.exit(0)
 }
-const [times, queriesPerSecond] = [Number(values.times), Number(values.rate)]
+const times = Number(values.times)
+const queriesPerSecond = Number(values.rate)
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-takeover-'))
 let port = await freePort()

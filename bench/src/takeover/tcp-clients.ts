@@ -12,7 +12,9 @@ export interface TcpResult {
 /** Opens a connection for each query, at a fixed rate, until it is stopped. */
 export function askOverTcp(port: number, query: Uint8Array, perSecond: number): () => Promise<TcpResult> {
   const open = new Set<Promise<void>>()
-  let [asked, lost, slowest] = [0, 0, 0]
+  let asked = 0
+  let lost = 0
+  let slowest = 0
   const ask = (): void => {
     const askedAt = performance.now()
     asked++

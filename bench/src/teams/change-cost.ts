@@ -99,7 +99,8 @@ async function timeIdleSecond(fleet: RunningFleet): Promise<number> {
 }
 
 async function timeFirstServer({ servers }: RunningFleet, run: () => Promise<void>): Promise<Times> {
-  const [before, start] = [processSeconds(servers[0]!.pid), performance.now()]
+  const before = processSeconds(servers[0]!.pid)
+  const start = performance.now()
   await run()
   return { cpu: processSeconds(servers[0]!.pid) - before, elapsed: (performance.now() - start) / 1000 }
 }

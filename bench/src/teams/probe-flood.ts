@@ -36,7 +36,8 @@ export const probeFlood: Suite = async (bench) => {
     isFlooded,
     trials: [] as Trial[],
   })
-  const [calm, flood] = [row('no flood', COMMAND, false), row('flood', COMMAND, true)]
+  const calm = row('no flood', COMMAND, false)
+  const flood = row('flood', COMMAND, true)
   const rows = [
     calm,
     flood,

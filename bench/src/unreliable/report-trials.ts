@@ -59,7 +59,8 @@ export function reportTrials(run: Run): Section {
   })
   const ratioOf = (scene: Scene): Estimate => ratioOfMeans(exposed(OWN, scene), exposed(TUNED, scene))
   const ratios = PARTIAL.map(ratioOf)
-  const [overall, worst] = [geometricMean(ratios), ratios.toSorted((a, b) => b.value - a.value)[0]!]
+  const overall = geometricMean(ratios)
+  const worst = ratios.toSorted((a, b) => b.value - a.value)[0]!
   const leaving = (title: string): Estimate => {
     const means = PARTIAL.map((scene) => estimate(left(title, scene)))
     return {
@@ -195,7 +196,8 @@ function sceneOf(title: string): Scene {
 
 /** A difference within two standard errors cannot be told from chance. */
 function noMoreThanOther(what: string, figure: Figure, title: string, unit: string): Goal {
-  const [own, other] = [estimate(figure(OWN, sceneOf(title))), estimate(figure(OTHER, sceneOf(title)))]
+  const own = estimate(figure(OWN, sceneOf(title)))
+  const other = estimate(figure(OTHER, sceneOf(title)))
   return {
     what,
     value: own.value - other.value,

@@ -22,7 +22,8 @@ export const WATCHED = 0.75
 /** Plays the trials in which the answers decide how much the standby fails. So each balancer has users, and a load, of its own. */
 export async function playSmallStandbys({ trials, rivals }: Batch, stage: Stage): Promise<readonly Cost[]> {
   const { origins, lookups, spanMs, ttlsMs } = stage
-  const [random, from] = [new SeededRandom(2), performance.now()]
+  const random = new SeededRandom(2)
+  const from = performance.now()
   const leadS = Math.max(...ttlsMs.values()) / 1000
   const play = async (trial: Trial, position: number): Promise<readonly Cost[]> => {
     const beginsAt = from + (position / trials.length) * (1 - WATCHED) * spanMs + random.below(PHASE_MS)

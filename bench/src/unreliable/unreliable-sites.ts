@@ -17,7 +17,8 @@ import { Lookups } from './user.ts'
 /** What share of the users' requests fails while a site half works, and how often users move without need. */
 export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say }) => {
   const counted = BATCHES.flat().flatMap(({ scene, addresses }) => (STEADY.includes(scene) ? addresses : []))
-  const [origins, lookups] = [new FaultyOrigins(join(folder, 'faulty-origins'), counted), new Lookups()]
+  const origins = new FaultyOrigins(join(folder, 'faulty-origins'), counted)
+  const lookups = new Lookups()
   const intervalS = CHECK_DEFAULTS.intervalMs / 1000
   const ttlOf = async ({ title, port }: Rival, [trial]: readonly Trial[]): Promise<number> => {
     const answer = await lookups.ask(port, trial!.name)
@@ -59,7 +60,8 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
       setPriority(constants.priority.PRIORITY_HIGHEST)
       const delay = monitorEventLoopDelay()
       delay.enable()
-      const [busyBefore, from] = [machineTime(), performance.now()]
+      const busyBefore = machineTime()
+      const from = performance.now()
       const stage = { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs }
       const small = batches.find(({ trials }) => trials === SMALL_STANDBYS)
       const roomy = batches.filter((one) => one !== small)

@@ -29,7 +29,8 @@ export class Lookups {
   /** Undefined if no address arrives in time. */
   ask(port: number, label: string): Promise<Answer | undefined> {
     if (!this.#queries.has(label)) this.#queries.set(label, addressQuery(label, 0))
-    const [id, query] = [this.#sent++ & 0xffff, Buffer.from(this.#queries.get(label)!)]
+    const id = this.#sent++ & 0xffff
+    const query = Buffer.from(this.#queries.get(label)!)
     query.writeUInt16BE(id)
     this.#socket.send(query, port, '127.0.0.1')
     return new Promise((resolve) => {

@@ -38,7 +38,8 @@ export interface Site {
 export function sitesOf({ sites }: World): Site[] {
   return Array.from({ length: sites }, (_, i) => {
     const [name, at] = REAL_SITES[i] ?? [`s${i}`, spread(i)]
-    const [high, low] = [10 + (i >> 8), i & 0xff]
+    const high = 10 + (i >> 8)
+    const low = i & 0xff
     return { name, at, addresses: [`198.${high}.${low}.10`, `198.${high}.${low}.11`, `2001:db8:${i + 1}::10`] }
   })
 }

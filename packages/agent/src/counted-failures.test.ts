@@ -45,7 +45,8 @@ test('an outage of 10 s counts for 10 s, although follow-ups put off the schedul
 })
 
 test('a timeout counts for a whole interval, unless its target is removed', async () => {
-  const [clock, changes] = [new TestClock(), []]
+  const clock = new TestClock()
+  const changes = []
   const failures = new CountedFailures(clock, (id) => changes.push([id, failures.has(id), clock.monotonicMs()]))
   for (const id of ['kept', 'removed']) failures.take(id, true, 3000)
   await clock.advance(2010)

@@ -60,7 +60,8 @@ async function watchProxy(count, { timing, memory, renewalsPerSecond, respond = 
 const failOnly = (numbers, failure) => (number) => (numbers.includes(number) ? failure : WELL)
 
 test('a thousand applications cost as many requests and connections as one, and take turns', async () => {
-  const [single, many] = [await watchProxy(1), await watchProxy(1000)]
+  const single = await watchProxy(1)
+  const many = await watchProxy(1000)
   for (const proxy of [single, many]) await proxy.pass(100_000)
   expect(many.listDown()).toEqual([])
   expect([many.requests.length, many.connections]).toEqual([single.requests.length, single.connections])
@@ -112,7 +113,8 @@ describe.each([2, 12])('with %i applications', (count) => {
       expect(proxy.listDown()).toEqual([])
       return { downMs, upMs }
     }
-    const [single, many] = [await measure(1), await measure(count)]
+    const single = await measure(1)
+    const many = await measure(count)
     expect(many.downMs).toBeLessThanOrEqual(single.downMs + 200)
     expect(many.upMs).toBeLessThanOrEqual(single.upMs + 200)
   })
@@ -243,7 +245,8 @@ test('many applications that are repaired together return together', async () =>
 test('a dead application that a source removes and adds again is not up, and a new one gets the next turn', async () => {
   const proxy = await watchProxy(30, { respond: failOnly([25], ERRING) })
   await proxy.pass(150_000)
-  const [dead, healthy] = [proxy.applications[25], proxy.applications[3]]
+  const dead = proxy.applications[25]
+  const healthy = proxy.applications[3]
   proxy.prober.changeTargets([], [dead.id, healthy.id])
   proxy.prober.changeTargets([dead, healthy], [])
   expect(proxy.listDown()).toEqual([25])

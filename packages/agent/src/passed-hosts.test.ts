@@ -13,7 +13,9 @@ import { startProber } from './prober.ts'
 import { type Authority, createAuthority } from './testing/certificates.ts'
 import { useServers } from './testing/served.ts'
 
-const [NAME, OTHER, ADDRESS] = ['www.example.org', 'admin.example.org', '127.0.0.1']
+const NAME = 'www.example.org'
+const OTHER = 'admin.example.org'
+const ADDRESS = '127.0.0.1'
 const CHECK = {
   ...CHECK_DEFAULTS,
   ...HTTP_DEFAULTS,

@@ -137,11 +137,9 @@ describe('a prober', () => {
 
   test('keeps the state of known targets over a reload, and forgets removed ones', async () => {
     const port = await serve(() => undefined)
-    const [kept, removed, added] = [
-      target(port),
-      target(port, { fall: 9 }),
-      target(port, { send: 'other', initialDelayMs: 60_000 }),
-    ]
+    const kept = target(port)
+    const removed = target(port, { fall: 9 })
+    const added = target(port, { send: 'other', initialDelayMs: 60_000 })
     const prober = start()
     prober.setTargets([kept, removed], [])
     await until(() => stateOf(prober, kept) === 'up: connected' && stateOf(prober, removed) === 'up: connected')

@@ -77,7 +77,8 @@ export function startProber(
     stateOf: (id) => reporter.stateOf(id),
     scoreOf: (id) => scores.get(id),
     onDetach: (application) => {
-      const [{ id }, front] = [application, findFront(application)!]
+      const { id } = application
+      const front = findFront(application)!
       reporter.changeTargets([application], [], clock.monotonicMs())
       reporter.inherit(id, front.id)
       scores.inherit(id, front.id)
@@ -139,7 +140,8 @@ export function startProber(
     const state = passive ? TargetState.down : alive
     const hasFailed = passive || failures.has(id) || known?.results.success === undefined
     const counted = check.isAuxiliary ? undefined : countedAs(state, hasFailed)
-    const [early, sampled] = [earlyScoreOf(scores.get(id)), scores.countOf(id)]
+    const early = earlyScoreOf(scores.get(id))
+    const sampled = scores.countOf(id)
     const hasTurned = before.state !== state || before.detail?.isPassive !== updated?.reported?.isPassive
     const isNews =
       hasTurned || before.counted !== counted || before.early !== early || before.sampled?.[1] !== sampled?.[1]
@@ -239,7 +241,9 @@ export function startProber(
       onStateChange()
     },
     probe: async (target, signal, hooks, pace) => {
-      const [lostBefore, busyBefore, previous] = [lost.ms, lost.busyMs, details.get(target.id)?.latest]
+      const lostBefore = lost.ms
+      const busyBefore = lost.busyMs
+      const previous = details.get(target.id)?.latest
       const inTurn = fronts.probe(target, hooks, (application, own) => askInTurn(application, signal, own))
       const result = await (inTurn ?? ask(target, signal, hooks))
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)

@@ -11,7 +11,8 @@ function target(address: string, change: Partial<Check> = {}): ProbeTarget {
   return makeProbeTarget(address, 'ipv4', check as Check)
 }
 
-const [a, b] = [target('192.0.2.1'), target('192.0.2.2')]
+const a = target('192.0.2.1')
+const b = target('192.0.2.2')
 
 /** A reporter with a clock, and a network that can be switched off. Each round probes every target once, a second apart. */
 class Place {

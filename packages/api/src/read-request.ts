@@ -20,7 +20,8 @@ export function readRequest<Schema extends z.ZodObject>(
     JSON.stringify(path.reduce<unknown>((outer, key) => Object(outer)[key], sent))
   // The beginning of a long list would not show the mistake.
   const path = (valueAt([field]) ?? '').length > SHOWN_MAX ? issue.path : [field]
-  const [name, value] = [toDotPath(path), valueAt(path)]
+  const name = toDotPath(path)
+  const value = valueAt(path)
   const expected = issue.message || `expected ${(schema.shape as z.core.$ZodLooseShape)[String(field)].description}`
   const wrong = value === undefined ? `${name} missing` : `invalid ${name} ${value.slice(0, SHOWN_MAX)}`
   return { problem: `${wrong}: ${expected}` }

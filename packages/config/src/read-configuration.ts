@@ -102,7 +102,8 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
 
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const isOffServer = options.allowsFleetFile === true && own !== undefined && isFleetFile(own)
-  const [secrets, zoneKeys] = [new Map<string, string>(), new Map<string, readonly ZoneKey[]>()]
+  const secrets = new Map<string, string>()
+  const zoneKeys = new Map<string, readonly ZoneKey[]>()
   const heldKeys = new Map(options.heldKeys)
   const teams = revision?.teams ?? options.teams
   const compilation = settings && {

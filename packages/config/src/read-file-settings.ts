@@ -68,7 +68,8 @@ export function joinFiles(fleet: FileSettings, machine: FileSettings): FileSetti
 function findFleetFile(main: SourceDocument): string | undefined {
   const [name, ...more] = [valueAt(main, ['include'])].flat()
   if (typeof name !== 'string' || name.includes('*') || more.length > 0) return undefined
-  const [own, file] = [main.source.file, relativeFile(main.source.file, name)]
+  const own = main.source.file
+  const file = relativeFile(main.source.file, name)
   const isBeside = dirname(resolve(file)) === dirname(resolve(own)) && resolve(file) !== resolve(own)
   return isBeside && fleetPathsIn(main.value).length === 0 ? file : undefined
 }

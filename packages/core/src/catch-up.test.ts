@@ -4,7 +4,8 @@ import { Readiness } from './readiness.ts'
 
 /** A server with a template that has not heard its fleet. The time limit of `work` is over at once. */
 function open(work, stopping = new AbortController().signal) {
-  const [hearing, readiness] = [new Value('unheard'), new Readiness()]
+  const hearing = new Value('unheard')
+  const readiness = new Readiness()
   const fleet = {
     replication: { hasCaughtUp: false, onCaughtUp: jest.fn(), noteHeard: jest.fn() },
     save: jest.fn(),

@@ -8,7 +8,9 @@ import { DamagedState, LOSSES } from './damaged-state.ts'
 import { Lifecycle } from './lifecycle.ts'
 
 const DAY = 86_400_000
-let [fixture, server, clock] = []
+let fixture
+let server
+let clock
 
 beforeEach(async () => {
   clock = new TestClock()

@@ -86,7 +86,8 @@ function logVerdictChanges(
     const roles = { ...(wasPassive && { wasPassive }), ...(isPassive && { isPassive }) }
     const { id: endpoint } = change.endpoint
     const { reason } = report(change.endpoint)
-    const [from, to] = [VERDICT_WORDS[change.from]!, VERDICT_WORDS[change.to]!]
+    const from = VERDICT_WORDS[change.from]!
+    const to = VERDICT_WORDS[change.to]!
     transitions.add({ endpoint, from, to, ...roles, at: host.clock.wallMs(), reason })
     const word = isPassive ? 'passive' : to
     log.info({ event: `endpoint_${word}`, endpoint, from, to, reason }, `endpoint ${word}: ${endpoint}: ${reason}`)

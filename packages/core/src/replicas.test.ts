@@ -9,7 +9,8 @@ import { printPublicKey } from '@windrose/system'
 const KEYS = Object.fromEntries(['a', 'b'].map((name) => [name, generateKeyPairSync('ed25519')]))
 const DAY_S = 86_400
 
-let [fleet, folder] = []
+let fleet
+let folder
 beforeEach(() => {
   fleet = new ProbingFleet()
   folder = mkdtempSync(join(tmpdir(), 'windrose-replicas-'))
@@ -42,11 +43,9 @@ const problems = (server) => server.fleet.problems.all.map(({ kind, message }) =
 const SITES = { 'fra/ns1': 'a', 'iad/*': 'b' }
 
 test('replicas share the key of their vantage, count as one, and are not missed after a clean stop', async () => {
-  const [ns1, first, second] = [
-    await start('ns1', 'a', SITES),
-    await start('pod-0', 'b', SITES),
-    await start('pod-1', 'b', SITES),
-  ]
+  const ns1 = await start('ns1', 'a', SITES)
+  const first = await start('pod-0', 'b', SITES)
+  const second = await start('pod-1', 'b', SITES)
   await pass(20)
   expect([heard(ns1), heard(first)]).toEqual([
     ['pod-0', 'pod-1'],
@@ -65,11 +64,9 @@ test('replicas share the key of their vantage, count as one, and are not missed 
 })
 
 test('a server with a key of its own, and a replica that stops without a word, are lost', async () => {
-  const [ns1, first, second] = [
-    await start('ns1', 'a', SITES),
-    await start('pod-0', 'b', SITES),
-    await start('pod-1', 'b', SITES),
-  ]
+  const ns1 = await start('ns1', 'a', SITES)
+  const first = await start('pod-0', 'b', SITES)
+  const second = await start('pod-1', 'b', SITES)
   await pass(20)
   await ns1.close()
   await second.lifecycle.leave()
@@ -96,7 +93,8 @@ test.each([
   ],
   ['it does not sign', undefined, undefined, 'it has no health.signing_key'],
 ])('a server has a problem if %s', async (_, key, members, reason) => {
-  const [ns1, ignored] = [await start('ns1', 'a', SITES), await start('pod-0', key, members)]
+  const ns1 = await start('ns1', 'a', SITES)
+  const ignored = await start('pod-0', key, members)
   await pass(20)
   expect(problems(ns1)).toEqual([])
   expect(problems(ignored)).toEqual([

@@ -134,7 +134,8 @@ async function firstVotes({ fleet, host: { clock } }: Server, isOver: () => bool
  */
 async function firstVerdicts({ fleet, catchUp, log, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
   const verdictsEnd = (): number => clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
-  let [end, { revision }] = [verdictsEnd(), fleet.endpointIndex.configuration]
+  let end = verdictsEnd()
+  let { revision } = fleet.endpointIndex.configuration
   const { oldState } = catchUp
   const isOld = oldState !== undefined
   if (isOld) log.warn({ event: 'state_old' }, `${oldState}: waiting up to ${OLD_STATE_MS / 1000} s for a store`)

@@ -12,7 +12,8 @@ function pending() {
 /** What is known of a name is the number of its lookups. */
 function open(answer, options = {}) {
   const clock = new TestClock()
-  const [seconds, results] = [[], []]
+  const seconds = []
+  const results = []
   const follower = new NameFollower({
     ...{ clock, refreshMs: [5000, 60_000], retryMs: [1000, 8000], ...options },
     lookUp: async (last, key) => {

@@ -28,7 +28,8 @@ export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): Zo
   const algorithms = [...new Set(published.map(({ algorithm }) => algorithm))].sort((a, b) => a - b)
   const signers = algorithms.map((algorithm) => {
     const own = published.filter((key) => key.algorithm === algorithm)
-    const [ownActive, entries] = [active.filter((key) => own.includes(key)), own.filter(({ isEntry }) => isEntry)]
+    const ownActive = active.filter((key) => own.includes(key))
+    const entries = own.filter(({ isEntry }) => isEntry)
     const able = ownActive.length > 0 ? ownActive : own
     const zoneKey = able.find(({ isEntry }) => !isEntry) ?? able[0]!
     // So validation works with any of these keys in the parent's DS record: before, during and after a rollover.

@@ -203,7 +203,8 @@ test('a service whose endpoints all flapped before they died has no healthy endp
 describe('servers that share a store', () => {
   const meet = async (settings = {}): Promise<readonly [TestServer, TestServer, SharedMemory]> => {
     const memory = new SharedMemory()
-    const [one, two] = [new TestServer('ams', [memory], settings), new TestServer('ord', [memory], settings)]
+    const one = new TestServer('ams', [memory], settings)
+    const two = new TestServer('ord', [memory], settings)
     for (const server of [one, two]) server.see('up', 'up')
     await passTogether(12, one, two)
     return [one, two, memory]

@@ -58,7 +58,8 @@ export function addToScore(
   const quick = pace === 'quick' && ({ isQuick: true } as const)
   // No score begins with a success, so counting its first probe would overstate the share.
   if (score === undefined) return { points, isUnreliable: false, probes: 0, failures: 0, percent: 1, ...quick }
-  const [probes, failures] = [score.probes * KEPT + 1, score.failures * KEPT + Number(sample === 'failed')]
+  const probes = score.probes * KEPT + 1
+  const failures = score.failures * KEPT + Number(sample === 'failed')
   const percent = sample === 'passed' ? score.percent : Math.max(1, Math.ceil((100 * failures) / probes))
   const added = { ...score, points, probes, failures, percent, ...quick }
   if (points < UNRELIABLE) return added

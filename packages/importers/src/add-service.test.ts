@@ -2,7 +2,8 @@ import { imported } from './testing/imported.ts'
 
 const ZONE = '@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n'
 const MAP = 'maps => { world => { datacenters => [fra, iad], nets => { 10.0.0.0/8 => [iad, fra] } } }'
-const [TWO, THREE] = ['192.0.2.1, 192.0.2.2', '192.0.2.1, 192.0.2.2, 192.0.2.3']
+const TWO = '192.0.2.1, 192.0.2.2'
+const THREE = '192.0.2.1, 192.0.2.2, 192.0.2.3'
 
 test.each([
   ['geoip', THREE, 'move_all'],

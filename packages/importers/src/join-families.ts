@@ -4,7 +4,8 @@ import { familyOf, isSingle, simplifyPlan, styleKey } from './simplify-plan.ts'
 
 /** Joins the plans for IPv4 and IPv6, which the source may steer in different ways. */
 export function joinFamilies(one: Plan, other: Plan): Plan {
-  const [first, second] = [simplifyPlan(one), simplifyPlan(other)]
+  const first = simplifyPlan(one)
+  const second = simplifyPlan(other)
   if (first === undefined || second === undefined) return first ?? second ?? one
   const joined = joinAlike(first, second) ?? withLast(first, second) ?? withLast(second, first)
   if (joined !== undefined) return joined
@@ -23,7 +24,8 @@ export function joinAlike(one: Plan, other: Plan): Plan | undefined {
   if (shared.join('\n') !== [...other.sites.keys()].filter((name) => one.sites.has(name)).join('\n')) return undefined
   const sites = new Map([...one.sites, ...other.sites])
   for (const name of shared) {
-    const [own, their] = [one.sites.get(name)!, other.sites.get(name)!]
+    const own = one.sites.get(name)!
+    const their = other.sites.get(name)!
     const plan = own.weight === their.weight && own.bias === their.bias ? joinAlike(own.plan, their.plan) : undefined
     if (plan === undefined) return undefined
     sites.set(name, { ...own, plan })

@@ -1,7 +1,9 @@
 import { type Keys, route53, set } from './testing/hosted-zone.ts'
 import { type Imported, imported } from './testing/imported.ts'
 
-const [FRA, IAD, SIN] = ['192.0.2.1', '198.51.100.1', '203.0.113.1']
+const FRA = '192.0.2.1'
+const IAD = '198.51.100.1'
+const SIN = '203.0.113.1'
 
 const routed = (name: string, sets: Readonly<Record<string, [value: string | string[], routing: Keys]>>): Keys[] =>
   Object.entries(sets).map(([SetIdentifier, [value, routing]]) => set(name, 'A', value, { SetIdentifier, ...routing }))
@@ -21,7 +23,8 @@ const listSites = ({ services }: Imported): Record<string, string> =>
 
 test('record sets with the same address get one site, which is named after its region', async () => {
   const result = await route53([...GEO, ...LATENCY, ...failover('admin.', FRA, IAD), ...failover('db.', IAD, FRA)])
-  const [eu, us] = ['eu-central-1', 'us-east-1']
+  const eu = 'eu-central-1'
+  const us = 'us-east-1'
   expect(Object.keys(result.sites).sort()).toEqual([eu, us])
   expect(listSites(result)).toEqual({
     geo: `${eu} ${us}`,
@@ -79,7 +82,8 @@ test('an address that two records locate at different places stays at two sites'
 })
 
 test('aliases of the same load balancer get one site', async () => {
-  const [blue, green] = ['->blue.example.net', '->green.example.net']
+  const blue = '->blue.example.net'
+  const green = '->green.example.net'
   const sets = [...failover('a.', blue, green), ...weighted('b.', { [green]: 1, [blue]: 3 })]
   expect(listSites(await route53(sets))).toEqual({ a: 'primary secondary', b: 'secondary primary' })
 })

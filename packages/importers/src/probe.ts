@@ -25,7 +25,8 @@ export interface Probe {
   readonly source?: string | undefined
 }
 
-const [RISE, FALL] = [5, 3]
+const RISE = 5
+const FALL = 3
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
 
 /**

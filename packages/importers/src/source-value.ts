@@ -191,7 +191,8 @@ export function startOf(file: string): Position {
 /** Returns a function that reads each file that `file` includes once. */
 function includer(draft: Draft, file: string, dialect: YamlDialect, above: Inclusion): SourceFile['include'] {
   const known = new Map<string, SourceValue | undefined>()
-  const [chain, total] = [[...above.chain, resolve(file)], above.total]
+  const chain = [...above.chain, resolve(file)]
+  const total = above.total
   const read = (path: string, from: Position): SourceValue | undefined => {
     const problem = chain.includes(resolve(path))
       ? 'it includes itself'

@@ -28,7 +28,8 @@ describe('a binary trie', () => {
   })
 
   test('copies a shared node once, and merges leaves that get the same number', () => {
-    const [from, to] = [new BinaryTrie(), new BinaryTrie()]
+    const from = new BinaryTrie()
+    const to = new BinaryTrie()
     const shared = from.join(1, 2)
     const roots = { ipv4: from.join(shared, shared), ipv6: from.join(2, 3) }
     const { ipv4, ipv6 } = from.copyLeaves(roots, Int32Array.of(0, 7, 8, 8), to)

@@ -32,7 +32,10 @@ export function buildSurroundings(trie: BinaryTrie, roots: TrieRoots): Uint32Arr
 }
 
 /** The words of a summary, before its numbers. A block has no halves, and 0 in their place. */
-const [ZERO, ONE, COUNT, NUMBERS] = [0, 1, 2, 3]
+const ZERO = 0
+const ONE = 1
+const COUNT = 2
+const NUMBERS = 3
 const LIST_WORDS = SURROUNDINGS_MAX + 1
 
 /** It works in flat arrays, because objects for all prefixes would keep the garbage collector busy. Unused memory costs only address space. */

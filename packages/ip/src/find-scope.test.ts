@@ -35,7 +35,8 @@ test.each([4, 16])(
         const everything = [{ address: new Uint8Array(size), length: 0 }, 0]
         const own = worldOf([everything, ...prefixes].map(([prefix, leaf]) => [prefix, classes[leaf]])).world
         for (const address of [...probes, ...prefixes.map(([prefix]) => prefix.address)]) {
-          const [scope, exact] = [scopeOf(table, address), leafLength(findLeaf(own, address, 0, family))]
+          const scope = scopeOf(table, address)
+          const exact = leafLength(findLeaf(own, address, 0, family))
           // A prefix adds a leaf for each of its bits.
           const leaves = prefixes.reduce((sum, [{ length }]) => sum + Math.max(0, length - exact), 1)
           if (exact <= (size === 4 ? 16 : 32) || leaves <= BLOCK_LEAVES_MAX) assert.equal(scope, exact)

@@ -8,7 +8,8 @@ import { Controller } from './controller.ts'
 import { gateway, patched, route, service, slice } from './testing/manifests.ts'
 import { TIMES } from './times.ts'
 
-const [A, B] = ['192.0.2.1', '192.0.2.2']
+const A = '192.0.2.1'
+const B = '192.0.2.2'
 const QUICK = { ...TIMES, mergeMs: 1, retryMs: 2, retryMaxMs: 5, eventMs: 1, resolveMinMs: 2, resolveMaxMs: 2 }
 const closers = []
 afterEach(async () => {
@@ -55,7 +56,8 @@ const print = (one) => (one.ready === false ? `${one.address} not ready` : (one.
 
 /** `respond` runs when the good server has taken the lists. */
 function start(cluster, { times = {}, before = [], resolve = undefined, respond = undefined } = {}) {
-  const [sent, logged] = [[], []]
+  const sent = []
+  const logged = []
   const put = async ({ path, body }, { signal }) => {
     expect(path).toBe('/api/v1/sites/fra/sources/k8s')
     sent.push(body.lists.map(({ host, endpoints }) => `${host} ${endpoints.map(print)}`).join('; '))
@@ -123,7 +125,8 @@ test('renews nothing while the API server does not accept the next watch, althou
   const cluster = await openCluster([service('a', 'a', [A])])
   const { sent } = start(cluster, { times: { renewMs: 2 } })
   await until(() => sent.length > 2)
-  let [hung, signs] = [0, 0]
+  let hung = 0
+  let signs = 0
   cluster.fault = (url) => {
     if (hung > 0 && url === '/version') signs++
     return url.includes('services?watch') && ++hung ? 'hangs' : undefined

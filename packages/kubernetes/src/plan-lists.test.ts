@@ -4,7 +4,8 @@ import { planLists } from './plan-lists.ts'
 import { gateway, ingress, patched, route, service } from './testing/manifests.ts'
 import { plan } from './testing/plan.ts'
 
-const [A, B] = ['192.0.2.1', '192.0.2.2']
+const A = '192.0.2.1'
+const B = '192.0.2.2'
 
 test('objects with the same host add up, and a shared address has the highest weight', () => {
   const Service = [service('a', 'WWW.example., api.example', [B], { 'windrose/weight': '0' })]

@@ -81,7 +81,9 @@ export function planLists(
     return [{ hosts, balancer: object.balancer!, ...(hasOwnHosts && { routed }) }]
   }
   const plan = (object: AnnotatedObject): ObjectPlan => {
-    const [hosts, addresses, problems] = [new Set<string>(), new Set<string>(), new Set(object.publication.problems)]
+    const hosts = new Set<string>()
+    const addresses = new Set<string>()
+    const problems = new Set(object.publication.problems)
     let lack: string | undefined
     let isPending = false
     for (const frontend of frontendsOf(object)) {

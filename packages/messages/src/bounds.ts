@@ -43,7 +43,8 @@ function secondsWords(seconds: number): string {
 
 /** `11:12:04 to 11:12:09`, `after 11:12:04`; with the date if it is not that of `day`, in epoch milliseconds. */
 export function boundsWords({ earliest, latest }: BoundsBody, day: number): string {
-  const [from, to] = [earliest && clock(earliest, day), latest && clock(latest, day)]
+  const from = earliest && clock(earliest, day)
+  const to = latest && clock(latest, day)
   if (from === null) return to === null ? 'unknown' : `by ${to}`
   return to === null ? `after ${from}` : from === to ? from : `${from} to ${to}`
 }

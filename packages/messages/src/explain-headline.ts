@@ -19,7 +19,8 @@ export function explainHeadline(
   if (!('classes' in body))
     return describeClient(body, titleOf, body.past ? `At ${clock(body.past.at)} this client got` : 'This client gets')
   const area = (body.question.client ?? '').replace(/^country:(..)$/, (_, code: string) => nameCountry(code))
-  const [[first], [most, ...others]] = [body.classes, body.parts]
+  const [first] = body.classes
+  const [most, ...others] = body.parts
   if (first === undefined)
     return {
       heading: `The geo database has no networks in ${area}.`,

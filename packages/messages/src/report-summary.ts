@@ -80,7 +80,8 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
     )
     .sort(longestFirst)
   if (failovers.length === 0) return []
-  const [slowest, quickest] = [failovers[0]!, failovers.at(-1)!]
+  const slowest = failovers[0]!
+  const quickest = failovers.at(-1)!
   const took =
     lastedWords(slowest) === lastedWords(quickest)
       ? lastedWords(slowest)

@@ -206,7 +206,8 @@ describe('the target of an override', () => {
 })
 
 test('looking up the overrides of an endpoint finds the same ones as trying each', async () => {
-  const [service, site] = [fc.constantFrom('web', 'api', 'w*'), fc.constantFrom('fra', 'web', '*')]
+  const service = fc.constantFrom('web', 'api', 'w*')
+  const site = fc.constantFrom('fra', 'web', '*')
   const endpoint = fc.constantFrom('192.0.2.1', 'cdn.', 'cdn./192.0.2.1', '*1')
   const target = fc.oneof(
     fc.record({ kind: fc.constant('site'), site }),
@@ -217,7 +218,8 @@ test('looking up the overrides of an endpoint finds the same ones as trying each
   )
   await fc.assert(
     fc.property(fc.array(target), fc.tuple(service, site, endpoint), (targets, parts) => {
-      const [overrides, id] = [targets.map((one) => override('fra', { target: one })), parts.join('/')]
+      const overrides = targets.map((one) => override('fra', { target: one }))
+      const id = parts.join('/')
       expect(matchOverrides(overrides, known.teamOf)(id)).toEqual(
         overrides.filter((one) => matchesOverride(one.target, id, known.teamOf)),
       )

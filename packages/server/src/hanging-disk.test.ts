@@ -32,7 +32,8 @@ const hangingDisk = Object.fromEntries(
 )
 
 test('while the disk hangs, verdicts, endpoints, drains and tokens work, and status says what is not saved', async () => {
-  const [clock, diskClock] = [new TestClock(), new TestClock()]
+  const clock = new TestClock()
+  const diskClock = new TestClock()
   server = await openFixture(CONFIG, { clock, host: { disk: guardDisk(hangingDisk, diskClock) } })
   const { fleet, sources, directory } = server
   writeFileSync(join(directory, 'tokens.yaml'), printTokens([{ name: 'amy', role: 'operate', sha256: hashToken('a') }]))

@@ -45,7 +45,8 @@ test('neither a silence of one second nor a lying place moves anybody', async ()
 
 test('a network that loses 2 % of its packets causes no verdict and few extra probes', async () => {
   const trial = { loss: 0.02, endpoints: 4, forMs: 300_000 }
-  const [without, withKey] = [await countFalseVerdicts(trial, false), await countFalseVerdicts(trial, true)]
+  const without = await countFalseVerdicts(trial, false)
+  const withKey = await countFalseVerdicts(trial, true)
   expect(withKey.verdicts).toBe(0)
   expect(withKey.probes / without.probes).toBeLessThan(1.5)
 })

@@ -39,7 +39,8 @@ export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolea
     pools: Object.fromEntries(layout.sites.map((one) => [one, poolAt(one)])),
   }
   settings.zone.steer['web'] = 'web'
-  let [verdicts, probes] = [0, 0]
+  let verdicts = 0
+  let probes = 0
   history.preparations.push(({ network }) => Object.assign(network, { loss: trial.loss }))
   history.judges.push(({ network }) => {
     probes = network.probes
@@ -52,7 +53,8 @@ export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolea
 }
 
 export async function printFalseVerdicts(trial: LossyTrial): Promise<string> {
-  const [without, withKey] = [await countFalseVerdicts(trial, false), await countFalseVerdicts(trial, true)]
+  const without = await countFalseVerdicts(trial, false)
+  const withKey = await countFalseVerdicts(trial, true)
   const world = `${100 * trial.loss} % of packets lost, ${3 * trial.endpoints} endpoints for ${trial.forMs / HOUR_MS} h`
   const probes = (withKey.probes / without.probes).toFixed(2)
   return `${world}: ${withKey.verdicts} false verdicts with down_after and ${without.verdicts} without; ${probes} times the probes`

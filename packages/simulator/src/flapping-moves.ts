@@ -19,7 +19,8 @@ export async function countMoves(seed: number, minutes: number): Promise<Readonl
   const moves = new Map(SIZES.map((size) => [size, 0]))
   settings.checks['init'] = INIT_CHECK
   for (const size of SIZES) {
-    const [name, backup] = [`pool${size}`, addressAt(layout, 'ord', size, 1)]
+    const name = `pool${size}`
+    const backup = addressAt(layout, 'ord', size, 1)
     const addresses = Array.from({ length: size }, (_, i) => addressAt(layout, 'ams', size, 1 + i))
     settings.services[name] = { policy: 'failover', checks: ['init'], pools: { ams: addresses, ord: [backup] } }
     settings.zone.steer[name] = name

@@ -68,7 +68,8 @@ interface Search {
 }
 
 function readArguments(): Search {
-  const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }] as const
+  const text = { type: 'string' } as const
+  const flag = { type: 'boolean', default: false } as const
   const { values } = parseArgs({
     options: {
       seed: text,
@@ -163,7 +164,8 @@ async function search({
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
   const coverage = new Coverage()
-  let [seed, broken] = [first, 0]
+  let seed = first
+  let broken = 0
   // Node ends without a word if a judge waits for something that needs simulated time.
   const onStuck = (): void => console.error(`seed ${seed} is stuck: a judge waits, and no time passes`)
   process.once('beforeExit', onStuck)

@@ -35,7 +35,8 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
     number,
   ]
   for (let i = 0; i < leases; i++) {
-    const [service, site] = [`web${i % SERVICES}`, layout.sites[i % servers]!]
+    const service = `web${i % SERVICES}`
+    const site = layout.sites[i % servers]!
     history.settings.services[service] ??= {
       policy: 'all',
       pools: Object.fromEntries(layout.sites.map((one) => [one, []])),

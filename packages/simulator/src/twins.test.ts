@@ -5,7 +5,8 @@ import { play } from './play.ts'
 import { revisionOf } from './world/configuration.ts'
 import { ask, call, printAnswer, read } from './world/user.ts'
 
-const [AMS, ORD] = ['10.1.0.1', '10.2.0.1']
+const AMS = '10.1.0.1'
+const ORD = '10.2.0.1'
 const SLOW = { interval: '10s', fall: 3 }
 const DEFAULTS = {}
 /** No probe ends in this time, if the network has any loss. */

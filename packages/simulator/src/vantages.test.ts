@@ -5,7 +5,10 @@ import { revisionOf } from './world/configuration.ts'
 import { quota } from './world/origin-limits.ts'
 import { ask, call, printAnswer, read } from './world/user.ts'
 
-const [AMS, NEW, ORD, NOWHERE] = ['10.1.0.1', '10.1.0.2', '10.2.0.1', '10.9.0.1']
+const AMS = '10.1.0.1'
+const NEW = '10.1.0.2'
+const ORD = '10.2.0.1'
+const NOWHERE = '10.9.0.1'
 /** The firewall of ams does not cover it. */
 const OPEN = '10.3.0.1'
 const CHECK = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s', down_after: '2s' }

@@ -84,7 +84,8 @@ type Changes = ReadonlyMap<string, CompiledEndpoint | undefined>
 function changedAddresses(aliases: MergedEndpoints['aliases'], before: MergedEndpoints['aliases']): Changes {
   const byId = (some: MergedEndpoints['aliases']): ReadonlyMap<string, CompiledEndpoint> =>
     new Map([...some.values()].flatMap(({ addresses }) => addresses).map((one) => [one.endpoint.id, one]))
-  const [present, known] = [byId(aliases), byId(before)]
+  const present = byId(aliases)
+  const known = byId(before)
   return new Map([
     ...[...known.keys()].filter((id) => !present.has(id)).map((id) => [id, undefined] as const),
     ...[...present].filter(([id, { endpoint }]) => known.get(id)?.endpoint.addressOf !== endpoint.addressOf),

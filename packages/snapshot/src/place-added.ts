@@ -95,7 +95,8 @@ export class AddedPlacer {
   /** Endpoints that stay are the same objects, mostly in the same order: those need no look-up. */
   #compare(added: readonly AddedEndpoint[]): Record<'came' | 'gone', Iterable<AddedEndpoint>> {
     const before = this.#added
-    const [came, gone] = [new Set<AddedEndpoint>(), new Set<AddedEndpoint>()]
+    const came = new Set<AddedEndpoint>()
+    const gone = new Set<AddedEndpoint>()
     let i = 0
     for (const one of added) {
       if (before[i] === one) i++

@@ -197,12 +197,14 @@ export class Served extends Value<Generation> {
 
   /** The same object while only other sources change, so that the threads get no new copy. */
   #updatedRrsets(): NonNullable<Snapshot['updated']> {
-    const [known, next] = [this.current.snapshot.updated, updatedRrsets(this.#sources.endpoints.current)]
+    const known = this.current.snapshot.updated
+    const next = updatedRrsets(this.#sources.endpoints.current)
     return known !== undefined && isDeepStrictEqual(known, next) ? known : next
   }
 
   #refreshUpdated(): void {
-    const [{ snapshot }, updated] = [this.current, this.#updatedRrsets()]
+    const { snapshot } = this.current
+    const updated = this.#updatedRrsets()
     if (updated !== snapshot.updated) this.set({ ...this.current, snapshot: { ...snapshot, updated } })
   }
 
@@ -215,7 +217,8 @@ export class Served extends Value<Generation> {
   /** The same snapshot with the present challenges and expired zones. */
   #withRunTimeRecords(snapshot: Snapshot, { zones }: Pick<Compiled['configuration'], 'zones'>): Snapshot {
     const { challenges: _, expired: __, keyless: wasKeyless, unheard, ...rest } = snapshot
-    const [challenges, expired] = [this.#sources.challenges.current, this.#sources.expired.current]
+    const challenges = this.#sources.challenges.current
+    const expired = this.#sources.expired.current
     const hearing = this.#sources.hearing.current
     const keyless = new Set(this.#sources.keyless.current.map((apex) => apex.toLowerCase()))
     const next: Snapshot = {

@@ -67,7 +67,8 @@ describe('a pool of equal addresses', () => {
 
   test('families are decided separately: dead IPv6 only shortens the TTL of AAAA, and the pool does not fail for A', () => {
     const both = fixture({ x: ['U', 'U', 'D/33 v6', 'D/33 v6'], y: ['U', 'U v6'] })
-    const [a, aaaa] = [ask(both), ask(both, 'ipv6')]
+    const a = ask(both)
+    const aaaa = ask(both, 'ipv6')
     expect([served(a), a.ttl]).toEqual([['x1', 'x2'], 300])
     expect([served(aaaa), aaaa.ttl]).toEqual([['y2'], 33])
   })

@@ -38,7 +38,8 @@ describe('min_answers', () => {
       const { variants, buckets } = ask(fixture({ a: ['U', 'U'], b }, { steps, answers: 4, minAnswers: 4 }))
       return Array.from(buckets!, (number) => `${variants[number]!.endpoints.map(({ label }) => label).join(' ')} `)
     }
-    const [before, after] = [answersOf(many(20)), answersOf(many(20).with(4, 'D'))]
+    const before = answersOf(many(20))
+    const after = answersOf(many(20).with(4, 'D'))
     expect(new Set(before.join('').match(/b\d+/g)).size).toBe(20)
     expect(before.filter((had, bucket) => had.includes('b5 ') === (had === after[bucket]))).toEqual([])
   })
@@ -94,7 +95,9 @@ describe('a large pool', () => {
       assert.ok(variants.length < 1000 && variants.every(({ endpoints }) => new Set(endpoints).size === 3))
       return Array.from({ length: 4096 }, (_, i) => variants[buckets![i * 64]!]!.endpoints[0]!.label)
     }
-    const [ipv4, ipv6, after] = [firstsOf(both, 'ipv4'), firstsOf(both, 'ipv6'), firstsOf(both.with(0, 'D'), 'ipv6')]
+    const ipv4 = firstsOf(both, 'ipv4')
+    const ipv6 = firstsOf(both, 'ipv6')
+    const after = firstsOf(both.with(0, 'D'), 'ipv6')
     expect(ipv6.map(([site]) => site)).toEqual(ipv4.map(([site]) => site))
     expect(new Set(ipv6).size).toBe(60)
     expect(ipv6.filter((label, i) => ipv4[i] !== 'b1' && label !== after[i])).toEqual([])

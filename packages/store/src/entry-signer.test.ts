@@ -30,7 +30,9 @@ const isAlive = (process: Process, key: string) =>
 
 describe('with keys', () => {
   test('members accept the entries of each other, parts included', async () => {
-    const [a, b, probe] = [start(AMS), start(ORD), start(PROBE)]
+    const a = start(AMS)
+    const b = start(ORD)
+    const probe = start(PROBE)
     a.replicator.publish({ who: 'a' })
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b, probe)
@@ -47,14 +49,16 @@ describe('with keys', () => {
     ['is signed by an agent, which may not speak for a server', AMS, PROBE],
     ['claims another place', 'agent:ams/probe-1', PROBE],
   ])('an entry that %s is ignored', async (_, key, signer) => {
-    const [forger, b] = [signer === undefined ? world.start(key) : start(key, signer), start(ORD)]
+    const forger = signer === undefined ? world.start(key) : start(key, signer)
+    const b = start(ORD)
     forger.replicator.publish({ who: 'forged' })
     await world.beats(3, forger, b)
     expect(b.entryOf(key)).toBeUndefined()
   })
 
   test('an entry is valid only under its own key and in its own namespace', async () => {
-    const [a, b] = [start(AMS), start(ORD)]
+    const a = start(AMS)
+    const b = start(ORD)
     const elsewhere = world.start(PROBE, { namespace: 'other', sign: () => privateKeys.get(PROBE) })
     a.replicator.publishPart('checks', { list: 'one' })
     a.replicator.publishPart('overrides', { drained: 'fra' })
@@ -68,7 +72,8 @@ describe('with keys', () => {
   })
 
   test('replayed entries and parts are ignored', async () => {
-    const [a, b] = [start(AMS), start(ORD)]
+    const a = start(AMS)
+    const b = start(ORD)
     a.replicator.publishPart('overrides', { drained: 'fra' })
     a.replicator.publish({ round: 1 })
     await world.beats(2, a, b)
@@ -94,7 +99,8 @@ describe('with keys', () => {
   })
 
   test('a member that is removed from the file is forgotten', async () => {
-    const [a, b] = [start(AMS), start(ORD)]
+    const a = start(AMS)
+    const b = start(ORD)
     await world.beats(2, a, b)
     trusted.delete(AMS)
     await world.beats(5, a, b)
@@ -104,7 +110,8 @@ describe('with keys', () => {
   })
 
   test('a key can be changed while everything runs, without a gap in the entries of any member', async () => {
-    const [a, b] = [start(AMS), start(ORD)]
+    const a = start(AMS)
+    const b = start(ORD)
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b)
     const [old] = trusted.get(AMS)!
@@ -144,7 +151,7 @@ describe('with keys', () => {
   })
 
   test('a process whose key the others do not know reports it', async () => {
-    const [a] = [start(AMS, ORD)]
+    const a = start(AMS, ORD)
     await world.beats(1, a)
     expect(a.problems).toMatchObject([{ event: 'own_key_not_trusted', key: AMS }])
   })

@@ -21,7 +21,8 @@ test('a part is upgraded once from the format in which it was written, even if a
 
 test('a process upgrades the parts that it recalls from a store and from its saved state', async () => {
   const world = new World()
-  const [before, other] = [world.start(AMS), world.start(ORD)]
+  const before = world.start(AMS)
+  const other = world.start(ORD)
   for (const { replicator } of [before, other]) replicator.publishPart('overrides', { steps: [] })
   await world.beats(2, before, other)
   const onOwnPart = jest.fn()
@@ -41,7 +42,8 @@ async function textOf(process, key) {
 
 test('a process does not overwrite its own entry of a newer format, says so, and writes once that is deleted', async () => {
   const world = new World()
-  const [a, b] = [world.start(AMS), world.start(ORD)]
+  const a = world.start(AMS)
+  const b = world.start(ORD)
   await a.stores[0].write([[AMS, NEWER]])
   a.replicator.publish({ who: 'a' }, true)
   await world.beats(10, a, b)

@@ -16,7 +16,8 @@ function start(who: string, options = {}): Process {
 
 describe('a name that two processes use', () => {
   test('a name that two processes use stays with its owner, however often another process starts with it', async () => {
-    const [first, other] = [start('first'), world.start(ORD)]
+    const first = start('first')
+    const other = world.start(ORD)
     await world.beats(2, first, other)
     for (let i = 0; i < 5; i++) {
       const second = start('second')
@@ -32,7 +33,8 @@ describe('a name that two processes use', () => {
   })
 
   test('a name that two processes use goes to the other process when the owner stops writing', async () => {
-    const [first, other] = [start('first'), world.start(ORD)]
+    const first = start('first')
+    const other = world.start(ORD)
     await world.beats(2, first, other)
     const second = start('second')
     await world.beats(5, first, second, other)
@@ -42,7 +44,9 @@ describe('a name that two processes use', () => {
   })
 
   test('a name that two processes use goes to the process that started first, if both took it while they could not see each other', async () => {
-    const [first, second, other] = [start('first'), start('second'), world.start(ORD)]
+    const first = start('first')
+    const second = start('second')
+    const other = world.start(ORD)
     first.reach(0)
     second.reach(1)
     other.reach()
@@ -59,7 +63,8 @@ describe('a name that two processes use', () => {
 
 describe('a process that finds an entry under its name that it did not write', () => {
   test('continues with a higher version number', async () => {
-    const [a, b] = [start('a'), world.start(ORD)]
+    const a = start('a')
+    const b = world.start(ORD)
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     const entry = { format: 1, life: 9_000_000, beat: 5, start: 1, parts: {}, body: { who: 'forged' } }
@@ -83,7 +88,8 @@ describe('a process that finds an entry under its name that it did not write', (
   })
 
   test('writes its parts again to a store that was restored from a backup', async () => {
-    const [a, b] = [start('a'), world.start(ORD)]
+    const a = start('a')
+    const b = world.start(ORD)
     a.replicator.publishPart('checks', { list: 'old' })
     await world.beats(2, a, b)
     const [memory] = world.memories
@@ -96,7 +102,8 @@ describe('a process that finds an entry under its name that it did not write', (
   })
 
   test('writes its parts again to a store in which another process replaced everything with unreadable values', async () => {
-    const [a, b] = [start('a'), world.start(ORD)]
+    const a = start('a')
+    const b = world.start(ORD)
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     const [memory] = world.memories
@@ -106,7 +113,8 @@ describe('a process that finds an entry under its name that it did not write', (
   })
 
   test('ignores garbage under its name', async () => {
-    const [a, b] = [start('a'), world.start(ORD)]
+    const a = start('a')
+    const b = world.start(ORD)
     for (const text of ['', '{', 'null', '[]', '{"format":1}']) {
       for (const memory of world.memories) memory.values.set(AMS, Buffer.from(text))
       await world.beats(2, a, b)

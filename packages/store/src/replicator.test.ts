@@ -13,7 +13,8 @@ const isAlive = (process: Process, key: string) =>
 
 describe('an entry', () => {
   test('reaches all other processes, with its parts, through any one store', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     a.reach(1)
     a.replicator.publish({ cut: false })
     a.replicator.publishPart('checks', { list: 'one' })
@@ -24,7 +25,8 @@ describe('an entry', () => {
   })
 
   test('arrives at once when it is urgent', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     a.replicator.publishPart('overrides', { drained: 'fra' }, true)
     await settled()
@@ -32,7 +34,8 @@ describe('an entry', () => {
   })
 
   test('arrives soon when a second urgent write follows, however large it is', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     for (const drained of ['fra', 'ams']) {
       a.replicator.publishPart('overrides', { drained, history: 'x'.repeat(50_000) }, true)
@@ -43,7 +46,8 @@ describe('an entry', () => {
   })
 
   test('an entry is written at a limited rate while it keeps changing, and its last state is written', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     const writes = jest.spyOn(a.stores[0]!, 'write')
     for (let turned = 0; turned < 100; turned++) a.replicator.publish({ turned }, true)
@@ -66,7 +70,8 @@ describe('an entry', () => {
   })
 
   test('an entry does not count as recent when a store comes back after a long outage', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     b.reach()
     await world.beats(5, a, b)
@@ -129,7 +134,9 @@ describe('a part', () => {
 
 describe('a server copies entries to stores that their writers cannot reach', () => {
   test('so that processes without a common store receive the entries of each other without a gap', async () => {
-    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
+    const c = world.start(SIN)
     a.reach(0)
     c.reach(1)
     a.replicator.publishPart('overrides', { drained: 'fra' })
@@ -145,7 +152,9 @@ describe('a server copies entries to stores that their writers cannot reach', ()
   })
 
   test('even if each beat of the writer names a new part just as the server beats', async () => {
-    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
+    const c = world.start(SIN)
     a.reach(0)
     c.reach(1)
     await world.beats(5, a, b, c)
@@ -161,7 +170,8 @@ describe('a server copies entries to stores that their writers cannot reach', ()
   })
 
   test('a server does not fill an emptied store that the writers reach: they fill it within a beat', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b)
     const [memory] = world.memories
@@ -190,7 +200,8 @@ describe('a server copies entries to stores that their writers cannot reach', ()
   })
 
   test('an abandoned entry disappears from the stores: servers do not copy it for ever', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     await world.pass(2 * 3_600_000)
     for (const memory of world.memories) memory.empty()
@@ -200,7 +211,9 @@ describe('a server copies entries to stores that their writers cannot reach', ()
   })
 
   test('a dead writer does not come to life in a store that has missed its last beats', async () => {
-    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
+    const c = world.start(SIN)
     c.reach(1)
     await world.beats(3, a, b, c)
     for (const process of [a, b]) process.reach(0)
@@ -215,7 +228,8 @@ describe('a server copies entries to stores that their writers cannot reach', ()
   })
 
   test('and an agent copies nothing', async () => {
-    const [a, b] = [world.start(AMS), world.start(PROBE)]
+    const a = world.start(AMS)
+    const b = world.start(PROBE)
     a.reach(0)
     await world.beats(20, a, b)
     expect([...world.memories[1]!.values.keys()]).toEqual([PROBE])
@@ -235,7 +249,8 @@ test('a process that missed the hint of a new writer finds the writer as soon as
 
 describe('a frozen store', () => {
   test('a frozen store does not replace newer entries from other stores', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(2, a, b)
     world.memories[0]!.isFrozen = true
     for (let round = 0; round < 10; round++) {
@@ -249,7 +264,8 @@ describe('a frozen store', () => {
 
 describe('after a restart', () => {
   test('a process with saved state continues at once, with a higher version than before', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     a.replicator.publish({ life: 1 })
     await world.beats(2, a, b)
     const again = world.start(AMS, { remembered: JSON.parse(JSON.stringify(a.replicator.memory())) })
@@ -259,7 +275,8 @@ describe('after a restart', () => {
   })
 
   test('a process without saved state is accepted after a moment, even if the stores have lost everything', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     await world.beats(50, a, b)
     for (const isEmptied of [false, true]) {
       if (isEmptied) for (const memory of world.memories) memory.empty()
@@ -271,7 +288,8 @@ describe('after a restart', () => {
   })
 
   test('an agent knows its checks before it reaches any store', async () => {
-    const [a, b] = [world.start(AMS), world.start(PROBE)]
+    const a = world.start(AMS)
+    const b = world.start(PROBE)
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     const again = world.start(PROBE, { remembered: b.replicator.memory(['checks']) })
@@ -280,7 +298,8 @@ describe('after a restart', () => {
   })
 
   test('entries older than the saved ones are refused', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     a.replicator.publish({ round: 1 })
     await world.beats(1, a, b)
     const old = world.memories.map((memory) => new Map(memory.values))
@@ -301,7 +320,8 @@ describe('a quiet agent', () => {
     await world.beats(5, ...servers, agent)
     let commands = 0
     const store = agent.stores[0]!
-    const [read, write] = [store.read.bind(store), store.write.bind(store)]
+    const read = store.read.bind(store)
+    const write = store.write.bind(store)
     store.read = (keys, max) => {
       commands += keys.length
       return read(keys, max)
@@ -325,7 +345,8 @@ describe('parts that not every process knows', () => {
   const unknown = [...'abcdefghijklmnopqrst'].map((letter) => `later${letter}`)
 
   test('a writer with twenty unknown parts is received, and only its known parts are read', async () => {
-    const [a, b] = [world.start(AMS), world.start(ORD)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
     a.replicator.publish({ cut: false })
     for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.replicator.publishPart(name, { name })
     await world.beats(3, a, b)
@@ -345,7 +366,9 @@ describe('parts that not every process knows', () => {
   })
 
   test('a part that could not be read when its beat was copied follows with a later beat', async () => {
-    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    const a = world.start(AMS)
+    const b = world.start(ORD)
+    const c = world.start(SIN)
     a.reach(0)
     c.reach(1)
     a.replicator.publishPart('checks', { list: 'one' })
@@ -362,8 +385,10 @@ describe('parts that not every process knows', () => {
   test('a part that was left behind by a server that copies entries delays neither other parts nor copying', async () => {
     world = new World(3)
     // ord reads no "revoked", so it copies the entry of ams without it.
-    const [a, old] = [world.start(AMS), world.start(ORD, { parts: { overrides: PARTS.overrides } })]
-    const [c, d] = [world.start(SIN), world.start('server:syd/ns4')]
+    const a = world.start(AMS)
+    const old = world.start(ORD, { parts: { overrides: PARTS.overrides } })
+    const c = world.start(SIN)
+    const d = world.start('server:syd/ns4')
     a.reach(0)
     old.reach(0, 1)
     c.reach(1, 2)
@@ -378,7 +403,8 @@ describe('parts that not every process knows', () => {
 
   test('a writer notices a part that is too large for its readers', async () => {
     const parts = { checks: { maxOctets: 1000 } }
-    const [a, b] = [world.start(AMS, { parts }), world.start(ORD, { parts })]
+    const a = world.start(AMS, { parts })
+    const b = world.start(ORD, { parts })
     a.replicator.publishPart('checks', { list: 'x'.repeat(1000) })
     await world.beats(3, a, b)
     expect(a.problems).toMatchObject([{ event: 'part_too_large', key: `${AMS}:checks` }])

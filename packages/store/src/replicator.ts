@@ -172,7 +172,8 @@ export class Replicator {
     const text = JSON.stringify(body)
     this.#own.publishPart(part, text)
     if (isUrgent) this.#publishNow.ask()
-    const [octets, max] = [Buffer.byteLength(text) + ENVELOPE_OCTETS, this.#maxOctets(part)]
+    const octets = Buffer.byteLength(text) + ENVELOPE_OCTETS
+    const max = this.#maxOctets(part)
     if (octets <= max) return
     const key = `${this.#key}:${part}`
     this.#report({
@@ -248,7 +249,8 @@ export class Replicator {
   #tidy(caches: readonly StoreCache[]): void {
     const { clock, sign, trust } = this.#options
     this.#entries.tidy(caches, clock.monotonicMs())
-    const [own, trusted] = [sign?.(), trust?.()]
+    const own = sign?.()
+    const trusted = trust?.()
     const listed = trusted?.get(memberOf(trusted, this.#key) ?? this.#key)
     const isTrusted = own && listed?.some((key) => printPublicKey(key) === printPublicKey(own))
     if (trusted === undefined || isTrusted) return

@@ -46,7 +46,8 @@ test('the overflow is the last items of the callers that hold the most', () => {
 })
 
 test('more members of a team get no more of a limit, and push out nobody else', () => {
-  const [usage, members] = [new Usage(), ['a', 'b'].map((name) => authorInTeam(name, 'shop'))]
+  const usage = new Usage()
+  const members = ['a', 'b'].map((name) => authorInTeam(name, 'shop'))
   takeAll(usage, members[0], 100)
   expect(usage.findOveruse('seats', members[1], 1, 100)).toContain('would have 101')
   expect([...findOverflow([...members, 'c'], 2, (author) => author)]).toEqual([members[1]])

@@ -85,7 +85,8 @@ export function findOverflow<T>(
   const sums = new Map<string, number>()
   let total = 0
   const ranked = items.map((item) => {
-    const [caller, size] = [holderOf(callerOf(item)), sizeOf(item)]
+    const caller = holderOf(callerOf(item))
+    const size = sizeOf(item)
     const sum = (sums.get(caller) ?? 0) + size
     sums.set(caller, sum)
     total += size

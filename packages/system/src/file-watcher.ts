@@ -68,7 +68,8 @@ export class FileWatcher {
 
   #see(info: FileInfo): FileVersion | undefined {
     const { clock } = this.#machine
-    const [stamp, now] = [this.#stampOf(info), clock.monotonicMs()]
+    const stamp = this.#stampOf(info)
+    const now = clock.monotonicMs()
     if (this.#seen?.stamp !== stamp) {
       // Only the first poll relies on the time of the file, so that a start need not wait.
       const since = this.#seen === undefined ? now - Math.max(0, clock.wallMs() - info.ctimeMs) : now

@@ -1,7 +1,8 @@
 import { LastResult } from './last-result.ts'
 
 test('a result is computed again only for another owner, other inputs, or an array that has changed in place', () => {
-  const [last, owner] = [new LastResult<number>(), {}]
+  const last = new LastResult<number>()
+  const owner = {}
   const cells = new Uint32Array(new SharedArrayBuffer(16)).subarray(1)
   let runs = 0
   const ask = (...inputs) => last.of(owner, inputs, () => ++runs)

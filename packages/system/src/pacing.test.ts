@@ -3,7 +3,8 @@ import { Throttle, TimeShare } from './pacing.ts'
 import { TestClock } from './testing/test-clock.ts'
 
 test('a throttle runs the first calls at once, and merges the others into one later run', async () => {
-  const [clock, run] = [new TestClock(), jest.fn()]
+  const clock = new TestClock()
+  const run = jest.fn()
   const throttle = new Throttle(clock, 50, run)
   for (let i = 0; i < 100; i++) throttle.ask()
   expect(run).toHaveBeenCalledTimes(11)
@@ -29,7 +30,8 @@ test('requests are merged, run at once after a quiet time, and take only their s
 })
 
 test('a time share is settled after its run, and after the stop nothing runs and nobody waits for ever', async () => {
-  const [clock, run] = [stoppable(new TestClock()), jest.fn()]
+  const clock = stoppable(new TestClock())
+  const run = jest.fn()
   const share = new TimeShare(clock, 0.1, run)
   share.ask()
   await share.settled()

@@ -164,7 +164,8 @@ function readChecked(disk: Disk, path: string, format: number): { readonly read:
     return unusable((error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : (error as Error).message)
   }
   const end = text.indexOf('\n')
-  const [checksum, body] = [text.slice(0, end), text.slice(end + 1).trimEnd()]
+  const checksum = text.slice(0, end)
+  const body = text.slice(end + 1).trimEnd()
   if (createHash('sha256').update(body).digest('hex') !== checksum) return unusable('its checksum is wrong')
   const content = JSON.parse(body) as SavedContent
   if (content['format'] !== format) return unusable(`it has format ${content['format']}, expected ${format}`)

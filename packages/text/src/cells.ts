@@ -11,7 +11,8 @@ export type DecimalMark = '.' | ','
  * is none. `1,200` and `1.200` have two meanings: `mark` chooses one, and without it they are a problem.
  */
 export function readCellNumber(text: string, mark?: DecimalMark): number | { readonly problem: string } | undefined {
-  const [withPoint, withComma] = [readWith('.', text), readWith(',', text)]
+  const withPoint = readWith('.', text)
+  const withComma = readWith(',', text)
   if (withPoint === undefined || withComma === undefined || withPoint === withComma) return withPoint ?? withComma
   if (mark !== undefined) return mark === '.' ? withPoint : withComma
   return {

@@ -54,7 +54,8 @@ function findLookAlike(text: string): Unreadable | undefined {
 }
 
 function placeOf(text: string, offset: number): Pick<Unreadable, 'line' | 'column'> {
-  let [line, start] = [1, 0]
+  let line = 1
+  let start = 0
   for (let end = text.indexOf('\n'); end >= 0 && end < offset; end = text.indexOf('\n', start)) {
     line++
     start = end + 1

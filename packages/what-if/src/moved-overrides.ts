@@ -5,10 +5,12 @@ import { formatOverrideTarget, printFirst } from '@windrose/text'
 export function noteMovedOverrides(before: readonly Override[], after: readonly Override[]): readonly string[] {
   const were = Map.groupBy(before, ({ id }) => id)
   const notes = [...Map.groupBy(after, ({ id }) => id)].flatMap(([id, shown]) => {
-    const [from, to] = [targetsOf(were.get(id) ?? shown), targetsOf(shown)]
+    const from = targetsOf(were.get(id) ?? shown)
+    const to = targetsOf(shown)
     const had = new Set(from)
     if (to.every((target) => had.has(target))) return []
-    const [was, is] = [printFirst(from, TARGETS_MAX), printFirst(to, TARGETS_MAX)]
+    const was = printFirst(from, TARGETS_MAX)
+    const is = printFirst(to, TARGETS_MAX)
     return `override ${id} (${shown[0]!.action} ${was}) follows its addresses, and applies to ${is}`
   })
   const more = notes.length - NOTES_MAX

@@ -15,7 +15,8 @@ const TIMEOUT_MS = 2000
 
 setInterval(() => {
   for (const server of servers) {
-    const [socket, sentAt] = [createSocket('udp4'), Date.now()]
+    const socket = createSocket('udp4')
+    const sentAt = Date.now()
     /** @param {string} outcome */
     const end = (outcome) => {
       clearTimeout(timer)

@@ -10,7 +10,8 @@ import { CONTROL, NOTICES, RECEIVER } from './world.mjs'
 
 const ZONE = 'gslb.example.com'
 const IMAGE = 'registry.example.com/windrose'
-const [FRA, IAD] = [ingressOf('fra'), ingressOf('iad')]
+const FRA = ingressOf('fra')
+const IAD = ingressOf('iad')
 const BOTH = /** @type {const} */ (['fra', 'iad'])
 /** A ticket waits for a minute. */
 const TICKET_MS = 75_000

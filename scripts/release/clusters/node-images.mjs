@@ -15,7 +15,8 @@ import { fetchPackage } from '../fetch-package.mjs'
  * @param {string} out
  */
 export async function writeNodeImages(out) {
-  const [slim, full] = [join(CACHE, 'node-image.tar'), join(out, 'packages.tar')]
+  const slim = join(CACHE, 'node-image.tar')
+  const full = join(out, 'packages.tar')
   const files = join(out, 'files')
   mkdirSync(files, { recursive: true })
   await makeIfChanged(slim, [readFileSync(import.meta.filename), NODE.version], async () => {

@@ -56,7 +56,8 @@ async function setUp() {
 async function upgrade() {
   await guest.run("windrose drain iad --reason kept; echo '# edited' >> /etc/default/windrose-geo")
   const listFiles = () => guest.run('stat -c "%n %U %a %i %z" /etc/windrose/* /etc/redis/* /etc/default/windrose*')
-  const [files, pid] = [await listFiles(), await guest.show('windrose', 'MainPID')]
+  const files = await listFiles()
+  const pid = await guest.show('windrose', 'MainPID')
   const said = await guest.sync(dir, archives.next, LOGIN)
   claim('sync upgrades the machine', said.includes('1 step done'), said)
   claimEqual('the upgrade touches no file of the machine', await listFiles(), files)

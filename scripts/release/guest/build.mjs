@@ -22,7 +22,8 @@ import { installPrograms } from '../verify/conda-programs.mjs'
  * @returns {Promise<string>} Its folder.
  */
 export async function buildImage() {
-  const [script, folder] = [join(ROOT, 'scripts/release/guest/build-image.sh'), join(CACHE, 'guest')]
+  const script = join(ROOT, 'scripts/release/guest/build-image.sh')
+  const folder = join(CACHE, 'guest')
   await makeIfChanged(folder, [readFileSync(script)], () => {
     console.log(`building the guest in ${folder}`)
     rmSync(folder, { recursive: true, force: true })
@@ -45,7 +46,9 @@ export async function buildPackage(tree, out, suffix) {
   const { fetchPackage } = await load('fetch-package.mjs')
   const { writePackage } = await load('npm-package.mjs')
   const { version } = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8'))
-  const [work, program, files] = [join(ROOT, 'release/.work'), join(out, 'program'), join(out, 'files')]
+  const work = join(ROOT, 'release/.work')
+  const program = join(out, 'program')
+  const files = join(out, 'files')
   rmSync(out, { recursive: true, force: true })
   mkdirSync(work, { recursive: true })
   await writePackage(program, { version, work })

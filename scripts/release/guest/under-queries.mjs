@@ -16,7 +16,8 @@ export async function underQueries(action) {
   const waiting = new Set()
   let sent = 0
   socket.on('message', (response) => {
-    const [rcode, answers] = [response.readUInt16BE(2) & 15, response.readUInt16BE(6)]
+    const rcode = response.readUInt16BE(2) & 15
+    const answers = response.readUInt16BE(6)
     if (rcode === 0 && answers > 0) waiting.delete(response.readUInt16BE(0))
   })
   const send = () => {

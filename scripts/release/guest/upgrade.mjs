@@ -40,7 +40,8 @@ async function setUpEarlier() {
 async function upgrade() {
   const listFiles = () =>
     guest.run('stat -c "%n %U %a %i %z" /etc/windrose/* /etc/redis/*windrose* /etc/default/windrose*')
-  const [files, pid] = [await listFiles(), await guest.show('windrose', 'MainPID')]
+  const files = await listFiles()
+  const pid = await guest.show('windrose', 'MainPID')
   // Without input, dpkg fails at a prompt.
   const said = await guest.sync(dir, deb)
   claim('sync upgrades the machine, and dpkg asks nothing', said.includes('1 step done'), said)

@@ -31,7 +31,8 @@ export async function followSteps(lab: Lab, printed: string, skipped: readonly s
  * Returns those steps, and the output of the last run.
  */
 export async function syncWithKills(lab: Lab, options = ''): Promise<{ steps: string[]; output: string }> {
-  const [operator, steps] = [lab.on('operator'), new Set<string>()]
+  const operator = lab.on('operator')
+  const steps = new Set<string>()
   const readLog = (): string => {
     const output = operator.read('sync.log')
     for (const [, title, lines] of output.matchAll(/^\[\d+\/\d+\] (.*)\n((?: +\S+: done .*\n)+)/gm))

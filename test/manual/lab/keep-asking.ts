@@ -3,7 +3,8 @@ import { PARENT_ZONE } from './internet.ts'
 
 /** Asks each server that the parent zone names, until the function that it returns is called. That lists the lost queries. */
 export function keepAsking(lab) {
-  const [lost, client] = [[], lab.on('client')]
+  const lost = []
+  const client = lab.on('client')
   const delegated = () =>
     lab
       .on('internet')

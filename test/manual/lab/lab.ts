@@ -104,7 +104,8 @@ export class Lab {
    * processes as the real one does. `script` runs before that.
    */
   async makePackage(file: string, version: string, { tree = '/run/lab/checkout', script = '' } = {}): Promise<void> {
-    const [operator, home] = [this.on('operator'), `/run/lab/windrose-${version}`]
+    const operator = this.on('operator')
+    const home = `/run/lab/windrose-${version}`
     operator.write(
       '/srv/package/DEBIAN/control',
       `Package: windrose\nVersion: ${version}\nArchitecture: all\nMaintainer: lab\nDescription: lab\n`,

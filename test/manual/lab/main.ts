@@ -15,7 +15,8 @@ const USAGE = `usage: npm run lab -- [--empty | --company] [--run SCRIPT]
   --run SCRIPT  run this shell text with the lab's commands on its PATH, and end with its exit code`
 
 function readOptions(): { empty?: boolean; company?: boolean; run?: string } {
-  const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const
+  const flag = { type: 'boolean' } as const
+  const text = { type: 'string' } as const
   try {
     const { values } = parseArgs({ options: { empty: flag, company: flag, run: text, help: flag } })
     if (values.company && values.empty) throw new Error('--empty cannot be used with --company')

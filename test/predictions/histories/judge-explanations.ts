@@ -21,7 +21,8 @@ export function judgeExplanations(history) {
         const explain = (client) => history.get(`explain?name=${service}.${ZONE}&client=${client}`)
         const answers = look()
         const client = draw.pick(answers)
-        const [area, one] = [await explain(`country:${country}`), await explain(client.network)]
+        const area = await explain(`country:${country}`)
+        const one = await explain(client.network)
         // Weights are drawn for each query, and a booking may have begun meanwhile.
         if (
           JSON.stringify(look()) !== JSON.stringify(answers) ||

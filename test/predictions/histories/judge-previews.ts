@@ -92,7 +92,9 @@ const covers = (one, request) => one.target === request.target || one.target ===
 /** What the dashboard asks, and the headline that it and the command print. */
 async function tell(history, request) {
   const { target, share = 1 } = request
-  const [site, isOneService, percent] = [siteIn(request), !target.startsWith('site:'), Math.round(100 * share)]
+  const site = siteIn(request)
+  const isOneService = !target.startsWith('site:')
+  const percent = Math.round(100 * share)
   const preview = await history.get(`overrides/preview?target=${target}&action=drain`)
   const scope = isOneService ? `service=${target.split('/')[0]}&only=service` : 'service=web&services=all'
   const clients = await history.get(`clients?${scope}&drain=${encodeURIComponent(`${site}=${percent}%`)}`)
@@ -116,7 +118,8 @@ function compare(history, request, { preview, clients, text, before }, after, ov
   }
   const gainers = new Set()
   for (const { service, moves } of clients.services ?? [clients]) {
-    const [was, is] = [shares(before[service][0]), shares(after[service][0])]
+    const was = shares(before[service][0])
+    const is = shares(after[service][0])
     for (const [i, one] of SITE_NAMES.entries()) {
       const told = moves.reduce((sum, { from, to, share }) => sum + (to === one ? share : from === one ? -share : 0), 0)
       claim(Math.abs(told - (is[i] - was[i])) < TOLERANCE, `${one} gains ${is[i] - was[i]} of ${service}, not ${told}`)
@@ -131,7 +134,8 @@ function compare(history, request, { preview, clients, text, before }, after, ov
     FAMILIES.flatMap((family, i) => {
       const isDrained = (one) =>
         overrides.some((drain) => drain.share === undefined && covers(drain, { target: `${service}/${one}` }))
-      const [was, is] = [before[service][i], after[service][i]]
+      const was = before[service][i]
+      const is = after[service][i]
       const kinds = is.flatMap(({ sites }, client) => {
         if (sites.includes(site)) return history.fleet.dead.has(site) ? [] : 'stays'
         const had = was[client].sites

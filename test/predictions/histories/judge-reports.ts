@@ -226,7 +226,8 @@ function judgeTimeline(watch, happened, status) {
   const after = lead.match(/recovered after ([^.]*)/)?.[1]
   claim(after !== undefined, `${site} has recovered`, `${heading} ${lead}`)
   SEEN.recovered++
-  const [told, lastedMs] = [1000 * readLasted(after).low, real.toMs - real.fromMs]
+  const told = 1000 * readLasted(after).low
+  const lastedMs = real.toMs - real.fromMs
   // An incident can begin late, when a drain ends. Minutes are rounded.
   claim(
     told < lastedMs + VERDICT_MS + (/min/.test(after) ? 60_000 : 0),

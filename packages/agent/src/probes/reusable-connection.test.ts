@@ -103,7 +103,8 @@ test.each([
       }),
     )
     const check = { type: 'http', port, headers: { Connection: value }, expectStatus: [[status, status]] }
-    const [single, { outcome, left }] = [await runProbe(check, '127.0.0.1'), await probeOn(undefined, check)]
+    const single = await runProbe(check, '127.0.0.1')
+    const { outcome, left } = await probeOn(undefined, check)
     expect(sent).toEqual(Array(2).fill(`connection: ${value}`))
     expect([single.outcome, outcome, left !== undefined]).toEqual(['success', 'success', isKept])
     left?.close()

@@ -99,7 +99,8 @@ export class Doubts {
     watched.startedAt = startedAt
     run.isQueued = false
     if (!isOnKept) run.begun++
-    let [isMissed, isConnected] = [false, false]
+    let isMissed = false
+    let isConnected = false
     const miss = (): void => {
       if (!isMissed && watched.run === run) this.#miss(watched, startedAt)
       isMissed = true

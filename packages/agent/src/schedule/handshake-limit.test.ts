@@ -72,7 +72,8 @@ test('quick samples after errors do not take a slow front down', async () => {
 })
 
 test('a site that hangs is found as soon as without TLS, and then gets a quarter of the handshakes that it gets at rest', async () => {
-  const [hung, plain] = [await watchSites([1000]), await watchSites([1000], { type: 'http' })]
+  const hung = await watchSites([1000])
+  const plain = await watchSites([1000], { type: 'http' })
   hung.origin = () => HUNG
   plain.origin = () => HUNG
   expect(await hung.msUntilDown(1000)).toBeLessThanOrEqual(await plain.msUntilDown(1000))
@@ -146,7 +147,8 @@ test('an endpoint whose old connection gets errors returns on a new one, while m
 
 test('a site whose new connections hang while the old ones work is found as soon as one that hangs altogether', async () => {
   const timing = { intervalMs: 10_000, downAfterMs: undefined, fastIntervalMs: undefined }
-  const [closed, hung] = [await watchSites([200], timing), await watchSites([200], timing)]
+  const closed = await watchSites([200], timing)
+  const hung = await watchSites([200], timing)
   closed.origin = (_, isKept) => (isKept ? WELL : HUNG)
   hung.origin = () => HUNG
   expect(await closed.msUntilDown(200)).toBeLessThanOrEqual((await hung.msUntilDown(200)) + 5000)

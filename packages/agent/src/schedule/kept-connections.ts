@@ -157,7 +157,8 @@ export class KeptConnections {
     if (this.#renewing.has(id)) this.#countRenewal(site, result.outcome === 'failure')
     this.close(id)
     if (connection === undefined || this.isFull) return void connection?.close()
-    const [openedAt, hasPassed] = [this.#clock.monotonicMs(), result.outcome === 'success']
+    const openedAt = this.#clock.monotonicMs()
+    const hasPassed = result.outcome === 'success'
     const kept = { target, connection, openedAt, isBusy: false, hasPassed, isDue: false, isRefuted: false }
     this.#kept.set(id, kept)
     this.#joinQueue(kept, result)

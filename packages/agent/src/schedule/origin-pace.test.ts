@@ -55,7 +55,8 @@ test('an endpoint that dies behind a used-up quota goes down within four interva
 
 test('a limit that the follow-ups of a real failure use up does not delay the verdict', async () => {
   let count = 0
-  const [dead, limited] = [await watch(() => ERRING), await watch(() => (count++ < 4 ? ERRING : TOO_MANY))]
+  const dead = await watch(() => ERRING)
+  const limited = await watch(() => (count++ < 4 ? ERRING : TOO_MANY))
   expect(await limited.msUntilDown(1)).toBe(await dead.msUntilDown(1))
 })
 
@@ -69,7 +70,8 @@ test('a limit outlives a restart', async () => {
 test('a limit outlives a change of timing', async () => {
   const world = await watch(() => TOO_MANY)
   await world.pass(10_000)
-  const [limits, [target]] = [limitsOf(world), world.targets]
+  const limits = limitsOf(world)
+  const [target] = world.targets
   world.prober.setTargets([{ ...target, ...makeProbeTarget(target.address, 'ipv4', { ...target.check, rise: 2 }) }], [])
   expect([limits.length, limitsOf(world)]).toEqual([1, limits])
 })

@@ -226,7 +226,8 @@ test('status 429 from a passive endpoint does not pause its quick samples', asyn
 })
 
 test('a thread whose timers come late takes no quick samples', () => {
-  const [timers, starts] = [[], []]
+  const timers = []
+  const starts = []
   let now = 0
   const quick = new QuickSamples({
     clock: { monotonicMs: () => now, after: (ms, run) => timers.push([now + ms, run]) },

@@ -72,7 +72,8 @@ export function createAuthority(): Authority {
       return identityOf(file('key'), file('pem'))
     },
     selfSigned(altNames) {
-      const [key, pem] = [join(directory, `${issued}.key`), join(directory, `${issued}.pem`)]
+      const key = join(directory, `${issued}.key`)
+      const pem = join(directory, `${issued}.pem`)
       issued++
       const names = ['-subj', '/CN=test', '-addext', `subjectAltName=${altNames}`]
       openssl('req', '-x509', ...NEW_KEY, '-keyout', key, '-out', pem, '-days', '90', ...names)

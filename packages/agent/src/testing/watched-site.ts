@@ -102,7 +102,8 @@ export function millisecondClock() {
   const due = new Map()
   let now = 0
   const after = (ms, run) => {
-    const [at, timer] = [now + Math.max(1, Math.ceil(ms)), { run }]
+    const at = now + Math.max(1, Math.ceil(ms))
+    const timer = { run }
     due.set(at, (due.get(at) ?? new Set()).add(timer))
     return () => due.get(at)?.delete(timer)
   }

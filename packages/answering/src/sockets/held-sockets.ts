@@ -73,7 +73,8 @@ function identify(libc: Libc, fd: number): HeldSocket | undefined {
   const octets = sharedOctets(SOCKADDR_OCTETS + 8)
   const view = new DataView(octets.buffer)
   const base = libc.addressOf(octets)
-  const [type, length] = [base + BigInt(SOCKADDR_OCTETS), base + BigInt(SOCKADDR_OCTETS + 4)]
+  const type = base + BigInt(SOCKADDR_OCTETS)
+  const length = base + BigInt(SOCKADDR_OCTETS + 4)
   view.setUint32(SOCKADDR_OCTETS + 4, SOCKADDR_OCTETS, true)
   const bound = libc.getsockname(fd, base, length) === 0 ? readSockaddr(octets) : undefined
   if (bound === undefined) return undefined

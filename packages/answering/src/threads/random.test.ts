@@ -16,6 +16,7 @@ test('draws are 32-bit integers that spread evenly over sixteen parts of the ran
 })
 
 test('two sources draw different numbers', () => {
-  const [a, b] = [createRandom(), createRandom()]
+  const a = createRandom()
+  const b = createRandom()
   expect(Array.from({ length: 4 }, a)).not.toEqual(Array.from({ length: 4 }, b))
 })

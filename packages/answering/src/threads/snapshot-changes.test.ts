@@ -3,7 +3,8 @@ import { changesBetween, shortenChanges, withChanges } from './snapshot-changes.
 
 const service = (index: number, name: string) => ({ index, name })
 const snapshot = (parts: object): Snapshot => parts as unknown as Snapshot
-const [web, api] = [service(0, 'web'), service(1, 'api')]
+const web = service(0, 'web')
+const api = service(1, 'api')
 const zones = { names: 100_000 }
 const before = snapshot({ zones, maps: ['one'], services: [web, api] })
 

@@ -64,7 +64,8 @@ function isSameExcept<T extends object>(field: keyof T, a: T | undefined, b: T):
 
 function spliceBetween(before: Endpoints, after: Endpoints): Omit<PoolSplice, 'service' | 'pool'> {
   const common = Math.min(before.length, after.length)
-  let [start, tail] = [0, 0]
+  let start = 0
+  let tail = 0
   while (start < common && before[start] === after[start]) start++
   while (start + tail < common && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   return { start, end: before.length - tail, endpoints: after.slice(start, after.length - tail) }

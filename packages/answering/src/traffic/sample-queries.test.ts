@@ -40,7 +40,8 @@ test('draws every query of light traffic, with its name, resolver and client sub
 
 test('estimates heavy traffic with a rhythm from few samples, and draws every query again when it is over', () => {
   const { samples, answer } = openThread()
-  const [rare, usual] = [exchangeOf('rare.'), exchangeOf('usual.')]
+  const rare = exchangeOf('rare.')
+  const usual = exchangeOf('usual.')
   const seconds = Array.from({ length: 200 }, () => {
     for (let i = 0; i < 4000; i++) answer(i % 4 === 0 ? rare : usual)
     return samples.take(0)

@@ -5,7 +5,9 @@ import { Verdict } from '@windrose/steering'
 
 const OWN = `${CONFIG}revisions: on\n# a remark\nnotify: [{ url: "http://127.0.0.1:9/secret" }]\n`
 const FLEET = CONFIG.replace(/^(listen|state_dir):.*\n/gm, '')
-let [server, api, clock] = []
+let server
+let api
+let clock
 
 async function open(config = OWN) {
   clock = new PatientClock()

@@ -81,7 +81,8 @@ test('the drains of overrides.json are in force, except expired ones, and the fi
 })
 
 test('a file is migrated once, even if the state file is lost', async () => {
-  const [first, second] = [await open(), await open()]
+  const first = await open()
+  const second = await open()
   writeOverrides(first, [drain('a')])
   await migrate(first)
   await migrate({ ...second, stateDir: first.stateDir, stateFile: first.stateFile })
@@ -89,7 +90,8 @@ test('a file is migrated once, even if the state file is lost', async () => {
 })
 
 test('the partial drains and revocations that only instructions.json has are taken once', async () => {
-  const [first, second] = [await open(), await open()]
+  const first = await open()
+  const second = await open()
   const revoked = { made: [{ id: 'token', sha256: 'token', createdAt: NOW }], cleared: [] }
   await first.stateFile('instructions.json').save(() => ({ partial: [drain('half', { percent: 50 })], revoked }))
   await migrate(first)
@@ -174,7 +176,8 @@ test('the drains in Redis are in force, and its audit is in the history', async 
 })
 
 test('a server with an empty disk does not take a drain from Redis a second time', async () => {
-  const [first, second] = [await open(), await open()]
+  const first = await open()
+  const second = await open()
   await store('put', drain('a'))
   await migrate(first, { url: redis.url })
   await migrate(second, { url: redis.url })
@@ -203,7 +206,8 @@ test('with health.keys, a drain that only Redis has is reported and not taken', 
 test('an ACL that hides former keys is reported with rules that are enough, and only if there are such keys', async () => {
   const url = redis.url.replace('//', '//server:secret@')
   await client.acl('SETUSER', 'server', '>secret', ...serverAcl('default').split(' '))
-  const [fresh, upgraded] = [await open(), await open()]
+  const fresh = await open()
+  const upgraded = await open()
   await migrate(fresh, { url })
   await store('put', drain('a'))
   await migrate(upgraded, { url })

@@ -146,7 +146,8 @@ test.each([
 })
 
 test('patterns, and endpoints and hosts that may register, are no problem', async () => {
-  const [endpoint, host] = ['plain/pools/sin/endpoints/192.0.2.9', `${HOST}/pools/fra/endpoints/192.0.2.9`]
+  const endpoint = 'plain/pools/sin/endpoints/192.0.2.9'
+  const host = `${HOST}/pools/fra/endpoints/192.0.2.9`
   for (const path of [endpoint, host]) await put(path)
   while (!server.served.current.compiled.configuration.hosts.includes(HOST)) await clock.advance(100)
   for (const target of ['plain/sin/192.0.2.9', HOST, `${HOST}/fra`, 'site:x*', 'web/sin/10.*']) await drain(target)

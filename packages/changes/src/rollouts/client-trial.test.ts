@@ -4,14 +4,12 @@ import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
-const [FRA, FRA6, IAD, IAD6, DEAD, DEAD6] = [
-  '192.0.2.1',
-  '2001:db8::1',
-  '192.0.2.2',
-  '2001:db8::2',
-  '192.0.2.9',
-  '2001:db8::9',
-]
+const FRA = '192.0.2.1'
+const FRA6 = '2001:db8::1'
+const IAD = '192.0.2.2'
+const IAD6 = '2001:db8::2'
+const DEAD = '192.0.2.9'
+const DEAD6 = '2001:db8::9'
 const AREA = '198.51.100.0/24'
 const fence = (site) => ({ sites: [site], fence: 'on' })
 
@@ -26,7 +24,9 @@ function configOf({ area = fence('fra'), isNested = false, ...pools }) {
   return CONFIG.replace(/^ {2}web:\n( {4}.*\n)+/m, lines.join(''))
 }
 
-let [server, api, clock] = []
+let server
+let api
+let clock
 
 async function open(settings) {
   clock = new TestClock()

@@ -71,7 +71,8 @@ export class ClientTrial {
       const all: ServicePair[] = []
       const paired = new Map<number, Set<ServicePair['before']>>()
       for (const { name, service } of this.#names()) {
-        const [before, known = new Set<ServicePair['before']>()] = [this.#before.get(name), paired.get(service)]
+        const before = this.#before.get(name)
+        const known = paired.get(service) ?? new Set<ServicePair['before']>()
         if (before === undefined || known.has(before)) continue
         paired.set(service, known.add(before))
         all.push({ name, service, before })

@@ -10,7 +10,10 @@ import { Verdict } from '@windrose/steering'
 
 const OWN = `${CONFIG}revisions: on\n`
 const withTtl = (text, ttl) => text.replace('ttl: 60s', `ttl: ${ttl}s`)
-let [first, server, clock, head] = []
+let first
+let server
+let clock
+let head
 
 beforeEach(async () => {
   clock = new PatientClock()

@@ -17,7 +17,8 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
   const lastRollout = (): string | undefined => headIdOf(headOf(rollouts.ledger), undefined)
   const hashAtStart = start?.ownRevision ?? editHashOf(configuration)
   const saved = start && SAVED.safeParse(file.load(log)).data?.hash
-  let [known, rollout] = [saved ?? hashAtStart, lastRollout()]
+  let known = saved ?? hashAtStart
+  let rollout = lastRollout()
   let isOverruled = false
   let isLooking = false
 

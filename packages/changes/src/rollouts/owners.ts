@@ -15,7 +15,8 @@ export interface OwnRollouts {
 
 export function ownRollouts(ledger: RolloutLedger, owner: Owner): OwnRollouts {
   const isOwn = ({ team }: Rollout): boolean => team === owner
-  const [id, running] = [headIdOf(headOf(ledger), owner), runningOf(ledger)]
+  const id = headIdOf(headOf(ledger), owner)
+  const running = runningOf(ledger)
   return {
     head: ledger.find((one) => one.id === id),
     running: running !== undefined && isOwn(running) ? running : undefined,

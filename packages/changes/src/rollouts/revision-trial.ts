@@ -46,7 +46,8 @@ export class RevisionTrial {
     this.#isRollback = kind === 'rollback'
     const { endpoints, targets } = fleet.endpointIndex
     this.#targetsBefore = targets
-    const [states, details] = [statesOf(fleet, false), ownDetails(fleet)]
+    const states = statesOf(fleet, false)
+    const details = ownDetails(fleet)
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Other servers test it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)

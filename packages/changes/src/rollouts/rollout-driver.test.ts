@@ -10,7 +10,9 @@ const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
 const pack = (text = FLEET) =>
   compressRevision(realCompression, { files: { 'windrose.yaml': text, 'gslb.zone': ZONE } })
 const ASKED = { kind: 'apply', author: 'ann', reason: '', plan: '' }
-let [server, clock, peers] = []
+let server
+let clock
+let peers
 
 beforeEach(async () => {
   clock = new PatientClock()

@@ -189,7 +189,8 @@ export class RolloutDriver {
     if (packed !== undefined) this.#cache.add(packed)
     const rollout = nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })
     // The last rollout of a team whose files go must not count as lost.
-    const [were, are] = [teamHeadsOf(headOf(this.#ledger)), teamHeadsOf(rollout)]
+    const were = teamHeadsOf(headOf(this.#ledger))
+    const are = teamHeadsOf(rollout)
     const gone = new Set(Object.entries(were).flatMap(([team, last]) => (Object.hasOwn(are, team) ? [] : last)))
     this.#merge([
       rollout,
@@ -258,7 +259,8 @@ export class RolloutDriver {
 
   #addFacts(peers: readonly RolloutPeer[]): void {
     const { fleet, id: self } = this.#server
-    const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
+    const running = runningOf(this.#ledger)
+    const now = fleet.clock.now()
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
     const finding = running === undefined ? 'pending' : this.#follower.evaluate(running)

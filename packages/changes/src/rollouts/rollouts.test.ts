@@ -17,7 +17,9 @@ import { nextRollout } from './step-rollouts.ts'
 
 const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
 const filesOf = (ttl) => ({ 'windrose.yaml': FLEET.replace('ttl: 60s', `ttl: ${ttl}s`), 'gslb.zone': ZONE })
-let [server, api, clock] = []
+let server
+let api
+let clock
 
 async function open(config = `${CONFIG}revisions: on\n`, isStarted = true) {
   clock = new PatientClock()
@@ -292,7 +294,8 @@ test('the server refuses a secret, warns of a possible one, and stores the revis
     expect(refused.body).not.toContain('SECRET')
   }
   const files = { ...withPath('/?code=1'), unused: 'COMMENT' }
-  const [planned, reply] = [await plan(files), await apply(files)]
+  const planned = await plan(files)
+  const reply = await apply(files)
   for (const one of [planned, reply]) expect(one.json().warnings[0].message).toContain('may hold a secret')
   await ended(reply)
   await clock.until(() => saved() !== undefined)

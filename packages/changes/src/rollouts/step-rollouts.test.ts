@@ -193,7 +193,8 @@ test('a rollout that somebody has ended or dismissed is not lost, although it wa
 })
 
 test('rollouts that begin in the same millisecond have the same winner on every server', () => {
-  const [x, y] = [begin([], 'x', 'a'), begin([], 'y', 'b')]
+  const x = begin([], 'x', 'a')
+  const y = begin([], 'y', 'b')
   expect([mergeLedgers(x, y), mergeLedgers(y, x)].map((ledger) => runningOf(ledger).id)).toEqual(['x', 'x'])
   expect(headOf(mergeLedgers(alone([], 'y', 'b', 0), alone([], 'x', 'a', 0))).id).toBe('x')
 })
@@ -207,7 +208,8 @@ test("a team's rollout is given up after a minute", () => {
 })
 
 test('a rollout that has passed goes on without its first server, and names at most five that it waits for', () => {
-  const [passed, members] = [step(begin([], 'x', 'a'), 'a'), [...'bcdefg']]
+  const passed = step(begin([], 'x', 'a'), 'a')
+  const members = [...'bcdefg']
   expect(phases(step(passed, 'b', { members, knownMs: SILENCE_MS })).x).toBe('rest')
   const [{ dropped }] = step(passed, 'b', { ...PENDING, members, knownMs: ROLLOUT_DEADLINE_MS })
   expect(dropped.why).toMatch('from b, c, d, e, f within')

@@ -10,7 +10,8 @@ function countsHere(fleet: Fleet): (position: number) => boolean {
 
 /** The details of this server's probes, where they count. */
 export function ownDetails(fleet: Fleet): DetailLookup {
-  const [counts, details] = [countsHere(fleet), fleet.details()]
+  const counts = countsHere(fleet)
+  const details = fleet.details()
   return (position) => (counts(position) ? details(position) : undefined)
 }
 
@@ -20,7 +21,8 @@ export function ownDetails(fleet: Fleet): DetailLookup {
  */
 export function statesOf(fleet: Fleet, isAhead: boolean): Uint8Array {
   const { endpointIndex, votes, pushes, verdicts, clock } = fleet
-  const [details, byNamed] = [ownDetails(fleet), namedStates(fleet, isAhead)]
+  const details = ownDetails(fleet)
+  const byNamed = namedStates(fleet, isAhead)
   return pushes.overlay(endpointIndex, votes.global, clock.now(), verdicts).map((state, i) => {
     if (endpointIndex.targets[i]!.check.vantages !== undefined) return byNamed(i)
     return state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state
@@ -43,7 +45,8 @@ function namedStates(fleet: Fleet, isAhead: boolean): (position: number) => numb
       isBehind: behind.has(one.key),
     }))
     const count = tallyNamed(witnesses, endpointIndex.targets, i)
-    const [named, lacking] = [count('reaches', 'behind', ...LACKING), count(...LACKING)]
+    const named = count('reaches', 'behind', ...LACKING)
+    const lacking = count(...LACKING)
     const isReached = count('reaches') > 0
     // The other servers probe a new target only after this one has agreed. If they can make a majority, their trials decide.
     const mayPass = count('behind') > 0 && 2 * lacking < named
@@ -59,7 +62,9 @@ const LACKING = ['fails', 'abstains', 'open'] as const
 
 /** A server does not vote on a target that it has never seen up, so the vote of the first server alone would pass a new check. */
 export function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
-  const [{ targets }, counts, details] = [fleet.endpointIndex, countsHere(fleet), fleet.details()]
+  const { targets } = fleet.endpointIndex
+  const counts = countsHere(fleet)
+  const details = fleet.details()
   return states.map((state, i) => {
     if (!counts(i) || targets[i]!.check.type === 'push') return state
     const isUp = details(i)?.isUp

@@ -33,7 +33,8 @@ test('a server that never takes its turn holds the others for half a minute', ()
 test('a team whose request came to nothing goes last for a while', () => {
   const turns = new Turns()
   turns.leave(turns.join('mail', 0), false, 0)
-  const [mail, shop] = [turns.join('mail', 1000), turns.join('shop', 1000)]
+  const mail = turns.join('mail', 1000)
+  const shop = turns.join('shop', 1000)
   expect([mail, shop].map((waiter) => turns.isDue(waiter, view([])))).toEqual([false, true])
   expect(turns.join('mail', 31_000).isLast).toBeUndefined()
 })
@@ -60,7 +61,8 @@ test('a rollout that lost at once was no turn', () => {
 
 test('the wait for another server begins again after each rollout, and after nobody was ahead', () => {
   const turns = new Turns()
-  const [waiter, next] = [turns.join('shop', 0), [done('mail', 3), ...ledger]]
+  const waiter = turns.join('shop', 0)
+  const next = [done('mail', 3), ...ledger]
   const isDueAt = (now, waiting = [{}]) => turns.isDue(waiter, { ...view(waiting, now), ledger: next })
   turns.isDue(waiter, view([{}], 0))
   expect([isDueAt(30_000), isDueAt(50_000, []), isDueAt(79_999), isDueAt(80_000)]).toEqual([false, true, false, true])

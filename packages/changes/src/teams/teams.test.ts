@@ -21,7 +21,9 @@ const shopAt = (pools, more = '') => ({
 /** Its endpoint never gets a result, so its rollout goes on. */
 const WAITING = shopAt('fra: [192.0.2.99]', 'checks: [tcp],')
 
-let [server, api, clock] = []
+let server
+let api
+let clock
 beforeEach(async () => {
   clock = new PatientClock()
   server = await openFixture(`${CONFIG}${TEAMS}revisions: on\n`, { clock, host: { compression: clock.compression } })

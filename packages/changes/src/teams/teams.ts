@@ -133,7 +133,8 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
       const texts = admitTexts(admit(team).configuration, files)
       const prepare: Change['prepare'] = async (inForce, signal) => {
         const prepared = await tryTexts(team, await orOwn(inForce, call), texts, { isSent: true, keepNames }, signal)
-        const [was, is] = [filesOfTeam(inForce?.teams, team), filesOfTeam(prepared.revision.teams, team)!]
+        const was = filesOfTeam(inForce?.teams, team)
+        const is = filesOfTeam(prepared.revision.teams, team)!
         if (was === undefined || hashOf({ files: was.files }) !== hashOf({ files: is.files })) return prepared
         // The same files end a mark or a loss, and must not take the place of the way back.
         const { head, lost } = ownRollouts(rollouts.ledger, team)

@@ -62,14 +62,16 @@ async function rollOut({ api }, fallbacks = []) {
 }
 
 test('if the server is lost after the start of a rollout, the command says so and asks a fallback for the outcome', async () => {
-  const [first, other] = [await listen(answer, answer, drop), await listen(answer)]
+  const first = await listen(answer, answer, drop)
+  const other = await listen(answer)
   const { result, output } = await rollOut(first, [other.api])
   expect(output).toMatch(/started on fra.ns1\nlost contact with the server at .*using the server at .*r1: applied/s)
   expect([result, other.seen]).toEqual([0, ['GET /livez', 'GET /api/v1/rollouts']])
 })
 
 test('if the response to a change is lost, its outcome is unknown, and no server gets it again', async () => {
-  const [first, other] = [await listen(answer, drop), await listen(answer)]
+  const first = await listen(answer, drop)
+  const other = await listen(answer)
   expect((await rollOut(first, [other.api])).result).toMatchObject({
     code: 3,
     message: expect.stringMatching(/^outcome of the rollout unknown: lost contact .*"windrose history"/),

@@ -11,7 +11,9 @@ const delegatedTo = (...all: string[]) => ({
   findings: [],
   delegated: all.map((address, i) => ({ host: `ns${i + 1}.example.`, address })),
 })
-const [FRA, IAD, OTHER] = ['2001:db8::53', '198.51.100.53', '203.0.113.53']
+const FRA = '2001:db8::53'
+const IAD = '198.51.100.53'
+const OTHER = '203.0.113.53'
 const IN_30_DAYS = '2026-03-31T00:00:00Z'
 /** The status, the setup and the delegation of a fleet that passes. */
 const READY = {

@@ -29,7 +29,8 @@ export function readAcceptances(texts: readonly string[]): ReadonlyMap<string, s
     texts.map((text) => {
       if (text.length > LENGTH_MAX) throw refuse(`has ${text.length} characters: expected at most ${LENGTH_MAX}`)
       const at = text.indexOf('=')
-      const [id, reason] = [text.slice(0, at).trim(), text.slice(at + 1).trim()]
+      const id = text.slice(0, at).trim()
+      const reason = text.slice(at + 1).trim()
       if (at < 0 || id === '' || reason === '')
         throw refuse(`"${text}": expected ID=REASON, with the id that the finding shows`)
       return [id, reason]

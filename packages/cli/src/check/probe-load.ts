@@ -10,7 +10,9 @@ export function findSizeDoubt({
   declaredSources,
   templates,
 }: Pick<Configuration, 'probeTargets' | 'endpoints' | 'declaredSources' | 'templates'>): string | undefined {
-  let [cores, renewals, expiries] = [0, 0, 0]
+  let cores = 0
+  let renewals = 0
+  let expiries = 0
   for (const { check } of listProbedTargets(probeTargets).filter((target) => target.check.type !== 'push')) {
     const isKept = check.keepConnectionMs !== undefined
     cores +=

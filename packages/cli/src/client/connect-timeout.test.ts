@@ -7,7 +7,8 @@ afterEach(() => jest.restoreAllMocks())
 
 /** Lets the idle time of sockets end after a millisecond. Returns the times that the client has set. */
 function shortenIdleTime(more) {
-  const [{ request }, asked] = [http, []]
+  const { request } = http
+  const asked = []
   jest.spyOn(http, 'request').mockImplementation((url, options, onResponse) => {
     asked.push(options.timeout)
     return request(url, { ...options, agent: false, timeout: options.timeout && 1, ...more }, onResponse)

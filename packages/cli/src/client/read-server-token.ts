@@ -18,7 +18,8 @@ export function readServerToken(file: string, api: string): Credential | undefin
   const lock = join(dirname(file), 'lock')
   const locker = lstatSync(lock, { throwIfNoEntry: false })
   if (locker?.isSymbolicLink() !== true || !isRunning(readlinkSync(lock))) return undefined
-  const [token, addresses] = [readOwned(file), readOwned(join(dirname(file), 'api'))]
+  const token = readOwned(file)
+  const addresses = readOwned(join(dirname(file), 'api'))
   if (token === undefined || addresses === undefined) return undefined
   // Root may have started the server in the directory of another user.
   if (![locker.uid, addresses.owner].every((uid) => uid === 0 || uid === token.owner)) return undefined

@@ -33,11 +33,9 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
   const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content }, isPulled: true })
   const inDir = (name: string): string => join(dir, name)
   const file = inDir(plan.main)
-  const [written, removed, saved] = [
-    [...plan.writes.keys()].map(inDir),
-    plan.removals.map(inDir),
-    plan.saves.map(inDir),
-  ]
+  const written = [...plan.writes.keys()].map(inDir)
+  const removed = plan.removals.map(inDir)
+  const saved = plan.saves.map(inDir)
   if (backup !== undefined) {
     printNote(
       `warning: ${saved.join(', ')} had other settings or comments than the servers; the old text is in ${backup}`,
@@ -65,7 +63,8 @@ async function askConfig(
   input: InputOf<typeof CONFIG_SHOW>,
 ): Promise<{ readonly body: ConfigBody; readonly team: string | undefined }> {
   const { rollout } = input
-  const [client, options] = [clientOf(input), { needsToken: true, timeoutMs: WHAT_IF_TIMEOUT_MS }]
+  const client = clientOf(input)
+  const options = { needsToken: true, timeoutMs: WHAT_IF_TIMEOUT_MS }
   const team = await chooseTeam(client, input)
   if (team === undefined) return { team, body: await client.call('GET /api/v1/config', { rollout }, options) }
   return { team, body: await client.call('GET /api/v1/teams/{team}/files', { team, rollout }, options) }

@@ -9,7 +9,10 @@ const REQUEST = { target: 'web/fra', reason: 'release', refuseOverload: true }
  * may throw, or return fields of the response.
  */
 async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity, request = REQUEST } = {}) {
-  const [clock, done, notes, renewals] = [new TestClock(), [], [], []]
+  const clock = new TestClock()
+  const done = []
+  const notes = []
+  const renewals = []
   const beganAt = clock.monotonicMs()
   const nowMs = () => clock.monotonicMs() - beganAt
   const sleep = (ms) => new Promise((resolve) => clock.after(ms, resolve))

@@ -24,7 +24,9 @@ export async function deploy(
 ): Promise<OverrideMadeBody & Pick<Ended, 'cleared' | 'excused'>> {
   const made = await drain(pipeline, pipeline.client, request)
   const servers = made.isAlone ? pipeline.client.split() : []
-  const [drains, bodies, renewals]: [DrainHandle[], OverrideMadeBody[], Cancel[]] = [[], [], []]
+  const drains: DrainHandle[] = []
+  const bodies: OverrideMadeBody[] = []
+  const renewals: Cancel[] = []
   const hold = (server: Omit<DrainHandle, 'id'>, body: OverrideMadeBody): void => {
     drains.push({ ...server, id: body.override.id })
     bodies.push(body)
@@ -130,7 +132,8 @@ async function finish(
     for (const text of healthy.excused) pipeline.note(`excused: ${text}`)
     for (const one of drains) ends.push(await giveBack(pipeline, one, healthy))
     await refuseKept(pipeline, drains[0]!, ends[0]!)
-    const [cleared, warnings] = [ends.flatMap((one) => one.cleared), ends.flatMap((one) => one.warnings)]
+    const cleared = ends.flatMap((one) => one.cleared)
+    const warnings = ends.flatMap((one) => one.warnings)
     return { ...ends[0]!, cleared, warnings, excused: healthy.excused }
   } catch (error) {
     const isAboutId = error instanceof NotFound || error instanceof Forbidden
@@ -141,7 +144,8 @@ async function finish(
 }
 
 async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy): Promise<OverridesClearedBody> {
-  const [{ note }, { id, client }] = [pipeline, own]
+  const { note } = pipeline
+  const { id, client } = own
   const { cleared: earlier } = await client.call('POST /api/v1/deploys/{id}/take-over', { id }, { ignoresCtrlC: true })
   for (const one of earlier) note(`ended the abandoned drain ${one.id} (${one.author}: ${one.reason})`)
   const ended = await clear(pipeline, own)

@@ -19,7 +19,8 @@ export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
   if (option !== undefined)
     throw new CommandFailure(`a deploy moves all clients, and begins now: remove --${option}`, ExitCode.usage)
   if (name === '') throw new CommandFailure('the command after "--" is empty', ExitCode.usage)
-  const [timeoutMs, request] = [readTimeout(input), readDeploy(input)]
+  const timeoutMs = readTimeout(input)
+  const request = readDeploy(input)
   // An earlier stage of a pipeline may make the dry run, before the command is installed.
   if (input.dryRun) return beginDeploy(input)
   refuseMissing(name)

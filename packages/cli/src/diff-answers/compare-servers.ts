@@ -105,7 +105,8 @@ interface NameTtls {
 }
 
 function addTtls(all: Map<string, NameTtls>, query: AskedQuery, ours: SeenAnswers, theirs: SeenAnswers): void {
-  const [name, type] = [printName(query.qname), printRtype(query.qtype)]
+  const name = printName(query.qname)
+  const type = printRtype(query.qtype)
   const key = `${name} ${type}`
   const known = all.get(key) ?? { name, type, ours: [], theirs: [] }
   all.set(key, known)
@@ -115,7 +116,8 @@ function addTtls(all: Map<string, NameTtls>, query: AskedQuery, ours: SeenAnswer
 
 /** Whether the TTL ranges of the two servers do not overlap. Single TTLs change with health, but their bounds do not. */
 function areApart(ours: readonly number[], theirs: readonly number[]): boolean {
-  const [our, their] = [rangeOf(ours), rangeOf(theirs)]
+  const our = rangeOf(ours)
+  const their = rangeOf(theirs)
   return our !== null && their !== null && (our.max < their.min || their.max < our.min)
 }
 

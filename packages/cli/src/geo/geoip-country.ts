@@ -12,12 +12,14 @@ export function composeGeoipCountry(files: ReadonlyMap<string, Buffer>, version:
   const ipv4 = files.get('package/data/geoip-country.dat')
   const ipv6 = files.get('package/data/geoip-country6.dat')
   if (ipv4 === undefined || ipv6 === undefined) return undefined
-  const [trie, data] = [new BinaryTrie(), new MmdbData()]
+  const trie = new BinaryTrie()
+  const data = new MmdbData()
   const leaves = new Map<string, number>()
   const leafOf = (code: string): number => {
     return leaves.getOrInsertComputed(code, () => data.addRecord({ country: { iso_code: code } }) + 1)
   }
-  const [root4, root6] = [addRanges(trie, ipv4, 4, leafOf), addRanges(trie, ipv6, 8, leafOf)]
+  const root4 = addRanges(trie, ipv4, 4, leafOf)
+  const root6 = addRanges(trie, ipv6, 8, leafOf)
   const root = trie.withPrefix(root6, { address: new Uint8Array(16), length: 96 }, root4)
   // The version ends in the time of the build: 5.0.202609260156.
   const [, year, month, day] = /(\d{4})(\d\d)(\d\d)\d{4}$/.exec(version) ?? []

@@ -73,7 +73,8 @@ test('the first key of a zone signs at once, also on servers whose clocks are be
 })
 
 test('root leaves all keys to the owner of the folder, then to that of the old key: the server can read them', () => {
-  const [root, rootGroup] = [process.getuid!(), process.getgid!()]
+  const root = process.getuid!()
+  const rootGroup = process.getgid!()
   // Only root can have keys of another user.
   const server = root === 0 ? 65_534 : root
   const keys = join(folder, 'keys')

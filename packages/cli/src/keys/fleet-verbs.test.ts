@@ -94,7 +94,8 @@ describe('windrose keys token', () => {
   })
 
   test('shows a token once and keeps its hash; several are valid until each is revoked', () => {
-    const [grafana, batch] = [make('grafana', 'read'), make('batch', 'push', 'heartbeat')]
+    const grafana = make('grafana', 'read')
+    const batch = make('batch', 'push', 'heartbeat')
     expect(readFileSync(file(), 'utf8')).not.toMatch(grafana)
     expect(holderOf(grafana)).toMatchObject({ name: 'grafana', role: 'read' })
     expect(holderOf(batch)).toMatchObject({ name: 'batch', role: 'push', check: 'heartbeat' })
@@ -133,7 +134,8 @@ describe('windrose keys token', () => {
 })
 
 test('windrose store acl prints what redis-cli takes, and keeps the rules and limits over a restart', async () => {
-  const [file, aclFile] = [join(folder, 'redis.conf'), join(folder, 'users.acl')]
+  const file = join(folder, 'redis.conf')
+  const aclFile = join(folder, 'users.acl')
   for (const one of [file, aclFile]) writeFileSync(one, '')
   const redis = await RedisServer.start([file, '--aclfile', aclFile])
   // The passwords are written to the working directory.

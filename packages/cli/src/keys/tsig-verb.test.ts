@@ -3,7 +3,8 @@ import { windrose } from '../../../../test/support/processes.ts'
 import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
 
 test('keys tsig prints a key that the configuration reads, with a new secret each time', async () => {
-  const [first, second] = [await windrose('keys', 'tsig', 'acme'), await windrose('keys', 'tsig', 'acme')]
+  const first = await windrose('keys', 'tsig', 'acme')
+  const second = await windrose('keys', 'tsig', 'acme')
   const key = readTsigKey(first.output)
   expect([printName(key.name), key.algorithm, key.secret.length]).toEqual(['acme.', 'hmac-sha256', 32])
   expect(second.output).not.toBe(first.output)

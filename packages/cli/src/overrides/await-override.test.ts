@@ -20,7 +20,9 @@ const STEPS = {
  * second, and may throw, or return fields of the response.
  */
 async function play(verb, names, differ = () => ({}), options = {}) {
-  const [clock, changes, lines] = [new TestClock(), [], []]
+  const clock = new TestClock()
+  const changes = []
+  const lines = []
   const beganAt = clock.monotonicMs()
   const nowMs = () => clock.monotonicMs() - beganAt
   const clientOf = (name) => ({

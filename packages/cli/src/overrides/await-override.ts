@@ -23,10 +23,8 @@ export async function awaitDrain(pipeline: Pipeline, sent: Sent<OverrideMadeBody
   const made = bodies[0]!
   const { target, share, startsAt, expiresAt, outage = [] } = made.override
   const refusal = `do not shut ${target} down`
-  const [ttlSeconds, lingerSeconds] = [
-    maxOf(bodies.map((one) => one.ttlSeconds)),
-    maxOf(bodies.map((one) => one.lingerSeconds ?? 0)),
-  ]
+  const ttlSeconds = maxOf(bodies.map((one) => one.ttlSeconds))
+  const lingerSeconds = maxOf(bodies.map((one) => one.lingerSeconds ?? 0))
   const waitSeconds = ttlSeconds + lingerSeconds
   const refuseUnreached = (names: readonly string[]): void => {
     if (names.length > 0) throw new CommandFailure(`${refusal}: the drain has not reached ${names.join(', ')}`)

@@ -81,7 +81,8 @@ export async function awaitHealth(
     if (isFirst)
       note(`waiting until ${override.target} is healthy, and at least ${checkSeconds} s for new check results`)
     const waitedMs = nowMs() - beganAt
-    const [sick, unproven] = [bodies.flatMap((one) => one.sick), bodies.flatMap((one) => one.unproven)]
+    const sick = bodies.flatMap((one) => one.sick)
+    const unproven = bodies.flatMap((one) => one.unproven)
     // The servers count no probes for a drain that has ended.
     if (failing.length > 0 && bodies.some((one) => !one.isInForce))
       throw new CommandFailure(`not healthy when the drain ended: ${failing[0]!.message}`)

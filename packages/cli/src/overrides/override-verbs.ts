@@ -147,7 +147,8 @@ function printEffect(effect: OverrideMadeBody, dryRun: boolean): void {
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   if (override.outage) print(`announced outage, which pages nobody: ${override.outage.join(', ')}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describeOverride(one)}`)
-  const [endpoints, services] = [affected.endpoints.length, affected.services.length]
+  const endpoints = affected.endpoints.length
+  const services = affected.services.length
   const list = endpoints === 0 ? '' : `: ${printFirst(affected.endpoints, ENDPOINTS_SHOWN)}`
   const hint = endpoints > ENDPOINTS_SHOWN ? ' (--json lists all)' : ''
   print(`${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}${list}${hint}`)

@@ -14,7 +14,8 @@ export async function printMoves(client: Pick<ControlClient, 'call'>, made: Over
   const target = parseOverrideTarget(made.override.target)
   const { services } = made.affected
   if (action !== 'drain' || target.kind !== 'site' || services.length === 0) return
-  const [site, percent] = [target.site, percentOf(made.override)]
+  const site = target.site
+  const percent = percentOf(made.override)
   if (made.replaced?.some(isFullDrain)) return print(`${100 - percent} % of the clients of ${site} would return to it`)
   const drain = percent < 100 ? `${site}=${percent}%` : site
   const query = {

@@ -17,7 +17,9 @@ import { askTeamPlan } from './ask-plan.ts'
 import { FolderHistory } from './outdated-folder.ts'
 import { originOf } from './refuse-undoing.ts'
 
-let [root, dir, file] = []
+let root
+let dir
+let file
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'windrose-base-'))
   dir = join(root, 'gslb')

@@ -65,7 +65,8 @@ export class FolderHistory {
 
   /** The rollouts from elsewhere since the record, the newest first. */
   get #missed(): readonly RolloutBody[] {
-    const [base, done] = [this.#base?.rollout, this.#fleet.rollouts.filter(({ phase }) => phase === 'done')]
+    const base = this.#base?.rollout
+    const done = this.#fleet.rollouts.filter(({ phase }) => phase === 'done')
     const inForce = done.find(({ id }) => id === this.#fleet.head)
     if (base === undefined || inForce === undefined || inForce.content === (base?.content ?? null)) return []
     const later = done.filter((one) => one === inForce || one.generation > (base?.generation ?? 0))
@@ -118,7 +119,8 @@ export class FolderHistory {
   }
 
   #refusal(what: string): Objection {
-    const [dir, team] = [dirname(this.#file), this.#team === undefined ? '' : ` --team ${this.#team}`]
+    const dir = dirname(this.#file)
+    const team = this.#team === undefined ? '' : ` --team ${this.#team}`
     const message =
       `${dir} ${what}. Run "windrose config pull ${dir}${team}", which saves your edited files, and edit them again. ` +
       `If your files ${this.#base?.isPulled ? 'have that change already, or ' : ''}shall undo it, add --force`

@@ -35,10 +35,8 @@ export interface PlanSection {
 export function planSections(body: PlanBody, max: number): readonly PlanSection[] {
   const section = (title: string, lines: readonly PlanLine[], more = 0): PlanSection[] =>
     lines.length === 0 ? [] : [{ title, lines: lines.slice(0, max), leftOut: Math.max(0, lines.length - max) + more }]
-  const [failing, others] = [
-    body.checks.filter(({ failed }) => failed > 0),
-    body.checks.filter(({ failed }) => !failed),
-  ]
+  const failing = body.checks.filter(({ failed }) => failed > 0)
+  const others = body.checks.filter(({ failed }) => !failed)
   const settings = body.settings.map((text): PlanLine => ({ mark: markOf(text), text }))
   const isEstimate = body.moves.some(({ by }) => by !== 'queries')
   const orphans = body.orphans.map(({ message }): PlanLine => ({ mark: '!', text: message }))

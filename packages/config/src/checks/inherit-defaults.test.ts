@@ -48,7 +48,8 @@ test.each([
     `type: http, ${TIMING}, keep_connection: 1m, when_unreliable: avoid, vantages: [fra]`,
   ],
 ])('with defaults, the check { %s } has the targets of { %s } without them', async (short, long) => {
-  const [inheriting, written] = [await compiled(ADVICE, short), await compiled(undefined, long)]
+  const inheriting = await compiled(ADVICE, short)
+  const written = await compiled(undefined, long)
   expect(inheriting.checks).toStrictEqual(written.checks)
   expect(inheriting.probeTargets).toStrictEqual(written.probeTargets)
 })
@@ -97,10 +98,11 @@ test('a key of the check that does not fit its own interval is refused at the ch
 })
 
 test('a check without any key is the one with the whole block of tuning keys', async () => {
-  const [{ checks: plain }, { checks: tuned }] = [
-    await compiled(undefined, 'type: https'),
-    await compiled(`inherit: per_key, ${TIMING}, ${KEEP}, when_unreliable: avoid`, 'type: https'),
-  ]
+  const { checks: plain } = await compiled(undefined, 'type: https')
+  const { checks: tuned } = await compiled(
+    `inherit: per_key, ${TIMING}, ${KEEP}, when_unreliable: avoid`,
+    'type: https',
+  )
   expect(plain).toMatchObject(tuned)
   expect(tuned).toMatchObject([
     { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, keepConnectionMs: 600_000 },
@@ -165,7 +167,8 @@ test.each([
 })
 
 test('a longer timeout only makes a check more patient', async () => {
-  const [before, after] = [await compiled(PER_KEY, 'type: http'), await compiled(PER_KEY, 'type: http, timeout: 4s')]
+  const before = await compiled(PER_KEY, 'type: http')
+  const after = await compiled(PER_KEY, 'type: http, timeout: 4s')
   expect(findPredecessors(before.probeTargets, after.probeTargets).size).toBe(1)
 })
 

@@ -11,9 +11,11 @@ const LIMITED = [...NAMED, 'services', 'zones', 'teams', 'guarantees', 'notify',
  * may be affected. Equal names of different things can only add a service.
  */
 export function changedServices(before: KeptSettings, after: KeptSettings): ReadonlySet<string> | undefined {
-  const [was, is] = [treeOf(before).parsed, treeOf(after).parsed]
+  const was = treeOf(before).parsed
+  const is = treeOf(after).parsed
   const changedAt = (...path: string[]): string[] => {
-    const [old, now] = [mappingAt(was, path), mappingAt(is, path)]
+    const old = mappingAt(was, path)
+    const now = mappingAt(is, path)
     return Object.keys({ ...old, ...now }).filter((key) => !isSame(old[key], now[key]))
   }
   if (changedAt().some((section) => !LIMITED.includes(section))) return undefined

@@ -20,7 +20,8 @@ const FILES = {
 }
 
 async function changesOf(files, withMachine = true) {
-  const [before, after] = [await readWritten(FILES), await readWritten({ ...FILES, ...files })]
+  const before = await readWritten(FILES)
+  const after = await readWritten({ ...FILES, ...files })
   expect(after.problems.filter(({ severity }) => severity === 'error')).toEqual([])
   return compareSettings(before.configuration.settings, after.configuration.settings, withMachine)
 }

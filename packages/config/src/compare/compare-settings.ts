@@ -13,7 +13,8 @@ export function compareSettings(before: KeptSettings, after: KeptSettings, withM
     (before.files.get(name) ?? digest) === digest ? [] : `file ${name} changed`,
   )
   if (Buffer.compare(before.octets, after.octets) === 0) return files
-  const [was, is] = [treeOf(before), treeOf(after)]
+  const was = treeOf(before)
+  const is = treeOf(after)
   const comparison = new Comparison(was.orders, is.orders, withMachine)
   comparison.compare([], withInheritedValues(was, is), withInheritedValues(is, was))
   return [...comparison.lines, ...files, ...comparison.inheritedLines]
@@ -48,7 +49,8 @@ class Comparison {
     if (!this.#withMachine && ownerOf(path) === 'machine') return
     const isEqual = isSame(was.parsed, is.parsed)
     if (isEqual && this.#reordered.size === 0) return
-    const [one, other] = [formOf(was), formOf(is)]
+    const one = formOf(was)
+    const other = formOf(is)
     if (was.parsed instanceof Inherited || is.parsed instanceof Inherited) this.#compareInherited(path, was, is)
     else if (one === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
     else if (one === 'list' && other === 'list') this.#compareLists(path, was, is)
@@ -85,7 +87,8 @@ class Comparison {
       this.#describe(path, was, is)
       return
     }
-    const [old, now] = [was.parsed as readonly unknown[], is.parsed as readonly unknown[]]
+    const old = was.parsed as readonly unknown[]
+    const now = is.parsed as readonly unknown[]
     const earlier = pairItems(old, now)
     const kept = new Set(earlier)
     for (const i of old.keys()) if (!kept.has(i)) this.#describe([...path, i], inside(was, i), NOTHING)
@@ -108,7 +111,8 @@ class Comparison {
       const key = Object.keys(long.parsed as object).find((one) => isAlike(inside(long, one).parsed))
       return key === undefined ? undefined : { parsed: { [key]: short.parsed }, written: { [key]: short.written } }
     }
-    const [old, now] = [asLong(was, is), asLong(is, was)]
+    const old = asLong(was, is)
+    const now = asLong(is, was)
     const { length } = this.lines
     if (old !== undefined || now !== undefined) this.#compareMappings(path, old ?? was, now ?? is)
     if (this.lines.length === length) this.#describe(path, was, is)
@@ -116,7 +120,8 @@ class Comparison {
 
   #describe(path: DocumentPath, was: Value, is: Value): void {
     const name = printPath(path)
-    const [from, to] = [show(path, was), show(path, is)]
+    const from = show(path, was)
+    const to = show(path, is)
     const isEntry = typeof path.at(-1) === 'number' || isNested(was.written) || isNested(is.written)
     const entry = (text: string | undefined, what: string): string =>
       text === undefined ? `${name} ${what}` : `${name}: ${text} ${what}`
@@ -164,7 +169,8 @@ export function isSame(one: unknown, other: unknown): boolean {
   if (Array.isArray(one)) {
     return one.length === (other as unknown[]).length && one.every((item, i) => isSame(item, other[i as never]))
   }
-  const [keys, others] = [Object.keys(one), Object.keys(other)]
+  const keys = Object.keys(one)
+  const others = Object.keys(other)
   return (
     keys.length === others.length &&
     keys.every((key, i) => key === others[i] && isSame(one[key as never], other[key as never]))
@@ -172,7 +178,8 @@ export function isSame(one: unknown, other: unknown): boolean {
 }
 
 function keepsOrder(old: readonly string[], now: readonly string[]): boolean {
-  const [were, are] = [new Set(old), new Set(now)]
+  const were = new Set(old)
+  const are = new Set(now)
   return isSame(
     old.filter((key) => are.has(key)),
     now.filter((key) => were.has(key)),

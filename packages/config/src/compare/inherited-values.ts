@@ -19,7 +19,8 @@ interface Written {
 
 /** Adds the inherited keys to the checks that `other` has too. A check that is added or removed is shown as it is written. */
 export function withInheritedValues(tree: SettingsTree, other: SettingsTree): SettingsTree {
-  const [parsed, written] = [tree.parsed as Settings, tree.written as Written]
+  const parsed = tree.parsed as Settings
+  const written = tree.written as Written
   if (parsed.check_defaults === undefined) return tree
   const parsedChecks: Record<string, object> = { ...parsed.checks }
   const writtenChecks = { ...written.checks }

@@ -50,7 +50,8 @@ test.each(['127.0.0.0/8', '"::1"', '0.0.0.0/0'])(
 
 describe('with a certificate', () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-control-'))
-  const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
+  const cert = join(folder, 'cert.pem')
+  const key = join(folder, 'key.pem')
   beforeAll(() => {
     const kind = ['-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=ns1']
     execFileSync('openssl', ['req', ...kind, '-keyout', key, '-out', cert], { stdio: 'ignore' })

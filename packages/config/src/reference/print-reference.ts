@@ -32,7 +32,8 @@ export function printReference(restarts: readonly Restart[]): string {
   // A key states how a change takes effect only if that differs from the nearest key above it.
   const changeOf = (key: ListedKey): string | undefined => {
     const above = keys.filter(({ way }) => way.length < key.way.length && way.every((step, i) => step === key.way[i]))
-    const [own, parent] = [printChange(key, restarts), above.at(-1)]
+    const own = printChange(key, restarts)
+    const parent = above.at(-1)
     return parent !== undefined && printChange(parent, restarts) === own ? undefined : own
   }
   const blocks = [

@@ -35,7 +35,8 @@ test.each([
   ['only sites, services and zones', NAMED],
 ])('an own file that includes %s is served and packed like one file with both', async (_, fleet) => {
   const path = write({ 'windrose.yaml': OWN, 'gslb.yaml': fleet, 'one.yaml': MACHINE + fleet })
-  const [two, one] = [await readConfiguration(path('windrose.yaml')), await readConfiguration(path('one.yaml'))]
+  const two = await readConfiguration(path('windrose.yaml'))
+  const one = await readConfiguration(path('one.yaml'))
   expect(two.problems).toEqual([])
   const { revision, bareRevision, listen, server, stateDir } = one.configuration
   expect(two.configuration).toMatchObject({ revision, bareRevision, listen, server, stateDir })

@@ -14,7 +14,8 @@ export function mainFileBeside(file: string): string {
 
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
 export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
-  const [files, isNamed] = [mountRevision(revision, mainFileBeside(own.file)), localFileTest(own)]
+  const files = mountRevision(revision, mainFileBeside(own.file))
+  const isNamed = localFileTest(own)
   const isLocal = (path: string): boolean => isNamed(path) || (revision.isOwn === true && !files.has(path))
   return { files, stored: mountFiles(revision.files, mainFileBeside(own.file)), isLocal }
 }

@@ -11,7 +11,8 @@ const textOf = (...pieces) =>
 /** What the real reader finds stays, and MARK stays only where that reader finds it. */
 function holds(anyText, read, remove) {
   const property = fc.property(anyText, (text) => {
-    const [found, bare] = [read(text), remove(text)]
+    const found = read(text)
+    const bare = remove(text)
     fc.pre(found !== undefined)
     assert.deepEqual(read(bare), found)
     assert.equal(remove(bare), bare)

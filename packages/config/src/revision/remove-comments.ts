@@ -51,7 +51,8 @@ export function bareRevisionOf(read: FileSettings, reader: FileReader, skipsLoca
 
 /** A hash of each file that counts for the revision, by absolute path. Comments count only where `bareRevisionOf` has no hash. */
 export function bareDigestsOf(read: FileSettings, reader: FileReader): ReadonlyMap<string, string> {
-  const [isLocal, known] = [localFileTest(read), reader.knownFiles()]
+  const isLocal = localFileTest(read)
+  const known = reader.knownFiles()
   const edit = isTooLarge(read, reader) ? undefined : bareEditor(read)
   // A file that is missing differs from one that is there. In a sandbox it may just not have been sent.
   const named = reader.sandbox === undefined ? reader.files().filter((path) => !reader.isCopy(path)) : []
@@ -78,7 +79,8 @@ const editors = new WeakMap<FileSettings, ReturnType<typeof commentRemover>>()
 /** Removes comments and empty lines. Each file is edited once for all hashes of a compilation. */
 function bareEditor(read: FileSettings): ReturnType<typeof commentRemover> {
   if (editors.has(read)) return editors.get(read)!
-  const [remove, edited] = [commentRemover(read), new Map<string, Uint8Array>()]
+  const remove = commentRemover(read)
+  const edited = new Map<string, Uint8Array>()
   editors.set(read, (path, octets) => {
     if (edited.has(path)) return edited.get(path)!
     const lines = masterTextOf(remove(path, octets)).split('\n')

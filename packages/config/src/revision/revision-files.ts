@@ -43,7 +43,8 @@ interface Invalid {
 
 function readTeamFiles(value: unknown): TeamFiles | undefined {
   const { files, previous, isOverruled } = (value ?? {}) as Partial<TeamFiles>
-  const [now, before] = [readTexts(files), previous && readTexts(previous)]
+  const now = readTexts(files)
+  const before = previous && readTexts(previous)
   if ('problem' in now || (before && 'problem' in before)) return undefined
   return { ...now, ...(before && { previous: before.files }), ...(isOverruled === true && { isOverruled }) }
 }

@@ -133,7 +133,8 @@ test.each([
   'the command and the server refuse the secret in %j without showing it, but a stored revision is served',
   async (text) => {
     const files = { 'windrose.yaml': text }
-    const [packed, sent] = [await packRevision(write(files)), await send(files)]
+    const packed = await packRevision(write(files))
+    const sent = await send(files)
     for (const printed of [printProblems(packed.problems, { color: false }), sent.printed]) {
       expect(printed).toMatch(/windrose.yaml:\d+:\d+: .*a revision cannot hold a secret/)
       expect(printed).not.toContain('SECRET')
@@ -232,7 +233,8 @@ test('own files and a revision have the same settings if only comments differ', 
 
 test('packing follows a link within the folder, and refuses one that leads out of it', async () => {
   const file = write({ 'windrose.yaml': zone('records: z, steer_file: steer'), 'data/z': ZONE_FILE, 'data/steer': '' })
-  const [folder, outside] = [dirname(file), write({ key: 'SECRET' })]
+  const folder = dirname(file)
+  const outside = write({ key: 'SECRET' })
   symlinkSync('data/z', join(folder, 'z'))
   symlinkSync('data/steer', join(folder, 'steer'))
   expect((await packRevision(file)).files.z).toBe(ZONE_FILE)

@@ -35,7 +35,8 @@ test.each([
 ])(
   'a stored revision with %s means what it did, keeps its hash and texts, and is pulled in clean form',
   async (_, files, hash) => {
-    const [earlier, clean] = [await read(files), await read({}, { filesFormat: FILES_FORMAT })]
+    const earlier = await read(files)
+    const clean = await read({}, { filesFormat: FILES_FORMAT })
     expect(errorsOf(earlier)).toEqual([])
     expect(earlier.configuration).toMatchObject({ revision: hash, bareRevision: clean.configuration.bareRevision })
     expect(revisionIn(earlier.contents, file)).toEqual({ files: { ...FILES, ...files } })

@@ -22,7 +22,8 @@ export function findWaysToServices(
   const set = names.length === 0 ? undefined : linkZones(zones)
   const awaited = transfers.filter(({ apex }) => !zones.some((zone) => equalNames(zone.apex, apex)))
   for (const { target, label } of names) {
-    const [{ kind, service }, host] = [followName(set!, target), label.toLowerCase().slice(0, -1)]
+    const { kind, service } = followName(set!, target)
+    const host = label.toLowerCase().slice(0, -1)
     if (kind === Found.steered) steeredTargets.set(label, services[service]?.name)
     else if (templateOf(templates, host) !== undefined) steeredTargets.set(label, host)
     else if (awaited.some(({ apex }) => isWithin(target, apex))) steeredTargets.set(label, undefined)

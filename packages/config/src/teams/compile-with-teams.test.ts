@@ -274,7 +274,8 @@ test("a team's record cannot take the name above it away from a wildcard", async
 })
 
 test('the hosts of a template cannot take the name above them away from a wildcard', async () => {
-  const [platform, zone] = [PLATFORM.replace('[shop.example.org, ', '['), `${PLATFORM_ZONE}* A 192.0.2.80\n`]
+  const platform = PLATFORM.replace('[shop.example.org, ', '[')
+  const zone = `${PLATFORM_ZONE}* A 192.0.2.80\n`
   const teams = edit('steer: { shop: shop }', 'templates: { "*.shop": shop }')
   expect(await errorsOf({ platform, teams, zone, sentBy: 'shop' })).toEqual([
     expect.stringMatching(/team.yaml:8: .*no longer answer for shop.example.org./),

@@ -38,7 +38,8 @@ export class JoinedSettings {
   findTaken(team: string, { document, settings }: ReadTeam): readonly Problem[] {
     return NAMED.flatMap((section) =>
       Object.keys(settings[section]).flatMap((name) => {
-        const [first, path] = [this.#owners.get(`${section}/${name}`), [section, name]]
+        const first = this.#owners.get(`${section}/${name}`)
+        const path = [section, name]
         const refuse = (own: SourceDocument, other: string): Problem =>
           problemAt(own, {
             severity: 'error',

@@ -26,7 +26,8 @@ test.each([
 test("a team's file is packed as its main file, with the records that it names", () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-team-'))
   try {
-    const [file, main] = [join(folder, 'shop.yaml'), 'zones: { example.org: { records: ./a.zone }, example.net: {} }']
+    const file = join(folder, 'shop.yaml')
+    const main = 'zones: { example.org: { records: ./a.zone }, example.net: {} }'
     expect(packTeam(file)).toMatchObject({ problems: [{ severity: 'error', position: { file } }] })
     writeFileSync(file, 'sites: {}')
     expect(packTeam(file)).toMatchObject({ problems: [{ message: expect.stringContaining('sites') }] })

@@ -44,7 +44,8 @@ export function packTeam(file: string): { readonly files: TeamTexts } | { readon
     if (records === undefined) return []
     const refuse = (message: string): Problem =>
       problemAt(main.document, { severity: 'error', path: ['zones', zone, 'records'], message })
-    const [name, path] = [pathInTeam(records), join(dirname(file), records)]
+    const name = pathInTeam(records)
+    const path = join(dirname(file), records)
     if (name === TEAM_FILE) return refuse(`${name} is the name of a team's main file: rename it`)
     const master = reader.readMaster(path)
     if ('problem' in master) return refuse(master.problem)

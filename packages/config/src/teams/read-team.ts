@@ -27,7 +27,8 @@ export function readTeam(team: string, texts: TeamTexts, problems: Problem[]): R
   const records = new Map<string, readonly FileRr[]>()
   const used = new Set([TEAM_FILE])
   for (const [zone, { records: written }] of Object.entries(settings.zones)) {
-    const [origin, path] = [readApex(zone), pathInTeam(written ?? '')]
+    const origin = readApex(zone)
+    const path = pathInTeam(written ?? '')
     if (written === undefined || origin === undefined) continue
     const refuse = (message: string, hint: string): void =>
       void found.push(problemAt(document, { severity: 'error', path: ['zones', zone, 'records'], message, hint }))

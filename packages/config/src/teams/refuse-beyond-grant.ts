@@ -149,7 +149,8 @@ function refuseNames(judged: Judged): void {
   const { read, platform, refuse } = judged
   const seen = new Set<string>()
   for (const [zone, { steer, templates = {}, acme, records }] of Object.entries(read.settings.zones)) {
-    const [apex, path] = [readApex(zone), ['zones', zone]]
+    const apex = readApex(zone)
+    const path = ['zones', zone]
     const key = apex && platform.zoneOf(apex)
     if (apex === undefined || key === undefined) {
       const hint = suggest(

@@ -63,7 +63,8 @@ export interface SitesInUse extends Pick<Configuration, 'sites' | 'services'>, P
 
 /** Whether a tolerance joins two sites in some service, and no step `nearest` has to choose between them. */
 export function areNeighbours({ sites, services }: SitesInUse, site: Site, other: Site): boolean {
-  const [one, two] = [sites.indexOf(site), sites.indexOf(other)]
+  const one = sites.indexOf(site)
+  const two = sites.indexOf(other)
   const relations = services.map((service) => relationIn(service, one, two))
   return relations.includes('neighbours') && !relations.includes('rivals')
 }

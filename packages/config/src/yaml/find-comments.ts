@@ -17,7 +17,8 @@ export function findComments(text: string): TextRange[] {
 
 /** The text without its comments. Everything else keeps its line and its column. */
 export function withoutComments(text: string): string {
-  let [bare, at] = ['', 0]
+  let bare = ''
+  let at = 0
   for (const { start, end } of findComments(text)) {
     bare += text.slice(at, start)
     at = end

@@ -39,7 +39,10 @@ const TEXT_MAX = 8 << 20
 const UNUSUAL_CHARACTER = /[^\n\r -~\u00a1-\u2027\u202a-\ufefe]|\r(?!\n)/
 
 /** The library defines a property in each constructor, which is slow. A node inherits it from these instead. */
-const [SCALAR, PAIR, MAP, SEQ] = [new Scalar(null), new Pair(null), new YAMLMap(), new YAMLSeq()]
+const SCALAR = new Scalar(null)
+const PAIR = new Pair(null)
+const MAP = new YAMLMap()
+const SEQ = new YAMLSeq()
 const DOCUMENT = new Document()
 const TAGS = DOCUMENT.schema.tags.filter((tag): tag is ScalarTag => tag.default === true && tag.test !== undefined)
 

@@ -34,7 +34,8 @@ export function signZone(
   folder: string | undefined,
 ): Signed | 'unsigned' | undefined {
   if (compilation.reader.sandbox !== undefined) return 'unsigned'
-  const [zone, now] = [printName(apex), Date.now() / 1000]
+  const zone = printName(apex)
+  const now = Date.now() / 1000
   const directory = folder === undefined ? '' : relativeFile(sourceOf(compilation.document, path).file, folder)
   const keys = folder === undefined ? [] : readKeys(compilation, path, apex, { folder, directory })
   const chain = compilation.chains?.get(zone.toLowerCase())

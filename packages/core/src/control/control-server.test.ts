@@ -194,7 +194,8 @@ describe('the status', () => {
 
   test('names the servers and agents that disagree on an endpoint, with the reason', async () => {
     const memory = new SharedMemory()
-    const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
+    const one = await openFixture(CONFIG, { memory })
+    const two = await openFixture(CONFIG, { memory, name: 'ns2' })
     const beatAll = async () => {
       for (let beat = 0; beat < 5; beat++) for (const { fleet } of [one, two]) await fleet.beat()
     }

@@ -8,7 +8,8 @@ const PREFER = { prefer: 'wait=10, early-headers' }
 
 /** Asks a route that takes `ms`, and then does what `finish` says. */
 async function ask(ms: number, headers: Record<string, string>, finish) {
-  const [http, clock] = [fastify({ forceCloseConnections: true }), new PatientClock()]
+  const http = fastify({ forceCloseConnections: true })
+  const clock = new PatientClock()
   sendHeadersEarly(http, clock)
   http.setErrorHandler(({ message }, _, reply) => reply.code(422).send({ detail: message }))
   http.get('/', async (_, reply) => {

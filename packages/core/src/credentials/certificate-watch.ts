@@ -124,7 +124,9 @@ export class CertificateWatch {
   /** An open connection outlives the certificate that it began with, so only a new handshake shows a renewal. */
   async #askStore(store: Store): Promise<void> {
     const { clock } = this.#machine
-    const [last, at, linkSince] = [this.#handshakes.get(store), clock.monotonicMs(), store.link.since]
+    const last = this.#handshakes.get(store)
+    const at = clock.monotonicMs()
+    const linkSince = store.link.since
     if (last?.linkSince === linkSince) {
       const isUrgent = [...last.chains.values()].some(
         (chain) => chain.length === 0 || chain.some((one) => datesOf(one).dueAt <= clock.wallMs()),

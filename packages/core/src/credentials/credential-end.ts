@@ -31,7 +31,8 @@ export function termOf(startsAt: number, endsAt: number): Pick<CredentialEnd, 'd
 export function listTokenEnds(tokens: readonly KeptToken[]): readonly CredentialEnd[] {
   return tokens.flatMap(({ name, team, issued, expires }) => {
     if (expires === undefined) return []
-    const [startsAt, endsAt] = [issued === undefined ? 0 : Date.parse(issued), Date.parse(expires)]
+    const startsAt = issued === undefined ? 0 : Date.parse(issued)
+    const endsAt = Date.parse(expires)
     if (endsAt - startsAt < TOKEN_LIFE_MIN_MS) return []
     return { subject: `token ${name}`, title: `token ${name}`, team, ...termOf(startsAt, endsAt) }
   })

@@ -183,7 +183,8 @@ describe('the numbers', () => {
 
   test('metrics count other servers and agents by vantage and state, and servers that answer differently', async () => {
     const memory = new SharedMemory()
-    const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
+    const one = await openFixture(CONFIG, { memory })
+    const two = await openFixture(CONFIG, { memory, name: 'ns2' })
     try {
       // The start was the first beat.
       for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()

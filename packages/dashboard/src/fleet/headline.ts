@@ -9,7 +9,8 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
 } {
   const namesOf = (alike: boolean | null): string[] =>
     servers.flatMap(({ vantage, name, answersAlike }) => (answersAlike === alike ? `${vantage}/${name}` : []))
-  const [different, silent] = [namesOf(false), namesOf(null)]
+  const different = namesOf(false)
+  const silent = namesOf(null)
   const isConfigured = servers.some(
     ({ answersAlike, revision }) => answersAlike === false && revision !== servers[0]!.revision,
   )

@@ -22,10 +22,8 @@ export function ClientMap({ place, sites, decided, colours }: ClientMapProps): J
     const state = stateOf(decided, site.name)
     return 'name' in spot ? { site, state, spot: { ...spot, name: `${site.name} ${state}`.trim() } } : []
   })
-  const [xs, ys] = [
-    [x, ...spots.map(({ spot }) => spot.x)],
-    [y, ...spots.map(({ spot }) => spot.y)],
-  ]
+  const xs = [x, ...spots.map(({ spot }) => spot.x)]
+  const ys = [y, ...spots.map(({ spot }) => spot.y)]
   const middle = (of: readonly number[]): number => (Math.min(...of) + Math.max(...of)) / 2
   const span = (of: readonly number[]): number => Math.max(...of) - Math.min(...of)
   const width = Math.min(WIDTH, Math.max(200, span(xs) + 120, 2.4 * (span(ys) + 60)))

@@ -24,7 +24,9 @@ export function placeLabels(spots: readonly MapSpot[], pixel: number): ReadonlyM
   const taken: Box[] = spots.map(({ x, y }) => around(x, y, 6 * pixel, 6 * pixel))
   const sides = new Map<string, LabelSide>()
   for (const spot of [...spots.filter(({ isUrgent }) => isUrgent), ...spots.filter(({ isUrgent }) => !isUrgent)]) {
-    const [width, height, gap] = [spot.name.length * 7.4 * pixel, 14 * pixel, 9 * pixel]
+    const width = spot.name.length * 7.4 * pixel
+    const height = 14 * pixel
+    const gap = 9 * pixel
     const boxes: readonly (readonly [LabelSide, Box])[] = [
       ['right', around(spot.x + gap + width / 2, spot.y, width / 2, height / 2)],
       ['left', around(spot.x - gap - width / 2, spot.y, width / 2, height / 2)],
@@ -50,7 +52,8 @@ export function findCrowd(spots: readonly MapSpot[], pixel: number, reach: numbe
   const [middle] = [...hidden].sort((a, b) => near(b, hidden).length - near(a, hidden).length)
   if (middle === undefined) return undefined
   const crowd = near(middle, spots)
-  const [xs, ys] = [crowd.map(({ x }) => x), crowd.map(({ y }) => y)]
+  const xs = crowd.map(({ x }) => x)
+  const ys = crowd.map(({ y }) => y)
   return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) }
 }
 

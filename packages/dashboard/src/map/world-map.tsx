@@ -209,7 +209,8 @@ function describeCountry(code: string, clients: ClientsBody | undefined): string
   if (country === undefined) return name
   const list = (shares: ClientsBody['before']): string =>
     shares.map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${printPercent(share)}`}`).join(', ')
-  const [before, after] = [list(country.before), list(country.after)]
+  const before = list(country.before)
+  const after = list(country.after)
   const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
   return `${name}: ${before === after ? after : `${before} → ${after}`}${unit}`
 }

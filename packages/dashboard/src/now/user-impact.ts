@@ -127,7 +127,8 @@ function listMoves({ rerouted }: IncidentBody, now: number): readonly Bar[] | un
   if (rerouted === undefined) return undefined
   const bars: Bar[] = []
   for (const period of rerouted.periods.filter(({ moved }) => moved.length > 0)) {
-    const [from, to] = [Date.parse(period.from), period.to === null ? now : Date.parse(period.to)]
+    const from = Date.parse(period.from)
+    const to = period.to === null ? now : Date.parse(period.to)
     bars.push({ from: bars.at(-1)?.to === from ? bars.pop()!.from : from, to, kind: 'mild' })
   }
   return bars

@@ -58,7 +58,8 @@ export function layLanes(
       )}`
       // An incident stays open between the failures of a site that flaps.
       for (const outage of outagesOf(incident)) {
-        const [from, to] = [Math.max(outage.from, Date.parse(at)), Math.min(outage.to, until)]
+        const from = Math.max(outage.from, Date.parse(at))
+        const to = Math.min(outage.to, until)
         if (from <= to) add(site, { from, to, kind: 'down', text })
       }
     }

@@ -4,7 +4,8 @@ import { beforeOutages, timelineHeadline } from './headline.ts'
 import { layLabels, layLanes } from './lanes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
-const [start, end] = [Date.parse(second(0)), Date.parse(second(120))]
+const start = Date.parse(second(0))
+const end = Date.parse(second(120))
 
 const NO_SITES = { sites: [], causes: [] }
 

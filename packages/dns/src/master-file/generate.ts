@@ -75,7 +75,9 @@ const GENERATED_MAX = 16 * RECORDS_MAX
 function readRange(text: string): { start: number; stop: number; step: number; records: number } | string {
   const parts = /^([0-9]{1,9})-([0-9]{1,9})(?:\/([0-9]{1,9}))?$/.exec(text)
   if (parts === null) return 'expected START-STOP or START-STOP/STEP'
-  const [start, stop, step] = [Number(parts[1]), Number(parts[2]), Number(parts[3] ?? 1)]
+  const start = Number(parts[1])
+  const stop = Number(parts[2])
+  const step = Number(parts[3] ?? 1)
   if (start > stop) return 'it ends before it starts'
   if (step === 0) return 'the step is zero'
   if ((stop - start) / step >= RECORDS_MAX) return `it makes more than ${RECORDS_MAX} records`

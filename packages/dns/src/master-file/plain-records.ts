@@ -127,7 +127,16 @@ export class PlainRecords {
   }
 }
 
-const [TAB, LF, CR, SPACE, DOT, ZERO, NINE, SEMICOLON, A, Z] = [9, 10, 13, 32, 46, 48, 57, 59, 65, 90]
+const TAB = 9
+const LF = 10
+const CR = 13
+const SPACE = 32
+const DOT = 46
+const ZERO = 48
+const NINE = 57
+const SEMICOLON = 59
+const A = 65
+const Z = 90
 
 const pack = (word: string): number =>
   [...word].reduce((packed, letter) => packed * 32 + letter.charCodeAt(0) - A + 1, 0)

@@ -33,7 +33,9 @@ export const addressPrefixList: Field = {
   mayBeEmpty: true,
   parse: (reader, writer) => {
     while (reader.remaining > 0) {
-      const [family, length, head] = [reader.u16(), reader.u8(), reader.u8()]
+      const family = reader.u16()
+      const length = reader.u8()
+      const head = reader.u8()
       const address = reader.take(head & 0x7f)
       const octets = octetsOf(family)
       // Trailing zeros must be left out: section 4.
@@ -65,7 +67,9 @@ export const addressPrefixList: Field = {
   print: (reader) => {
     const items: string[] = []
     while (reader.remaining > 0) {
-      const [family, length, head] = [reader.u16(), reader.u8(), reader.u8()]
+      const family = reader.u16()
+      const length = reader.u8()
+      const head = reader.u8()
       const address = new Uint8Array(octetsOf(family))
       address.set(reader.take(head & 0x7f))
       items.push(`${head > 0x7f ? '!' : ''}${family}:${printAddress(address)}/${length}`)

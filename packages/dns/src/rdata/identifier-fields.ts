@@ -131,7 +131,9 @@ function takeRest(reader: Reader): Uint8Array {
 /** The whole rdata of HIP, RFC 8005 section 5: algorithm, host identity tag, public key, rendezvous servers. */
 export const hostIdentity: Field = {
   parse: (reader, writer, nameCase) => {
-    const [tagLength, algorithm, keyLength] = [reader.u8(), reader.u8(), reader.u16()]
+    const tagLength = reader.u8()
+    const algorithm = reader.u8()
+    const keyLength = reader.u16()
     if (tagLength === 0 || keyLength === 0) reader.fail()
     writer.u8(tagLength)
     writer.u8(algorithm)
@@ -141,9 +143,11 @@ export const hostIdentity: Field = {
   },
   read: (words, writer) => {
     const algorithm = words.number('public key algorithm', 255)
-    const [tagWord, keyWord] = [words.next('host identity tag'), words.next('public key')]
+    const tagWord = words.next('host identity tag')
+    const keyWord = words.next('public key')
     if (tagWord === undefined || keyWord === undefined) return
-    const [tag, key] = [readHex(tagWord.text), readBase64(keyWord.text)]
+    const tag = readHex(tagWord.text)
+    const key = readBase64(keyWord.text)
     if (tag === undefined || tag.length > 255) words.invalid(tagWord, 'host identity tag', 'hexadecimal digits')
     else if (key === undefined) words.invalid(keyWord, 'public key', 'base 64 in one word')
     else {
@@ -156,7 +160,9 @@ export const hostIdentity: Field = {
     }
   },
   print: (reader) => {
-    const [tagLength, algorithm, keyLength] = [reader.u8(), reader.u8(), reader.u16()]
+    const tagLength = reader.u8()
+    const algorithm = reader.u8()
+    const keyLength = reader.u16()
     const texts = [String(algorithm), printHex(reader.take(tagLength)), printBase64(reader.take(keyLength))]
     while (reader.remaining > 0) texts.push(printName(reader.plainName()))
     return texts.join(' ')

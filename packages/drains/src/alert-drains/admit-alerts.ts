@@ -23,7 +23,8 @@ export async function admitAlerts(
   slice: TimeSlice,
 ): Promise<Pick<AdmittedAlerts, 'firing' | 'ends'> & { readonly refused: readonly RefusedAlerts[] }> {
   const known = knownNames(configuration)
-  const [firing, ends] = [new Map<string, TargetAlerts>(), new Map<string, number>()]
+  const firing = new Map<string, TargetAlerts>()
+  const ends = new Map<string, number>()
   const byText = new Map<string, TargetAlerts | Refused>()
 
   function admit(text: string): TargetAlerts | Refused {

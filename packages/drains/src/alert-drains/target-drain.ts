@@ -115,8 +115,10 @@ export class TargetDrain {
     }
     const lastOf = (times: ReadonlyMap<string, number>): number =>
       maxOf(alerts.map(({ name }) => times.get(name) ?? NEVER))
-    const [resolvedAt, undrainedAt] = [lastOf(this.#sample.resolvedAt), lastOf(this.#sample.undrainedAt)]
-    const [late, left]: [Alert[], Alert[]] = [[], []]
+    const resolvedAt = lastOf(this.#sample.resolvedAt)
+    const undrainedAt = lastOf(this.#sample.undrainedAt)
+    const late: Alert[] = []
+    const left: Alert[] = []
     for (const [id, alert] of sent) {
       const { key, start, name, summary } = alert
       if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= undrainedAt) continue

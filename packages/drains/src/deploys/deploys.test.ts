@@ -378,7 +378,8 @@ describe('load', () => {
 
 describe('two servers', () => {
   async function openBoth() {
-    const [clock, memory] = [new TestClock(), new SharedMemory()]
+    const clock = new TestClock()
+    const memory = new SharedMemory()
     // Only the test lets time pass.
     clock.sleep = (ms) => new Promise((done) => (ms > 0 ? clock.after(ms, done) : setImmediate(done)))
     const both = [await open({ clock, memory }), await open({ clock, memory, name: 'ns2' })]

@@ -1,6 +1,8 @@
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, FRA2, IAD] = ['10.0.1.1', '10.0.1.2', '10.0.2.1']
+const FRA = '10.0.1.1'
+const FRA2 = '10.0.1.2'
+const IAD = '10.0.2.1'
 
 let world: Awaited<ReturnType<typeof openSickFleet>>
 afterEach(() => world.close())
@@ -89,7 +91,8 @@ test.each([
 test('a machine that its pool had left out is named and excused, unless it is the target', async () => {
   await open(`${FRA}, ${FRA2}`)
   await fail({ [FRA2]: 0.4 }, 60)
-  const [pool, machine] = [await deploy(), await deploy(`web/fra/${FRA2}`)]
+  const pool = await deploy()
+  const machine = await deploy(`web/fra/${FRA2}`)
   expect(await check(pool)).toMatchObject({ unproven: [], excused: [expect.stringContaining(`${FRA2} was failing`)] })
   expect((await check(machine)).unproven).toMatchObject([{ fails: true }])
 })

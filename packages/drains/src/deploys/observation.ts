@@ -68,7 +68,8 @@ export class Observation {
   }
 
   judge(target: DrainedTarget): Findings {
-    const [unproven, excused]: [Findings['unproven'][number][], string[]] = [[], []]
+    const unproven: Findings['unproven'][number][] = []
+    const excused: string[] = []
     const pools = this.#listPools(target)
     const failsAsAWhole = ProbeTally.join(pools.flatMap(([, , { tallies }]) => [...tallies.values()])).fails(1)
     const isEnding = (this.drain.expiresAt ?? Number.POSITIVE_INFINITY) - this.#fleet.clock.timeMs() <= ENDING_MS
@@ -89,7 +90,8 @@ export class Observation {
 
   /** A command may end before its restart does. So the count of a pool begins again when an endpoint is back from an early fall. */
   #listPools(target: DrainedTarget): readonly (readonly [string, readonly Endpoint[], PoolProbes])[] {
-    const [now, checkedAt] = [this.#fleet.clock.now(), this.#beganAt + checkSeconds(target) * 1000]
+    const now = this.#fleet.clock.now()
+    const checkedAt = this.#beganAt + checkSeconds(target) * 1000
     const returning = listReturning(this.#fleet, this.drain, target)
     for (const { id, index } of returning) {
       const isUp = healthOf(target.checked, index).state === 'up'

@@ -3,7 +3,8 @@ import { openTeams } from '@windrose/server/testing/teams'
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
-let [teams, clock] = []
+let teams
+let clock
 beforeEach(async () => {
   clock = new TestClock()
   const ci = { name: 'ci', role: 'operate', team: 'shop' }
@@ -26,7 +27,8 @@ async function renewed(as = 'ci', target = undefined, body = {}) {
 }
 
 test('a drain is a ticket 30 s after its last renewal, and the next deploy takes it over only then', async () => {
-  const [first, retry] = [await renewed(), await begin()]
+  const first = await renewed()
+  const retry = await begin()
   await clock.advance(28_000)
   expect([tickets(), await takeOver(retry)]).toEqual([[], []])
   expect((await post('ci', `/deploys/${retry}/check`)).silentSeconds).toEqual([28])

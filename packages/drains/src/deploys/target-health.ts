@@ -40,7 +40,8 @@ export function readHealth(
   target: DrainedTarget,
 ): { readonly sick: readonly string[]; readonly excused: readonly string[] } {
   const { clock } = fleet
-  const [name, drain] = [formatOverrideTarget(latest.target), firstAttempt(fleet, latest)]
+  const name = formatOverrideTarget(latest.target)
+  const drain = firstAttempt(fleet, latest)
   // A machine that restarts may leave its source, and register again later.
   if (drain.target.kind === 'endpoint' && !isGlob(name) && target.rows.size === 0)
     return { sick: [`${name} (no longer listed)`], excused: [] }
@@ -50,7 +51,8 @@ export function readHealth(
     all.flatMap((endpoint) =>
       test(healthOf(target.checked, endpoint.index), recordOf(target, endpoint)) ? endpoint.id : [],
     )
-  const [notUp, idle] = [idsWith((cell) => !isWorking(cell)), listIdle(drain, target)]
+  const notUp = idsWith((cell) => !isWorking(cell))
+  const idle = listIdle(drain, target)
   const sick = new Set([
     ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),
     ...idsWith((cell, { id, memory }) => !isWorking(cell) && (id === name || memory.fellAt >= beganAt)),

@@ -16,7 +16,8 @@ export function findLinger(fleet: Fleet, drain: Override, affected: readonly str
   const { rows, checked } = readTarget(fleet, drain.target)
   const servicesWith = (test: (cell: EndpointHealth) => boolean): ReadonlySet<number> =>
     new Set([...rows].flatMap((row) => (test(healthOf(checked, row)) ? endpoints[row]!.servedBy : [])))
-  const [alive, dead] = [servicesWith(isWorking), servicesWith(({ state }) => state === 'down')]
+  const alive = servicesWith(isWorking)
+  const dead = servicesWith(({ state }) => state === 'down')
   // The target may have recovered by the start of a planned drain.
   const served = lingering.filter(({ index }) => alive.has(index) || !dead.has(index) || drain.startsAt !== undefined)
   return Math.ceil(maxOf([0, ...served.map(({ lingerMs = 0 }) => askedMs ?? lingerMs)]) / 1000)

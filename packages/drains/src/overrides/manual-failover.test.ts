@@ -1,6 +1,7 @@
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
 const withSlowCheck = (text) => text.replace('checks:\n', 'checks:\n  slow: { type: tcp, port: 81, interval: 10m }\n')
 
 test.each([

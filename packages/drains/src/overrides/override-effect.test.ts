@@ -5,7 +5,8 @@ import { predictOverride } from './override-effect.ts'
 
 afterAll(removeSettings)
 
-const [FRA, IAD] = [['192.0.2.1'], ['192.0.2.2']]
+const FRA = ['192.0.2.1']
+const IAD = ['192.0.2.2']
 const BOTH = { pools: { fra: FRA, iad: IAD } }
 const fencedTo = (sites) => ({ geo: { areas: { 'country:DE': { sites, fence: true }, default: [] } } })
 

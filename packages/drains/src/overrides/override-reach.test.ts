@@ -25,13 +25,15 @@ async function open(config = CONFIG, options = {}) {
 
 async function openFleet() {
   const memory = new SharedMemory()
-  const [one, two] = [await open(CONFIG, { memory }), await open(CONFIG, { memory, name: 'ns2' })]
+  const one = await open(CONFIG, { memory })
+  const two = await open(CONFIG, { memory, name: 'ns2' })
   const beat = async () => {
     for (let i = 0; i < 3; i++) for (const { server } of [one, two]) await server.fleet.beat()
   }
   await beat()
   const unconfirmed = async () => {
-    const [listed, status] = [await one.api.get('/api/v1/overrides'), await one.api.get('/api/v1/status')]
+    const listed = await one.api.get('/api/v1/overrides')
+    const status = await one.api.get('/api/v1/status')
     expect(status.json().unconfirmed).toEqual(listed.json().unconfirmed)
     return listed.json().unconfirmed
   }

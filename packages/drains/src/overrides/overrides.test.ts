@@ -85,7 +85,8 @@ describe('an override', () => {
 
   test('reaches all servers with a common store, and the reply names those that do not have it yet', async () => {
     const memory = new SharedMemory()
-    const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
+    const one = await openFixture(CONFIG, { memory })
+    const two = await openFixture(CONFIG, { memory, name: 'ns2' })
     const own = await openApi(one)
     try {
       for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()

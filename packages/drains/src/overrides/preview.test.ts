@@ -39,7 +39,8 @@ test('a site can be drained although a pool stands for itself', async () => {
 
 describe('bookings', () => {
   const at = (hour) => `2099-01-04T${String(hour).padStart(2, '0')}:00Z`
-  let [server, api] = []
+  let server
+  let api
   const drain = async (target, more) =>
     (await api.post('/api/v1/overrides', { target, action: 'drain', reason: 'power', ...more })).json()
 

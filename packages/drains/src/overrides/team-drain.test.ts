@@ -8,7 +8,8 @@ beforeEach(async () => {
 })
 afterEach(() => fixture.close())
 
-const [FRA, IAD] = ['198.51.100.1', '198.51.100.2']
+const FRA = '198.51.100.1'
+const IAD = '198.51.100.2'
 const send = async (...request) => (await fixture.send(...request)).json()
 const drain = (as, target, more = {}) =>
   send(as, 'POST /overrides', { target, action: 'drain', reason: 'why', ...more })

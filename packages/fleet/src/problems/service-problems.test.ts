@@ -77,7 +77,8 @@ test.each([
   ['a spare address beside a dead one', ['L', 'N']],
   ['only a spare address', ['N']],
 ])('a server that is cut off keeps the error of a service with %s', (_, fra) => {
-  const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra }))]
+  const problems = new ServiceProblems()
+  const endpointIndex = indexOf(fixture({ fra }))
   problems.update(endpointIndex, false, 0)
   problems.update(endpointIndex, true, 10_000)
   endpointIndex.table.epochs[0]++
@@ -101,7 +102,8 @@ test.each([
 )
 
 test('a service is read again only when its epoch has moved', () => {
-  const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: ['U'] }))]
+  const problems = new ServiceProblems()
+  const endpointIndex = indexOf(fixture({ fra: ['U'] }))
   problems.update(endpointIndex, false)
   setHealth(endpointIndex.table.health, 0, DOWN)
   expect(problems.update(endpointIndex, false)).toBe(false)
@@ -123,7 +125,8 @@ test('a dead service names no site if its clients get different ones', () => {
 
 test('the error about a family with only a spare address waits for first verdicts, but not after an outage', () => {
   const waitsOf = (...states) => {
-    const [problems, endpointIndex] = [new ServiceProblems(), indexOf(fixture({ fra: states[0] }))]
+    const problems = new ServiceProblems()
+    const endpointIndex = indexOf(fixture({ fra: states[0] }))
     for (const [step, fra] of states.entries()) {
       endpointIndex.table.health.cells.set(fixture({ fra }).health.cells)
       endpointIndex.table.epochs[0]++

@@ -103,7 +103,8 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
  * help, since it answers only during an outage. One that has just become passive stands for its successor, which is not seen yet.
  */
 function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbsent: boolean): Found {
-  const [{ health }, { maps }] = [endpointIndex.table, endpointIndex]
+  const { health } = endpointIndex.table
+  const { maps } = endpointIndex
   const isUnvoted = (cell: EndpointHealth): boolean => cell.state === 'unknown' && (doubtsAbsent || !isNeverUp(cell))
   const listWith = (countsDrains: boolean): readonly UnservedGroup[] =>
     listUnserved(service, {

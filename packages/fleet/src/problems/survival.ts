@@ -224,7 +224,8 @@ function describe(text: string, some: readonly { readonly name: string }[]): rea
  */
 function withVotesOf(fleet: Fleet, left: readonly Vote[]): Readonly<Record<'lost' | 'kept', ReadonlySet<number>>> {
   const { endpointsOf, targets, pushing, table } = fleet.endpointIndex
-  const [lost, kept] = [new Set<number>(), new Set<number>()]
+  const lost = new Set<number>()
+  const kept = new Set<number>()
   // Without any voter there is no name server either.
   if (left.length === 0 || !someHealth(table.health, needsVotes)) return { lost, kept }
   const states = countVotes(left, new Uint8Array(targets.length)).global.slice()

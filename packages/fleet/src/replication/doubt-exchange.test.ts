@@ -69,7 +69,8 @@ test('a server names each place once, in order, and at most a hundred', () => {
 })
 
 test('a server asks its own prober and the agents for the samples of at most 200 targets, once in each beat', () => {
-  const [server, agent] = [open(), open()]
+  const server = open()
+  const agent = open()
   const wanted = Array.from({ length: 201 }, (_, i) => `t${i}`)
   const told = [0, 1999, 2000].map((now) => server.exchange.tell(now, { compared: wanted }))
   for (const body of [told[0].fields, told[0].fields, { compared: wanted }]) agent.exchange.hearRequests([{ body }])
@@ -79,7 +80,8 @@ test('a server asks its own prober and the agents for the samples of at most 200
 })
 
 test('a server names at most 500 targets that a manual failover waits for, to its own prober and to the agents', () => {
-  const [server, agent] = [open(), open()]
+  const server = open()
+  const agent = open()
   const awaited = Array.from({ length: 501 }, (_, i) => `t${i}`)
   const { fields, isUrgent } = server.exchange.tell(0, { awaited })
   agent.exchange.hearRequests([{ body: fields }])

@@ -102,7 +102,8 @@ export type Requests = Readonly<Partial<Record<'compared' | 'awaited', readonly 
 type Fields = Requests & { readonly doubts?: readonly string[] }
 
 function readRequests(fields: Readonly<Record<string, unknown>>): Requests {
-  const [compared, awaited] = [textsIn(fields['compared'], COMPARED_MAX), textsIn(fields['awaited'], AWAITED_MAX)]
+  const compared = textsIn(fields['compared'], COMPARED_MAX)
+  const awaited = textsIn(fields['awaited'], AWAITED_MAX)
   return { ...(compared.length > 0 && { compared }), ...(awaited.length > 0 && { awaited }) }
 }
 

@@ -4,7 +4,9 @@ import { readSavedFleet } from '../state/read-saved-fleet.ts'
 import { EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
 import { FleetZones } from './fleet-zones.ts'
 
-const [PRODUCTION, STAGING, RENAMED] = [['gslb.example.'], ['staging.example.'], ['new.example.']]
+const PRODUCTION = ['gslb.example.']
+const STAGING = ['staging.example.']
+const RENAMED = ['new.example.']
 const MANY = Array.from({ length: 5000 }, (_, i) => `zone${i}.example.`)
 
 let store: SharedMemory
@@ -31,7 +33,9 @@ function hideZones(server: TestServer): TestServer {
 }
 
 test('servers without a common zone take no overrides and no votes from each other, and say so while both run', async () => {
-  const [ns1, test1, test2] = [start('ns1', PRODUCTION), start('test1', STAGING), start('test2', STAGING)]
+  const ns1 = start('ns1', PRODUCTION)
+  const test1 = start('test1', STAGING)
+  const test2 = start('test2', STAGING)
   ns1.see('up', 'up')
   for (const server of [test1, test2]) server.see('down', 'up')
   await drain(test1, 'fra')
@@ -51,7 +55,8 @@ test('a server does not copy the entries of another fleet to its other stores', 
 })
 
 test('a fleet that replaces its only zone stays one: through a reload, a crash, a lost disk and a new server', async () => {
-  let [ns1, ns2] = [start('ns1', PRODUCTION), start('ns2', PRODUCTION)]
+  let ns1 = start('ns1', PRODUCTION)
+  let ns2 = start('ns2', PRODUCTION)
   const ns3 = start('ns3', PRODUCTION)
   await passTogether(2, ns1, ns2, ns3)
   ns1.reload({ zones: RENAMED })
@@ -88,7 +93,8 @@ test('a server without zones carries nothing between two fleets, and joins one w
 })
 
 test('servers of two fleets with one name leak nothing, whichever of them has the name', async () => {
-  const [ns1, ns2] = [start('ns1', PRODUCTION), start('ns2', PRODUCTION)]
+  const ns1 = start('ns1', PRODUCTION)
+  const ns2 = start('ns2', PRODUCTION)
   await drain(ns1, 'fra')
   await passTogether(4, ns1, ns2)
   const twin = start('ns1', STAGING)
@@ -114,7 +120,8 @@ test('a stored beat without zones is of the fleet, so that its overrides are not
 })
 
 test('5,000 zones add under 400 octets to a beat, and a server that has any one of them is of the fleet', async () => {
-  const [large, small] = [start('large', MANY), start('small', [MANY[4321]!])]
+  const large = start('large', MANY)
+  const small = start('small', [MANY[4321]!])
   const other = start(
     'other',
     MANY.map((zone) => `staging.${zone}`),

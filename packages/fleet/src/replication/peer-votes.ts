@@ -84,7 +84,8 @@ export function entryThatCounts(latest: PeerEntry, votes: Votes | undefined, now
  * it has no state, its last "up" counts for as long as that of a silent agent would. `known` are its votes at the step before.
  */
 export function bridgeGap(votes: Votes, known: Votes | undefined, entry: PeerEntry, now: number): void {
-  const [last, before] = [known?.last, votes.bridge]
+  const last = known?.last
+  const before = votes.bridge
   const listsOf = ({ body }: PeerEntry): string => Object.keys(fieldsOf(fieldsOf(body)['words'])).join()
   const hasGap = last !== undefined && (last.entry.start !== entry.start || listsOf(last.entry) !== listsOf(entry))
   const bridge = before ?? (hasGap ? last : undefined)

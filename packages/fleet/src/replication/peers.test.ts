@@ -16,7 +16,8 @@ test('a process that falls silent is reported as lost, but not one that was stop
 
 describe('a peer whose beat names a list of targets that has not arrived', () => {
   const { none, up, down } = TargetState
-  const [known, unknown] = [listTargets(['a', 'b']), listTargets(['a', 'b', 'c'])]
+  const known = listTargets(['a', 'b'])
+  const unknown = listTargets(['a', 'b', 'c'])
   const received = new Map()
   let peers: Peers
   const hear = (now, list, start = 1) => {
@@ -75,7 +76,8 @@ describe('a server with other targets', () => {
   }
 
   test('has its results and reasons read for the targets that both have', () => {
-    const [old, present] = [listOf(2, 3), listOf(1, 2, 3)]
+    const old = listOf(2, 3)
+    const present = listOf(1, 2, 3)
     const inOrder = (...values) => present.ids.map((id) => values[old.ids.indexOf(id) + 1])
     expect(hear(old, old, present)).toEqual({ states: inOrder(none, down, up), isUp: inOrder(undefined, false, true) })
   })
@@ -94,7 +96,8 @@ test('a process that lacks the target of an application votes by its front', () 
     makeProbeTarget('192.0.2.1', 'ipv4', { ...TCP, application }),
   )
   const front = findFront(shop)
-  const [theirs, ours] = [listTargets([front.id, blog.id]), listTargets([front.id, blog.id, shop.id])]
+  const theirs = listTargets([front.id, blog.id])
+  const ours = listTargets([front.id, blog.id, shop.id])
   const states = Uint8Array.from(theirs.ids, (id) => (id === blog.id ? down : up))
   const details = packDetails(theirs.ids.map((id) => ({ isUp: id === front.id, reason: id })))
   const body = { words: packedStates(theirs, states), early: { [front.id]: 50 } }

@@ -147,8 +147,10 @@ export class Peers {
 
   /** Reasons, latencies and loads of a process, by position of the target. */
   details(key: string): DetailLookup {
-    const [common, keyed] = [this.#commonDetails(key), this.#votes.get(key)?.keyed]
-    const [{ ids }, { length }] = [this.#all, this.#lists[0].ids]
+    const common = this.#commonDetails(key)
+    const keyed = this.#votes.get(key)?.keyed
+    const { ids } = this.#all
+    const { length } = this.#lists[0].ids
     const twins = this.#twinsForDetails(key)
     const byId = (id: string) =>
       keyed?.detail(id) ?? keyed?.detail(twins.get(id)?.find((twin) => keyed.has(twin)) ?? id)

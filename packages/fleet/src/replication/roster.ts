@@ -83,7 +83,8 @@ export class Roster {
   /** Call it at each step. `now` is in milliseconds of LivedClock. Returns whether the roster has grown or shrunk. */
   update(received: ReadonlyMap<string, PeerEntry>, peers: readonly Peer[], now: number, timeMs: number): boolean {
     const { self, stores, trust } = this.#options
-    const [keys, own] = [stores.length > 0 ? trust?.() : undefined, writerKey({ kind: 'server', ...self })]
+    const keys = stores.length > 0 ? trust?.() : undefined
+    const own = writerKey({ kind: 'server', ...self })
     if (keys !== this.#keys) this.#read = new WeakSet()
     this.#keys = keys
     const { size } = this.#heard
@@ -105,7 +106,8 @@ export class Roster {
   #note(entry: PeerEntry, peer: Peer | undefined, now: number, timeMs: number): void {
     if (this.#read.has(entry)) return
     this.#read.add(entry)
-    const [known, left] = [this.#heard.get(entry.key), fieldsOf(entry.body)['left'] === true]
+    const known = this.#heard.get(entry.key)
+    const left = fieldsOf(entry.body)['left'] === true
     // An entry that nobody saw arrive may be old. Only its own time tells, and a farewell has none.
     const writtenAt = Math.min(timeMs, peer?.body.time ?? (known?.left === left ? known.at : timeMs))
     const isSeen = Number.isFinite(entry.receivedAt)

@@ -22,7 +22,8 @@ export function comparedBits(cell: EndpointHealth): number {
  * these rows. Endpoints of sources are left out too, because their rows depend on the order in which they came.
  */
 export function countComparable(endpoints: Endpoints): number {
-  let [low, high] = [0, endpoints.length]
+  let low = 0
+  let high = endpoints.length
   while (low < high) {
     const middle = (low + high) >> 1
     const { addressOf, source } = endpoints[middle]!.endpoint

@@ -96,7 +96,8 @@ export function reindexChanged(
       joined.set(position, [...(joined.get(position) ?? []), endpoint])
   }
   if (joined.size === 0) return { ...before, configuration, table, endpoints }
-  const [usersOf, endpointsOf] = [before.usersOf.slice(0, targets.length), before.endpointsOf.slice(0, targets.length)]
+  const usersOf = before.usersOf.slice(0, targets.length)
+  const endpointsOf = before.endpointsOf.slice(0, targets.length)
   for (const [position, gained] of joined) {
     if (position >= targets.length) continue
     const kept = (before.usersOf[position] ?? []).filter((one) => endpoints[one.index] === one)

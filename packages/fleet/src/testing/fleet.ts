@@ -256,7 +256,8 @@ export class TestServer {
   get #counted(): CountedAnswers {
     const [home = 0, away = 0] = this.#answers
     const { sites } = this.#configuration
-    const [from, to] = [sites[0]!.name, sites[1]!.name]
+    const from = sites[0]!.name
+    const to = sites[1]!.name
     const pools = [
       { service: 'web', site: from, answers: home },
       { service: 'web', site: to, answers: away },
@@ -300,7 +301,8 @@ export class TestServer {
 
   #takeSamples(count: number): void {
     for (const [i, { id }] of this.#configuration.probeTargets.entries()) {
-      const [percent, [samples, failures]] = [this.failing?.[i], this.#sampled.get(id) ?? [0, 0]]
+      const percent = this.failing?.[i]
+      const [samples, failures] = this.#sampled.get(id) ?? [0, 0]
       if (percent === undefined) this.#sampled.delete(id)
       else this.#sampled.set(id, [samples + count, failures + (count * percent) / 100])
     }

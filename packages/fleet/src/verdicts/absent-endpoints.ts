@@ -76,7 +76,8 @@ export class AbsentEndpoints {
     }
     const responds = (row: number): boolean => !this.#watched.get(rows[row]!)?.isSilent && !rows[row]!.absence
     const isHeard = (row: number): boolean => !this.#watched.get(rows[row]!)?.failsSilently && !rows[row]!.absence
-    const [responderFor, refugeFor] = [findResponders(endpointIndex, responds), findResponders(endpointIndex, isHeard)]
+    const responderFor = findResponders(endpointIndex, responds)
+    const refugeFor = findResponders(endpointIndex, isHeard)
     const look = { endpointIndex, situation, responderFor, refugeFor }
     const isOutranked = findOutranked(endpointIndex, (row) => this.#watched.get(rows[row]!)?.isSilent === false)
     // All are judged by what the others were before this look.

@@ -80,7 +80,8 @@ export class PendingFailovers {
 
   #next(own: FamilyRecord, look: Look): PendingFailover | undefined {
     const { service, position, family, endpointIndex, situation } = look
-    const [{ now }, { health }] = [situation, endpointIndex.table]
+    const { now } = situation
+    const { health } = endpointIndex.table
     const dead = findDead(look)
     const checks = dead.flatMap((one) => probedTargets(one, endpointIndex)).map((i) => endpointIndex.targets[i]!.check)
     // A cluster with roles has chosen its active machine itself.
@@ -98,7 +99,8 @@ export class PendingFailovers {
 
     const failed = findPacingTargets(dead, look).map(({ check }) => check)
     const theirs = findPacingTargets(better, look).map(({ check }) => check)
-    const [checkMs, ownMs] = [maxOf(failed.map(turnMs)), maxOf(failed.map(probeRoundMs))]
+    const checkMs = maxOf(failed.map(turnMs))
+    const ownMs = maxOf(failed.map(probeRoundMs))
     const roundOf = this.#await(dead, better, look) ? (one: Check) => probeRoundMs(whileAwaited(one)) : probeRoundMs
     // A standby with slow probes must not keep the clients at a dead pool for minutes.
     const theirsMs = Math.min(checkMs, maxOf(theirs.map(roundOf)))
@@ -134,7 +136,8 @@ export class PendingFailovers {
 
 /** Whether the latest probes contradict the verdicts. */
 function mayTurn(dead: readonly Endpoint[], better: readonly Endpoint[], look: Look): boolean {
-  const [{ endpoints }, { states, failureOf, hasFailed }] = [look.endpointIndex, look.situation]
+  const { endpoints } = look.endpointIndex
+  const { states, failureOf, hasFailed } = look.situation
   // After a start, an endpoint that has failed every probe has no vote yet.
   const isFailing = (one: IndexedEndpoint): boolean => {
     const state = stateOn(one, states[0]!)

@@ -34,7 +34,8 @@ test.each([
 })
 
 test('endpoints that lose their votes one after the other become stale together, but none later than alone', () => {
-  const [unvoted, ms] = [new UnvotedEndpoints(), detectionMs(TCP)]
+  const unvoted = new UnvotedEndpoints()
+  const ms = detectionMs(TCP)
   const losses = [
     [SLOW, 0],
     [TCP, 100],

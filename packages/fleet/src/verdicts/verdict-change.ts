@@ -20,8 +20,10 @@ export function findChange(
   before: EndpointHealth,
   after: EndpointHealth,
 ): VerdictChange | undefined {
-  const [from, to] = [cellVerdict(before), cellVerdict(after)]
-  const [wasPassive, isPassive] = [before.state === 'passive', after.state === 'passive']
+  const from = cellVerdict(before)
+  const to = cellVerdict(after)
+  const wasPassive = before.state === 'passive'
+  const isPassive = after.state === 'passive'
   if (from === to && presentResult(before) === presentResult(after) && wasPassive === isPassive) return undefined
   return { endpoint, from, to, ...(wasPassive && { wasPassive }), ...(isPassive && { isPassive }) }
 }

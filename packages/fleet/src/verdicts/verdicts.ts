@@ -82,9 +82,12 @@ export class Verdicts implements KnownVerdicts {
     const plannedOf = matchOverrides(situation.planned, teamOf)
     const keepsOut = findKeptOut(situation.overrides, situation.timeMs, teamOf)
     const write = ({ id, index }: Pick<IndexedEndpoint, 'id' | 'index'>): void => {
-      const [endpoint, configured] = [endpointIndex.endpoints[index]!, endpointIndex.configuration.endpoints[index]!]
+      const endpoint = endpointIndex.endpoints[index]!
+      const configured = endpointIndex.configuration.endpoints[index]!
       const record = this.records.of(endpoint)
-      const [was, wasInMaintenance, override] = [healthOf(health, index), isInMaintenance(record), overrideOf(id)]
+      const was = healthOf(health, index)
+      const wasInMaintenance = isInMaintenance(record)
+      const override = overrideOf(id)
       const judged = this.#update(endpoint, override !== undefined && keepsOut(id), endpointIndex, situation)
       const written = writeEndpoint(
         endpointIndex,
@@ -129,7 +132,8 @@ export class Verdicts implements KnownVerdicts {
     endpointIndex: EndpointIndex,
     situation: Situation,
   ): IndexedEndpoint {
-    const [record, { now }] = [this.records.of(endpoint), situation]
+    const record = this.records.of(endpoint)
+    const { now } = situation
     const { memory, keptOutUntil } = record
     record.keptOutUntil = trueUntil(keepsOut, keptOutUntil, now)
     record.unreachedFrom = situation.unreached?.get(endpoint.id)
@@ -175,7 +179,8 @@ export class Verdicts implements KnownVerdicts {
     if (this.#before === undefined) return
     const warmed = followNewcomers(endpointIndex.configuration, this.records.rows, { were, are }, this.#before.now)
     for (const row of [...rows, ...warmed]) {
-      const [was, is] = [before.endpoints[row], endpointIndex.endpoints[row]]
+      const was = before.endpoints[row]
+      const is = endpointIndex.endpoints[row]
       const isTimed = this.#dueAt[row] !== NO_END && isUnready(is?.rule) === isUnready(was?.rule)
       this.#dueAt[row] = is?.id !== was?.id || isTimed ? AT_ONCE : NO_END
     }

@@ -59,7 +59,8 @@ export function writeEndpoint(
   let dueAt = NO_END
   let changesInMs = Number.POSITIVE_INFINITY
   for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
-    const [row, memory] = [states[view]!, memoryIn(record, name)]
+    const row = states[view]!
+    const memory = memoryIn(record, name)
     let stability = Number.POSITIVE_INFINITY
     for (const i of counting) {
       const { id, check } = targets[i]!

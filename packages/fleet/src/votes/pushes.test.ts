@@ -66,7 +66,8 @@ test('the first push is due within the ttl after another check gave the endpoint
 })
 
 test('another server uses a push for the rest of its time, whatever its own clock shows', () => {
-  const [taker, other] = [new Pushes(), new Pushes()]
+  const taker = new Pushes()
+  const other = new Pushes()
   taker.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
   expect(other.merge(taker.save(endpointIndex, 11_000), 500_000)).toBe(true)
   expect(other.merge(taker.save(endpointIndex, 12_000), 501_000)).toBe(false)
@@ -77,7 +78,8 @@ test('servers with the same pushes use the same last one, in whatever order they
   const anyPush = fc.tuple(fc.constantFrom('ok', 'warning', 'critical'), fc.constant(''), fc.constant(0), fc.nat(3))
   await fc.assert(
     fc.property(fc.array(anyPush, { maxLength: 6 }), (all) => {
-      const [forwards, backwards] = [new Pushes(), new Pushes()]
+      const forwards = new Pushes()
+      const backwards = new Pushes()
       for (const push of all) forwards.merge({ [id]: push }, 0)
       for (const push of all.toReversed()) backwards.merge({ [id]: push }, 0)
       expect(backwards.of(id)).toEqual(forwards.of(id))
@@ -86,11 +88,10 @@ test('servers with the same pushes use the same last one, in whatever order they
 })
 
 test('a push from a clock that was ahead yields to a later one, in whatever order they arrive', () => {
-  const [timeMs, hour] = [1e12, 3_600_000]
-  const [old, fresh] = [
-    ['ok', 'old', 60_000, timeMs + hour],
-    ['critical', 'fresh', 0, timeMs],
-  ]
+  const timeMs = 1e12
+  const hour = 3_600_000
+  const old = ['ok', 'old', 60_000, timeMs + hour]
+  const fresh = ['critical', 'fresh', 0, timeMs]
   for (const order of [
     [old, fresh],
     [fresh, old],
@@ -106,13 +107,16 @@ test.each([
   ['ahead', 3_600_000, 3_600_000],
   ['ahead only for the later one', 0, 3_600_000],
 ])('a saved push does not replace a later one because it looks younger, with clocks that are %s', (_, saved, later) => {
-  const [pushes, delivery] = [new Pushes(), { sender: 'ams/ns1', epochMs: 1e12 - 100_000 }]
+  const pushes = new Pushes()
+  const delivery = { sender: 'ams/ns1', epochMs: 1e12 - 100_000 }
   pushes.merge({ [id]: ['critical', '', 20_000, 1e12 - 20_000 + later] }, 100_000, delivery)
   expect(pushes.merge({ [id]: ['ok', '', 0, 1e12 - 60_000 + saved] }, 100_000, delivery)).toBe(false)
 })
 
 test('after a crash, new pushes overtake the lost ones that had their counts from a clock that was ahead', () => {
-  const [crashed, other, ahead] = [new Pushes(), new Pushes(), 1e12 + 3_600_000]
+  const crashed = new Pushes()
+  const other = new Pushes()
+  const ahead = 1e12 + 3_600_000
   crashed.merge({ [id]: ['ok', 'saved', 0, ahead] }, 0)
   other.merge({ [id]: ['ok', 'lost', 0, ahead + 3000] }, 0)
   crashed.push(id, { status: 'critical', reason: 'new', takenAt: 4000 }, 1e12)
@@ -124,7 +128,8 @@ test('each push replaces the one before it, however the clocks of two servers di
   const anyLead = fc.integer({ min: -60_000, max: 60_000 })
   await fc.assert(
     fc.property(anyLead, fc.array(fc.integer({ min: 1000, max: 60_000 }), { maxLength: 6 }), (leadMs, pauses) => {
-      const [taker, other] = [new Pushes(), new Pushes()]
+      const taker = new Pushes()
+      const other = new Pushes()
       let now = 0
       for (const pauseMs of pauses) {
         now += pauseMs
@@ -318,7 +323,8 @@ test.each([
   const body = { lived: 30_000, last: { target: ['ok', '', 1000, 1] } }
   const parts = new Map([['pushes', { incarnation, part: 1, body }]])
   const server = { kind: 'server', vantage: 'iad', name: 'ns2', incarnation: 2, receivedAt: 0, body: {}, parts }
-  const [pushes, shared] = [new Pushes(), new SharedParts({ received: new Map([['iad', server]]) })]
+  const pushes = new Pushes()
+  const shared = new SharedParts({ received: new Map([['iad', server]]) })
   new PushSharing(
     pushes,
     shared,
@@ -331,8 +337,10 @@ test.each([
 })
 
 test('the next push to a server whose clock is behind beats an old push with a higher count everywhere', () => {
-  const [right, behind] = [new Pushes(), new Pushes()]
-  const [EPOCH_MS, BEHIND_MS] = [1_700_000_000_000, 1_600_000_000_000]
+  const right = new Pushes()
+  const behind = new Pushes()
+  const EPOCH_MS = 1_700_000_000_000
+  const BEHIND_MS = 1_600_000_000_000
   const old = { target: ['critical', '', 5000, EPOCH_MS - 60_000] }
   behind.push('target', { status: 'ok', reason: '', takenAt: 0 }, BEHIND_MS)
   behind.merge(old, 0, { epochMs: BEHIND_MS })
@@ -343,7 +351,8 @@ test('the next push to a server whose clock is behind beats an old push with a h
 })
 
 test('pushes to a server that has lost its disk count at the others, although its clock is behind', async () => {
-  const [memory, settings] = [new SharedMemory(), { sites: ['fra'], check: PUSH as Check }]
+  const memory = new SharedMemory()
+  const settings = { sites: ['fra'], check: PUSH as Check }
   const [lost, other] = ['ams', 'ord'].map((name) => new TestServer(name, [memory], settings))
   const [target] = lost.fleet.endpointIndex.targets
   await passTogether(10, lost, other)

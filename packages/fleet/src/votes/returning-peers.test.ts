@@ -13,7 +13,8 @@ const contactAt = (now) => ({ phase: now < START_MS ? 'starting' : 'connected', 
 /** Returns a function that takes the latest beat of a peer, and says whether its "down" counts. */
 function openFleet() {
   const received = new Map()
-  const [peers, returning] = [new Peers(() => received), new ReturningPeers()]
+  const peers = new Peers(() => received)
+  const returning = new ReturningPeers()
   peers.setList(LIST, LIST)
   return (now, receivedAt, words = DOWN, own = TargetState.up) => {
     const writer = { key: 'server:ams/ns1', kind: 'server', vantage: 'ams', name: 'ns1', start: 1 }

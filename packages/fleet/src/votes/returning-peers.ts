@@ -77,7 +77,8 @@ function withoutOutdated(
 ): Uint8Array {
   const outdated = all[voter]
   if (!outdated?.size) return rows[voter]!
-  const [states, positions] = [rows[voter]!.slice(), positionsIn(list)]
+  const states = rows[voter]!.slice()
+  const positions = positionsIn(list)
   for (const id of outdated.keys()) {
     const i = positions.get(id)
     if (i === undefined) continue

@@ -110,7 +110,8 @@ export class UnreachedTargets {
       const { id, check } = targets[i]!
       if (check.vantages !== undefined) continue
       const reached = vantagesWithState(heard, i)
-      const [failing, awaited] = [new Set<string>(), new Set<string>()]
+      const failing = new Set<string>()
+      const awaited = new Set<string>()
       for (const [n, { key, vantage, states }] of heard.entries()) {
         if (reached.has(vantage) || !hasFamily(states, targets, i)) continue
         details[n] ??= detailsOf(key)
@@ -149,7 +150,8 @@ export class UnreachedTargets {
     const probed = endpoints.filter(({ counting }) => counting.length > 0)
     const groupsWith = (counts: (i: number) => boolean): ReadonlySet<string> =>
       new Set(probed.filter((one) => passes(one, counts)).flatMap(groupsOf))
-    const [withMajor, withOther] = [groupsWith(isMajor), groupsWith((i) => !isMinor(i))]
+    const withMajor = groupsWith(isMajor)
+    const withOther = groupsWith((i) => !isMinor(i))
     for (const endpoint of probed) {
       const before = this.#endpoints.get(endpoint.id)
       const [isLow, better] = before === undefined ? [isMinor, withMajor] : [mayBeMinor, withOther]

@@ -22,7 +22,8 @@ test.each([
 })
 
 test('a server waits for one that disagrees until that writes again, or has missed a beat', async () => {
-  const [heard, silent] = [await startBeside('down', 'up'), await startBeside('down', 'up')]
+  const heard = await startBeside('down', 'up')
+  const silent = await startBeside('down', 'up')
   await passTogether(2, heard.other, heard.server)
   await silent.server.pass(2)
   expect([heard, silent].map(({ server }) => server.fleet.expectsDissent)).toEqual([false, true])

@@ -37,7 +37,8 @@ export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: Site
     const learnt = names.flatMap((name) => groups.get(name) ?? [])
     if (learnt.length === 0 || !places.hasPoint(place)) return 0
     if (!kmOf.has(place)) kmOf.set(place, distances.from(places.coordinates(place)))
-    const [km, corrections] = [kmOf.get(place)!, sumCorrections(learnt)]
+    const km = kmOf.get(place)!
+    const corrections = sumCorrections(learnt)
     // If no site overtakes another among all of them, none does in any map.
     const hasEffect = orderByRoundTrip(sortByDistance(columns, km), km, distances.sites, corrections)
     return hasEffect ? corrected.push({ km, corrections }) : 0

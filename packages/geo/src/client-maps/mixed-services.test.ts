@@ -51,7 +51,8 @@ describe('with the included database', () => {
   )
 
   function inside(address, length, rest) {
-    const [kept, cleared] = [maskAddress(address, length), maskAddress(rest, length)]
+    const kept = maskAddress(address, length)
+    const cleared = maskAddress(rest, length)
     return rest.map((octet, i) => kept[i] | (octet ^ cleared[i]))
   }
 
@@ -65,7 +66,8 @@ describe('with the included database', () => {
     let lostBits = 0
     const clients = await fc.sample(anyClient, { numRuns: 2000, seed: 1 })
     for (const client of clients) {
-      const [shared, own] = [findClass(maps[i], client), findClass(alone, client)]
+      const shared = findClass(maps[i], client)
+      const own = findClass(alone, client)
       assert.equal(shared.number, own.number)
       assert(shared.length >= own.length)
       lostBits += shared.length - own.length
@@ -75,10 +77,8 @@ describe('with the included database', () => {
 
   test('a service by continent keeps its IPv6 scopes beside one with four nearest sites', () => {
     const spec = { areas: [table('continent:EU')] }
-    const [alone, [shared]] = [
-      compileMap(databases, spec),
-      compileMaps(databases, [spec, { sites: [FRA, IAD, SJC, SIN] }]),
-    ]
+    const alone = compileMap(databases, spec)
+    const [shared] = compileMaps(databases, [spec, { sites: [FRA, IAD, SJC, SIN] }])
     for (const address of ['2600:1700:1234::', '2607:fb90:1234::', '2600:1010:1234::'].map((text) =>
       readAddress(text),
     )) {

@@ -157,7 +157,8 @@ class Cells {
 
   /** Whether the networks of the `other` cell may be given the `main` one. */
   standsFor(main: number, other: number): boolean {
-    const [a, b] = [this.at(main), this.at(other)]
+    const a = this.at(main)
+    const b = this.at(other)
     return a.country === b.country && a.state === b.state && greatCircleKm(pointOf(a), pointOf(b)) <= FAR_KM
   }
 

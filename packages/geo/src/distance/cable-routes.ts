@@ -24,7 +24,8 @@ const HUBS = REGIONS.flatMap((hubs, region) =>
 const HUBS_OF = REGIONS.map((_, region) => [...HUBS.keys()].filter((hub) => HUBS[hub]!.region === region))
 
 export function accessOf(at: UnitVector): Access {
-  let [region, best] = [0, Number.NEGATIVE_INFINITY]
+  let region = 0
+  let best = Number.NEGATIVE_INFINITY
   // This runs for every place of a City database: the scalar product orders like the distance, and is cheaper.
   for (const hub of HUBS) {
     const nearness = at[0] * hub.at[0] + at[1] * hub.at[1] + at[2] * hub.at[2]
@@ -82,7 +83,8 @@ function isIsland(hub: number): boolean {
 }
 
 function areJoined(a: number, b: number): boolean {
-  const [one, other] = [HUBS[a]!, HUBS[b]!]
+  const one = HUBS[a]!
+  const other = HUBS[b]!
   const leads = (from: string, to: string): boolean => (CABLES[from] ?? SPURS[from])?.includes(to) === true
   return one.region === other.region || leads(one.name, other.name) || leads(other.name, one.name)
 }

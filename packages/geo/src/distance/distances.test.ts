@@ -6,7 +6,9 @@ import { greatCircleKm } from './great-circle.ts'
 import { ViewOrder } from './view-order.ts'
 
 const at = (latitude: number, longitude: number) => ({ latitude, longitude })
-const [SEOUL, AMSTERDAM, FREMONT] = [at(37.6, 127), at(52.4, 4.9), at(37.5, -122)]
+const SEOUL = at(37.6, 127)
+const AMSTERDAM = at(52.4, 4.9)
+const FREMONT = at(37.5, -122)
 const route = (from, to) => new Distances([to], true).routes(from)[0]!
 
 test('Seoul is nearer to Amsterdam by the great circle, and to California along cables, for sites and for views', () => {

@@ -36,7 +36,8 @@ function nearerPart(polygon: readonly Point[], own: Point, other: Point): readon
   if (polygon.every((corner) => beyond(corner) <= 0)) return polygon
   return polygon.flatMap((from, index): Point[] => {
     const to = polygon[(index + 1) % polygon.length]!
-    const [start, end] = [beyond(from), beyond(to)]
+    const start = beyond(from)
+    const end = beyond(to)
     const kept = start <= 0 ? [from] : []
     if (start <= 0 === end <= 0) return kept
     const part = start / (start - end)

@@ -85,7 +85,8 @@ export function doubtChecks({
   if (unnoticed !== undefined)
     return `${unnoticed.id} has no check, so it would stay in the answers when its site is down`
   if (guarantee.claim.kind === 'survives' || !restsOnOrder || guarantee.lost === 0) return false
-  const [checked, unchecked] = [new Set<number>(), new Set<number>()]
+  const checked = new Set<number>()
+  const unchecked = new Set<number>()
   for (const { index } of endpoints) {
     const { rule, site } = configuration.endpoints[index]!
     ;(noticesFailure(rule) ? checked : unchecked).add(site)

@@ -166,7 +166,8 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
     for (let i = from; i < trial.sites.length && down.length < lost; i++) {
       trial.spend(1 + routes.length / ROUTES_PER_STEP)
       const site = trial.sites[i]!
-      const [more, after] = [[...down, site], loads.slice()]
+      const more = [...down, site]
+      const after = loads.slice()
       const moved = routes.map((route) => {
         if (!route.consulted.includes(site)) return route
         const next = follow(route, more)

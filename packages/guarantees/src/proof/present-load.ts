@@ -65,7 +65,8 @@ function searchOverloads(
   { health }: PredictedState,
   steps: number,
 ): Record<'breaches' | 'doubts', ReadonlyMap<GuaranteeProof, string>> & { readonly tried: number } {
-  const [breaches, doubts] = [new Map<GuaranteeProof, string>(), new Map<GuaranteeProof, string>()]
+  const breaches = new Map<GuaranteeProof, string>()
+  const doubts = new Map<GuaranteeProof, string>()
   const most = claims.reduce((max, { allowed }) => Math.max(max, allowed), -1)
   const limits = limitsOf(sites)
   if (hasAmpleRoom(flows, limits, most)) return { breaches, doubts, tried: most }
@@ -92,7 +93,8 @@ function searchOverloads(
         users.flat().every((one) => one.service.name === service),
     )
 
-  let [open, left] = [claims, steps]
+  let open = claims
+  let left = steps
   for (const lost of listLosses(largest, most)) {
     open = open.filter(({ proof, allowed }) => allowed >= lost.length && !breaches.has(proof))
     if (open.length === 0) break
@@ -147,7 +149,8 @@ function sumOwnLoads({ index, answers }: LossPredictor, { measured }: PredictedS
 
 /** The names of the sites at which the checks see every endpoint down. */
 function findDownSites({ endpoints, sites }: PredictedConfiguration, { health }: PredictedState): readonly string[] {
-  const [all, alive] = [new Set<number>(), new Set<number>()]
+  const all = new Set<number>()
+  const alive = new Set<number>()
   for (const { endpoint, site } of endpoints) {
     if (endpoint.weight === 0) continue
     const cell = healthOf(health, endpoint.index)

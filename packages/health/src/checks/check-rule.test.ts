@@ -13,7 +13,9 @@ const group = (word: CheckGroup['word'], least: number, ...of: CheckRule[]): Che
 }
 const all = (...of: CheckRule[]) => group('all', of.length, ...of)
 const any = (...of: CheckRule[]) => group('any', 1, ...of)
-const [a, b, c] = [leaf('a'), leaf('b'), leaf('c')]
+const a = leaf('a')
+const b = leaf('b')
+const c = leaf('c')
 
 /** `UD?`: the states of the checks a, b, c. */
 function evaluate(rule: CheckRule, letters: string): Letter {
@@ -56,7 +58,8 @@ test('a check that improves never makes the endpoint worse', async () => {
   await fc.assert(
     fc.property(rules, fc.tuple(letter, letter, letter), fc.nat(2), (rule, letters, at) => {
       const better = letters.map((one, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(one) + 1)]! : one))
-      const [before, after] = [evaluate(rule, letters.join('')), evaluate(rule, better.join(''))]
+      const before = evaluate(rule, letters.join(''))
+      const after = evaluate(rule, better.join(''))
       expect(ranks.indexOf(after)).toBeGreaterThanOrEqual(ranks.indexOf(before))
     }),
   )

@@ -14,7 +14,8 @@ test.each([
   [{}, { timeoutMs: 3000, intervalMs: 20_000 }],
   [{ tolerant: 3, fastIntervalMs: 1000 }, {}],
 ])('a check that changes from %j to %j continues the earlier target', (from, to) => {
-  const [before, after] = [targetOf(from), targetOf(to)]
+  const before = targetOf(from)
+  const after = targetOf(to)
   expect([...findPredecessors([before], [before, after])]).toEqual([[after.id, before.id]])
 })
 

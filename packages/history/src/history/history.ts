@@ -72,7 +72,8 @@ const POLL_MS = 10_000
 
 export function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
   const { at, service, site, source, by, added } = line
-  const [removed, reweighted] = [line.removed.map(([address]) => address), line.reweighted.map(([address]) => address)]
+  const removed = line.removed.map(([address]) => address)
+  const reweighted = line.reweighted.map(([address]) => address)
   const list = { service, site, source, at, writtenAt: at, author: by, server: '', endpoints: [] }
   const what =
     added.length + removed.length === 0

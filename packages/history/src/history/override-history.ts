@@ -35,7 +35,8 @@ export class OverrideHistory {
   /** Records what has changed since the last call, however old it seems: the clock may be wrong. */
   poll(now: number): void {
     this.#pollRenamed(now)
-    const [before, { set }] = [this.#known, this.#overrides]
+    const before = this.#known
+    const { set } = this.#overrides
     if (set === before) return
     this.#known = set
     for (const [id, override] of set.made) if (!before.made.has(id)) this.#addOverride(override, now)
@@ -51,7 +52,8 @@ export class OverrideHistory {
 
   /** With those that servers have already forgotten. */
   async read(week: TimeRange): Promise<GrowingSet<Override>> {
-    const [made, cleared] = [new Map<string, Override>(), new Map<string, Clearing>()]
+    const made = new Map<string, Override>()
+    const cleared = new Map<string, Clearing>()
     for await (const { override } of this.#files.read<OverrideLine>('override', week)) made.set(override.id, override)
     for await (const { clearing } of this.#files.read<ClearingLine>('clearing', week))
       cleared.set(clearing.id, clearing)

@@ -73,7 +73,8 @@ export class SourceHistory {
     const removed = before.filter(({ address }) => !weights.has(address)).map(weighted)
     const reweighted = before.filter(({ address, weight }) => (weights.get(address) ?? weight) !== weight).map(weighted)
     if (added.length + removed.length + reweighted.length === 0) return
-    const [at, by] = [this.#now(), cause === 'expired' ? '' : author]
+    const at = this.#now()
+    const by = cause === 'expired' ? '' : author
     const line: SourceLine = { kind: 'source', at, service, site, source, by, added, removed, reweighted }
     const hasRoom =
       this.#hourly.take(`${service}/${site}`, author, 1, POOL_CHANGES_MAX, at) &&

@@ -60,7 +60,8 @@ test('the clients of each service are computed from its own part of the state, w
 })
 
 test('shares are weighted by population until the service has queries, and follow the queries twice a minute', async () => {
-  let [time, queries] = [1_800_000_000_000, 0]
+  let time = 1_800_000_000_000
+  let queries = 0
   const traffic = { byClass: () => (queries === 0 ? undefined : { queries, counts: Float64Array.of(queries) }) }
   const shares = openShares(server.host.whatIf, () => time, traffic)
   const ask = () => shares.of({ service: 'hall', type: 'A' })
@@ -94,7 +95,8 @@ test('a shared computation stops only when all its callers have left, and the ne
   const shares = openShares({ run }, () => 0)
   const ask = (signal) => void shares.of({ service: 'web', type: 'A' }, { signal })
   const stopped = () => run.mock.calls.map(([, , signal]) => signal.aborted)
-  const [first, second] = [new AbortController(), new AbortController()]
+  const first = new AbortController()
+  const second = new AbortController()
   for (const { signal } of [first, second]) ask(signal)
   first.abort()
   expect(stopped()).toEqual([false])

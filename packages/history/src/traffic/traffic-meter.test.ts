@@ -83,7 +83,8 @@ function pass(ms: number, ...servers: ReturnType<typeof openServer>[]): void {
 }
 
 test('adds up the queries of all servers, with names in lower case and resolvers by client subnet', () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2')
   ns1.ask(30, { qname: 'WWW.Example.' })
   ns2.ask(60, { subnet: '198.51.100.0' })
   pass(REPORT_MS, ns1, ns2)
@@ -100,7 +101,8 @@ test('adds up the queries of all servers, with names in lower case and resolvers
 })
 
 test('the checks of another name server are told apart, and stay in all counts', () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2', 'SOA')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2', 'SOA')
   ns1.ask(30)
   ns2.ask(15)
   pass(REPORT_MS, ns1, ns2)
@@ -109,7 +111,8 @@ test('the checks of another name server are told apart, and stay in all counts',
 })
 
 test('steady traffic is a level line in every span, also in the step that is not over', () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2')
   for (let i = 0; i < 70; i++) {
     for (const server of [ns1, ns2]) server.ask(150)
     pass(REPORT_MS, ns1, ns2)
@@ -122,7 +125,8 @@ test('steady traffic is a level line in every span, also in the step that is not
 })
 
 test('queries leave each span when they are older than it, also those of a server that is gone', () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2')
   ns1.ask(10)
   ns2.ask(20)
   pass(REPORT_MS, ns2, ns1)
@@ -153,7 +157,8 @@ test('a flood of random names neither grows the report nor hides a frequent name
 })
 
 test('the week and the counts by class outlive a restart, with the queries of a lost server', async () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2')
   ns2.ask(50)
   pass(REPORT_MS, ns2, ns1)
   ns1.ask(400)
@@ -165,7 +170,8 @@ test('the week and the counts by class outlive a restart, with the queries of a 
 })
 
 test('names and resolvers leave the file after a week, also those of a server that is gone', async () => {
-  const [ns1, ns2] = [openServer(), openServer('ns2')]
+  const ns1 = openServer()
+  const ns2 = openServer('ns2')
   ns1.ask(5, { qname: 'own.example.' })
   ns2.ask(5, { qname: 'other.example.' })
   pass(REPORT_MS, ns2, ns1)

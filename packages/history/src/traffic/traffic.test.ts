@@ -18,7 +18,8 @@ test('shows where the clients of a service go if everything is up, now, and whil
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
   const run = jest.spyOn(server.host.whatIf, 'run')
   const ask = async (more = '') => (await api.get(`/api/v1/clients?service=web${more}`)).json()
-  const [fra, iad] = [[{ site: 'fra', share: 1 }], [{ site: 'iad', share: 1 }]]
+  const fra = [{ site: 'fra', share: 1 }]
+  const iad = [{ site: 'iad', share: 1 }]
   expect(await ask()).toMatchObject({ before: fra, after: fra, moved: 0 })
   expect((await api.get('/api/v1/clients')).json()).toMatchObject({ service: 'web' })
   expect(await ask('&drain=fra')).toMatchObject({ before: fra, after: iad, moved: 1 })

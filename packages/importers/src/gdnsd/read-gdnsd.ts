@@ -66,11 +66,9 @@ function readOptions(draft: Draft, options: GdnsdSettings): Ttls {
     else draft.leaveOut(listen!.position, `${quoteEntry(listen!)}: not an address`, 'add it to "listen"')
   }
   if (draft.listen.join() === '0.0.0.0:53,[::]:53') draft.listen.length = 0
-  const [payload, nsid, chaos] = [
-    options.number('max_edns_response'),
-    options.text('nsid_ascii'),
-    options.text('chaos_response'),
-  ]
+  const payload = options.number('max_edns_response')
+  const nsid = options.text('nsid_ascii')
+  const chaos = options.text('chaos_response')
   if (payload !== undefined && payload !== 1232)
     draft.server.set('edns_payload', Math.min(Math.max(payload, 512), 4096))
   const octets = options.take('nsid')

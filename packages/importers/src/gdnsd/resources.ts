@@ -105,7 +105,8 @@ export class Resources {
   #datacenters({ entry, inherited }: Definition, open: readonly string[]) {
     const settings = new GdnsdSettings(this.#draft, inherited, entry.value)
     const order = settings.list('datacenters') ?? []
-    const [skipsFirst, map] = [settings.flag('skip_first'), settings.text('map')]
+    const skipsFirst = settings.flag('skip_first')
+    const map = settings.text('map')
     const dcmap = settings.hash('dcmap')
     const plugin = settings.text('plugin') ?? 'multifo'
     const sites = new Map<string, PlanPart>()

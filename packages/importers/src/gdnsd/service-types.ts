@@ -39,7 +39,8 @@ function checksOf(draft: Draft, entry: VscfEntry): readonly YamlValue[] {
     case 'static':
       return settings.text('state')?.toUpperCase() === 'DOWN' ? [draft.downCheck()] : []
     case 'http_status': {
-      const [path, host] = [settings.text('url_path'), settings.text('vhost')]
+      const path = settings.text('url_path')
+      const host = settings.text('vhost')
       return probe({ type: 'http', port, path, host, status: settings.list('ok_codes')?.map(Number) ?? [200] })
     }
     case 'tcp_connect':

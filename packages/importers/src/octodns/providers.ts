@@ -131,7 +131,8 @@ function filesOf(
     (hasZoneFiles && find('.yaml')) || [],
     shared === undefined ? [] : join(folder, shared),
   ]
-  const [ttl, replaces] = [settings.ttl ?? DEFAULT_TTL, settings.flag('populate_should_replace')]
+  const ttl = settings.ttl ?? DEFAULT_TTL
+  const replaces = settings.flag('populate_should_replace')
   return paths
     .flat()
     .sort()

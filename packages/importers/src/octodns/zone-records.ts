@@ -35,7 +35,8 @@ export class ZoneRecords {
       else
         for (const [i, view] of entry.items.entries()) {
           const origin = i === 0 && view !== entry ? joinComments(entry.origin, view.origin) : view.origin
-          const [type, ttl] = [view.textAt('type')?.trim().toUpperCase() ?? '', view.at('ttl')?.number ?? file.ttl]
+          const type = view.textAt('type')?.trim().toUpperCase() ?? ''
+          const ttl = view.at('ttl')?.number ?? file.ttl
           this.#add({ owner, type, ttl: ttl ?? DEFAULT_TTL, isTtlAssumed: ttl === undefined, view, origin }, file)
         }
     }

@@ -36,7 +36,9 @@ export function respellExport(original: string, zone: string): { text: string; r
     isRoute53: isFrom(text, /\.awsdns-/i),
     hasTtl: false,
   }
-  const [reader, parts, remarks] = [new EntryReader(text), [] as string[], new Map<number, Remarks>()]
+  const reader = new EntryReader(text)
+  const parts = [] as string[]
+  const remarks = new Map<number, Remarks>()
   let copied = 0
   for (let entry = reader.next(); entry !== undefined; entry = reader.next()) {
     if (entry.fault !== undefined) continue

@@ -83,7 +83,8 @@ const NEXT_PAGE: readonly string[] = ['NextToken', 'NextRecordName', 'NextMarker
 function readBlocks(draft: Draft, root: SourceValue | undefined): Map<string, string[]> {
   const blocks = new Map<string, string[]>()
   for (const view of root?.at('CidrBlocks')?.items ?? []) {
-    const [text = '', location = ''] = [view.textAt('CidrBlock'), view.textAt('LocationName')]
+    const text = view.textAt('CidrBlock') ?? ''
+    const location = view.textAt('LocationName') ?? ''
     const prefix = readPrefix(text)?.prefix
     if (prefix === undefined)
       draft.leaveOut(view.position, `CidrBlock ${text}: not a prefix`, 'correct it in the source')

@@ -40,7 +40,8 @@ export function collectSets(draft: Draft, root: SourceValue, checks: HealthCheck
     const named = isTemplate ? view.at('HostedZoneName') : undefined
     const zone = named?.tag === undefined ? (named?.text ?? outer) : outer
     if (view.textAt('Action')?.toUpperCase() === 'DELETE') return
-    const [owner, type] = [view.textAt('Name'), view.textAt('Type')?.trim().toUpperCase()]
+    const owner = view.textAt('Name')
+    const type = view.textAt('Type')?.trim().toUpperCase()
     const isSet = ['ResourceRecords', 'AliasTarget', 'TrafficPolicyInstanceId'].some(
       (key) => view.at(key) !== undefined,
     )

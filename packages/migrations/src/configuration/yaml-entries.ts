@@ -55,7 +55,8 @@ export class YamlEntries {
 
   /** The text with all edits. The rest of it stays as it is, so that its owner can review the change. */
   print(): string {
-    let [text, end] = ['', 0]
+    let text = ''
+    let end = 0
     for (const edit of this.#edits.toSorted((a, b) => a.start - b.start)) {
       // An edit within a part that has gone.
       if (edit.start < end) continue
@@ -79,7 +80,8 @@ export class YamlEntries {
   remove({ map, pair }: Entry): void {
     this.#release(pair.value)
     map.items = map.items.filter((one) => one !== pair)
-    const [start, end] = [rangeOf(pair.key)[0], this.#endOf(pair.value ?? pair.key)]
+    const start = rangeOf(pair.key)[0]
+    const end = this.#endOf(pair.value ?? pair.key)
     const rest = (pattern: RegExp): number => end + (pattern.exec(this.#text.slice(end))?.[0].length ?? 0)
     if (map.flow) this.#edits.push({ start, end: rest(/^(\s|#.*\n)*, ?/), text: '' })
     else if (map.items.length === 0) this.#edits.push({ start, end, text: '{}' })

@@ -30,7 +30,8 @@ describe.each([
 })
 
 test('a reading with standby endpoints is replaced by its whole form', () => {
-  const [first, whole] = [{ digest: 'first' }, { digest: 'all', endpoints: [{ address: '192.0.2.1', standby: true }] }]
+  const first = { digest: 'first' }
+  const whole = { digest: 'all', endpoints: [{ address: '192.0.2.1', standby: true }] }
   expect(upgrade('readings', { a: { ...first, whole }, b: first })).toEqual({ a: whole, b: first })
 })
 
@@ -51,10 +52,8 @@ describe('the list of a source', () => {
   const endpoints = [{ address: '192.0.2.1' }]
   const old = { service: 'web', site: 'fra', source: 'asg', endpoints, at: 5, server: 'fra/ns1', author: 'ci' }
   const today = { ...old, writtenAt: 4, since: [3] }
-  const [held, timed] = [
-    { address: '192.0.2.2', heldUntil: 9 },
-    { address: '192.0.2.3', ttl: 60 },
-  ]
+  const held = { address: '192.0.2.2', heldUntil: 9 }
+  const timed = { address: '192.0.2.3', ttl: 60 }
   const time = '2026-01-02T03:04:05.678Z'
 
   test.each([

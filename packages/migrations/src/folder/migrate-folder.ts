@@ -61,7 +61,8 @@ export function migrateFolder(
 
 /** Undefined if it is not the folder of a fleet. */
 function formatOf(folder: FolderFiles): number | undefined {
-  const [file, text] = [join(folder.dir, FOLDER_FORMAT.path), textIn(folder, FOLDER_FORMAT.path)?.trim()]
+  const file = join(folder.dir, FOLDER_FORMAT.path)
+  const text = textIn(folder, FOLDER_FORMAT.path)?.trim()
   if (text === undefined) {
     const marks = ['operator/clusters.yaml', ...folder.list('').map((name) => `${name}/windrose/windrose.yaml`)]
     return existsSync(join(folder.dir, 'operator')) && marks.some((path) => folder.read(path)) ? 1 : undefined

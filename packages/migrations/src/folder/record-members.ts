@@ -27,7 +27,8 @@ interface Server {
  */
 export function recordMembers(folder: FolderFiles): FolderChanges {
   const record = fieldsIn<Members>(folder, MEMBERS)
-  const [servers, agents] = [{ ...record.servers }, [record.agents ?? []].flat().map(String)]
+  const servers = { ...record.servers }
+  const agents = [record.agents ?? []].flat().map(String)
   const names = folder.list('').filter((name) => folder.read(`${name}/${KEYS}`) !== undefined)
   const assumptions: string[] = []
   const others = names.filter((name) => /^[a-z][a-z\d-]*$/.test(name) && !Object.hasOwn(servers, name))

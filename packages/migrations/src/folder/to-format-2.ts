@@ -69,9 +69,12 @@ function shareTokens(folder: FolderFiles, servers: readonly Server[], files: Fil
  * the same. Returns the server's `derived`.
  */
 function adoptCopy(folder: FolderFiles, { name, settings, progress }: Server, files: Files): Digests {
-  const [source, copy, { derived = {} }] = ['gslb/gslb.yaml', `${name}/windrose/gslb.yaml`, progress]
+  const source = 'gslb/gslb.yaml'
+  const copy = `${name}/windrose/gslb.yaml`
+  const { derived = {} } = progress
   const bodyOf = (path: string): string | undefined => textIn(folder, path)?.replace(/^(#.*\n)+/, '')
-  const [octets, takesRevisions] = [folder.read(copy), settings.revisions === 'on' || settings.revisions === true]
+  const octets = folder.read(copy)
+  const takesRevisions = settings.revisions === 'on' || settings.revisions === true
   if (octets === undefined || !takesRevisions || source in derived || bodyOf(copy) !== bodyOf(source)) return derived
   const adopted = { ...derived, [source]: digestOfText(octets) }
   // The next verb replaces the copy. Listing it gives it a backup.

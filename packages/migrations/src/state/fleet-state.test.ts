@@ -11,7 +11,8 @@ test('in a state of 0.3.0, a pool flaps for as long as all its endpoints do', ()
 })
 
 test('the avoided pools and bad machines of 0.6.0 stay ejected, and failures that have followed become a backoff', () => {
-  const [open, over] = [flapping(0, TargetState.down), flapping(0)]
+  const open = flapping(0, TargetState.down)
+  const over = flapping(0)
   const pools = {
     'web/fra ipv4': { memory: open, reaction: 'avoided', percent: 30 },
     'web/iad ipv4': { memory: open, reaction: 'followed', percent: 20 },

@@ -4,7 +4,9 @@ import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testin
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
-const [FRA, IAD, NEW] = ['192.0.2.1', '192.0.2.2', '198.51.100.1']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
+const NEW = '198.51.100.1'
 /** Without extra probes, the times of the check are those that the tests count with. */
 const REGULAR = CONFIG.replace('timeout: 2s', 'timeout: 2s, fall: 3, when_unreliable: note')
 const BASE = `${REGULAR.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`

@@ -49,7 +49,8 @@ export class FailingClients {
     elapsedMs: number,
     excused: ReadonlySet<string> = new Set(),
   ): void {
-    const [all, timers] = [[] as FailingGroup[], new Map<string, FailureTimer>()]
+    const all = [] as FailingGroup[]
+    const timers = new Map<string, FailureTimer>()
     const timed = Map.groupBy(this.all, ({ service }) => service)
     for (const service of new Set([...timed.keys(), ...changed, ...this.#excused])) {
       for (const [name, group] of listGroups(readings.get(service), timed.get(service))) {
@@ -119,7 +120,8 @@ function listGroups(
 ): ReadonlyMap<string, GroupReading> {
   const groups = new Map(reading?.groups.map((group) => [`${clientsOf(group)} ${group.pinnedTo ?? ''}`, group]))
   for (const { group } of timed) {
-    const [{ pinnedTo = '' }, whole] = [group, groups.get(`${clientsOf(group)} `)]
+    const { pinnedTo = '' } = group
+    const whole = groups.get(`${clientsOf(group)} `)
     const name = `${clientsOf(group)} ${pinnedTo}`
     if (whole !== undefined && !groups.has(name)) groups.set(name, { ...whole, pinnedTo })
   }

@@ -47,7 +47,8 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
   const groups: GroupReading[] = []
   const unsound = new Set<Endpoint>()
   const failing = new Set<Endpoint>()
-  let [failed, total] = [0, 0]
+  let failed = 0
+  let total = 0
   for (const dependants of listDependants(service, classesOf(service, index.maps))) {
     for (const family of dependants.families) {
       const isSafe = cannotFail(dependants, family, results)
@@ -103,7 +104,8 @@ function judge(
     if (isAllDown(basis)) return { state: 'failing', share: 1, failure: { check: undefined, wasReached: true } }
     return { state: basis === 'none' ? 'removed' : 'withheld', share: 0 }
   }
-  let [share, unknown] = [0, 0]
+  let share = 0
+  let unknown = 0
   const failed = new Map<string, Failure>()
   for (const [endpoints, part] of sharesOfAnswers(decision)) {
     const results = endpoints.map(resultOf)

@@ -49,7 +49,8 @@ export class Readings {
     const index = fleet.endpointIndex
     const present = { index, epochs: index.table.epochs.slice(), reports: listReports(fleet) }
     const due = this.#listDue(present)
-    const [results, slice] = [new ProbeResults(index, present.reports, this.#isOnTrial), new TimeSlice(this.#clock)]
+    const results = new ProbeResults(index, present.reports, this.#isOnTrial)
+    const slice = new TimeSlice(this.#clock)
     const read = new Map<Service, ServiceReading>()
     this.#restsUntil = Number.POSITIVE_INFINITY
     try {

@@ -20,7 +20,8 @@ export function listReports(fleet: Watched): readonly Report[] {
 
 /** Endpoints that push are their own vantage. One that has never pushed is like an address that was never reached. */
 function reportPushes({ endpointIndex: { targets, pushing }, pushes, clock }: Watched): Report {
-  const [states, now] = [new Uint8Array(targets.length), clock.now()]
+  const states = new Uint8Array(targets.length)
+  const now = clock.now()
   const silent = new Set<number>()
   for (const { position, id, ttlMs } of pushing) {
     const push = pushes.of(id)

@@ -49,7 +49,8 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
 
   routes.add('GET /api/v1/availability/days', async ({ services: asked, team }) => {
     const isOfTeam = chooseServices(served.current.compiled.configuration, team)
-    const [present, now] = [listPresent(), host.clock.wallMs()]
+    const present = listPresent()
+    const now = host.clock.wallMs()
     const names = asked.filter((name) => present.has(name) && isOfTeam(name))
     recorder.collect(names)
     const { services, notes } = await strips.of(names, team, now)

@@ -11,7 +11,10 @@ import { startAvailability } from './availability.ts'
 import { DAY_MS } from './tally.ts'
 
 const NOON = Date.parse('2026-03-09T12:00:00Z')
-let [teams, stateDir, now, uptimeMs] = []
+let teams
+let stateDir
+let now
+let uptimeMs
 const apis = []
 
 beforeAll(async () => {
@@ -28,7 +31,8 @@ afterEach(() => Promise.all(apis.splice(0).map((api) => api.close())))
 async function start({ ownsState = true, disk = realDisk } = {}) {
   const timers = []
   const clock = { ...realClock, wallMs: () => now, monotonicMs: () => uptimeMs, every: (_, run) => timers.push(run) }
-  const [lifecycle, host] = [new Lifecycle(clock, ownsState), { ...teams.server.host, clock, disk }]
+  const lifecycle = new Lifecycle(clock, ownsState)
+  const host = { ...teams.server.host, clock, disk }
   const server = { ...teams.server, stateDir, lifecycle, host, routes: new Routes() }
   const inputs = { shares: new Value({ services: new Map() }), incidents: { all: [] }, costs: new Value(undefined) }
   startAvailability(server, { ...inputs, listAliases: async () => new Map() })
@@ -187,7 +191,8 @@ test('a killed process loses only the time since its last save, and its draft is
 })
 
 test('two processes that overlap in a takeover count each second once', async () => {
-  const [old, next] = [await start(), await start({ ownsState: false })]
+  const old = await start()
+  const next = await start({ ownsState: false })
   pass([old, next], 20)
   await next.save()
   pass(old, 2)

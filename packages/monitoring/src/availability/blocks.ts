@@ -84,7 +84,8 @@ function alignedSize(from: number, to: number): number {
 }
 
 function joinAt(blocks: Block[], i: number): void {
-  const [one, next] = [blocks[i]!, blocks[i + 1]!]
+  const one = blocks[i]!
+  const next = blocks[i + 1]!
   // The longer block takes the counts of the other, because it has more losses to copy.
   const [sum, more] = one.to - one.from < next.to - next.from ? [next.tally, one.tally] : [one.tally, next.tally]
   addTally(sum, more)

@@ -104,7 +104,8 @@ export class DayFiles {
     const { clock, compression } = this.#host
     const text = await compression.gunzip(packed, maxOctets).then(String, () => '')
     if (text === '') return 'damaged'
-    const [rows, slice] = [[] as One[], new TimeSlice(clock)]
+    const rows = [] as One[]
+    const slice = new TimeSlice(clock)
     for (const line of text.trimEnd().split('\n')) {
       if (!isWanted(serviceOfLine(line))) continue
       const row = readLine(line)

@@ -58,7 +58,8 @@ export class Days {
   /** Adds counts to the slot that begins at this time, in epoch milliseconds. */
   add(slot: number, { service, team, tally }: Row): void {
     const day = startOfDay(slot)
-    const [from, to] = [slot - day, slot - day + SLOT_MS]
+    const from = slot - day
+    const to = slot - day + SLOT_MS
     if (day !== this.#counted) this.moves++
     this.#counted = day
     const open = this.#open.get(day) ?? { rows: new Map(), openedAt: to, isLoaded: false, isSaved: false }
@@ -144,7 +145,8 @@ export class Days {
   /** Combines a day with the rows of another server, service by service. */
   merge(day: number, others: readonly BlockRow[], combine: Combine): Promise<void> {
     return this.#change(day, async (rows) => {
-      const [owned, slice] = [Map.groupBy([...rows.values()], ({ service }) => service), new TimeSlice(this.#clock)]
+      const owned = Map.groupBy([...rows.values()], ({ service }) => service)
+      const slice = new TimeSlice(this.#clock)
       let hasChanged = false
       for (const [service, other] of Map.groupBy(others, (row) => row.service)) {
         if (slice.isOver) await slice.next()

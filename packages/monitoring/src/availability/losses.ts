@@ -74,7 +74,8 @@ export function reachBack(span: IncidentSpan, losses: readonly Loss[]): Incident
 /** Gives the losses of a service to its incidents, joins those that belong together, and drops those that no report would show. */
 export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSpan[], now: number): Loss[] {
   const assigned = losses.map((loss) => assign(loss, spans))
-  let [periods, incidents] = [0, 0]
+  let periods = 0
+  let incidents = 0
   return joinLosses(assigned, now)
     .sort((a, b) => b.lostMs - a.lostMs)
     .filter(
@@ -123,7 +124,8 @@ function continues(earlier: Loss, later: Loss, now: number): boolean {
 
 function join(earlier: Loss, later: Loss): Loss {
   const lastResortMs = (earlier.lastResortMs ?? 0) + (later.lastResortMs ?? 0)
-  const [hasEarlier, hasLater] = [earlier.lostMs > 0, later.lostMs > 0]
+  const hasEarlier = earlier.lostMs > 0
+  const hasLater = later.lostMs > 0
   // The times are those in which requests have failed, if any have.
   const from = hasLater && !hasEarlier ? later.from : earlier.from
   const to = hasEarlier === hasLater ? Math.max(earlier.to, later.to) : (hasEarlier ? earlier : later).to

@@ -24,7 +24,8 @@ export class RecentMinutes {
     const first = minuteOf(now) - MINUTES + 1
     const shareIn = (minute: number): number | null => {
       if (ring === undefined || minute > ring.minute || minute <= ring.minute - MINUTES) return null
-      const [countedMs = 0, lostMs = 0] = [ring.times[slotOf(minute)], ring.times[slotOf(minute) + 1]]
+      const countedMs = ring.times[slotOf(minute)] ?? 0
+      const lostMs = ring.times[slotOf(minute) + 1] ?? 0
       return countedMs === 0 ? null : Number((lostMs / countedMs).toPrecision(4))
     }
     return { from: first * MINUTE_MS, shares: Array.from({ length: MINUTES }, (_, i) => shareIn(first + i)) }

@@ -3,7 +3,8 @@ import fc from 'fast-check'
 import { printRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 
 const DAY = Date.parse('2026-03-09')
-const [name, ms] = [fc.stringMatching(/^[\w.*-]{1,20}$/), fc.nat(86_400_000)]
+const name = fc.stringMatching(/^[\w.*-]{1,20}$/)
+const ms = fc.nat(86_400_000)
 const listOf = (...fields) => fc.array(fc.tuple(...fields), { maxLength: 3 })
 const sites = fc.uniqueArray(fc.tuple(name, ms, ms), { selector: ([site]) => site, maxLength: 3 })
 const losses = listOf(fc.option(name), fc.option(name), fc.nat(86_400), fc.nat(86_400), ms)

@@ -23,7 +23,8 @@ export function watchTokens(server: Server): void {
   let own: Outlines | undefined
 
   function publish(): void {
-    const [before, hasFile] = [own, served.current.compiled.configuration.control.tokensFile !== undefined]
+    const before = own
+    const hasFile = served.current.compiled.configuration.control.tokensFile !== undefined
     own = hasFile && tokens.current.length <= TOKENS_MAX ? outlineTokens(tokens.current) : undefined
     if (own?.digest !== before?.digest) part.publish(own ?? {})
   }

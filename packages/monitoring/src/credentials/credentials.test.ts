@@ -12,7 +12,8 @@ import { until } from '../../../store/src/testing/until.ts'
 
 const DAY_MS = 86_400_000
 const NOW = Date.now()
-const [authority, foreign] = [createAuthority(), createAuthority()]
+const authority = createAuthority()
+const foreign = createAuthority()
 const endingIn = (days, by = authority) =>
   by.issueBetween('IP:127.0.0.1', NOW + (days - 90) * DAY_MS, NOW + days * DAY_MS)
 const daysLeft = ({ ends }) =>
@@ -93,7 +94,8 @@ test('the certificate that the API presents has the same subject on all servers,
   const text = `${authority.issueBetween('IP:127.0.0.1', now - 89 * DAY_MS, now + DAY_MS).cert}`
   const servers = [await fleet.start('ns1', CONFIG), await fleet.start('ns2', CONFIG)]
   for (const server of servers) server.apiCertificate.set({ file: `${server.self.name}.crt`, text })
-  const [[first], [second]] = [await notesSoon(servers[0]), await notesSoon(servers[1])]
+  const [first] = await notesSoon(servers[0])
+  const [second] = await notesSoon(servers[1])
   expect(first.message).toMatch(/^certificate "test" for the control API in ns1.crt expires on .* UTC: replace it$/)
   expect(second.subject).toBe(first.subject)
 })
@@ -146,7 +148,8 @@ test("a store's certificate is seen if it has expired, if it is renewed under an
     ...settings(endingIn(-1), '--'),
   ])
   const access = { url: `rediss://127.0.0.1:${port}`, caFile: authority.caFile }
-  const [store, admin] = [openStore(realMachine, access, { namespace: 'a', name: 'a' }), redis.client()]
+  const store = openStore(realMachine, access, { namespace: 'a', name: 'a' })
+  const admin = redis.client()
   let passedMs = 0
   const clock = { ...realMachine.clock, monotonicMs: () => passedMs }
   const watch = new CertificateWatch({ ...realMachine, clock }, [store], undefined)

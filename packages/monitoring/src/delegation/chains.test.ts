@@ -23,7 +23,9 @@ const RETIRED = { ...OLD, times: { ...OLD.times, Inactive: 3, Delete: 4e9 } }
 const UNSIGNED = `${CONFIG}server: { resolvers: [127.0.0.1], check_delegation: 5m }\n`
 const signedWith = (folder) => UNSIGNED.replace('records: gslb.zone', `$&\n    dnssec: { keys: ${folder} }`)
 
-let [fixture, server, clock] = []
+let fixture
+let server
+let clock
 /** The keys that the DS records of the parent name; undefined while it is silent. */
 let named: object[] | undefined
 

@@ -83,7 +83,8 @@ export function startDelegation(server: Server): void {
   function applyConfiguration(): void {
     reportStandings()
     const { checkDelegationMs, checkDsMs, impliedChecks } = served.current.compiled.configuration.server
-    const [before, everyMs] = [followed, checkDelegationMs ?? checkDsMs]
+    const before = followed
+    const everyMs = checkDelegationMs ?? checkDsMs
     followed = {
       schedule: `${checkDelegationMs} ${checkDsMs} ${impliedChecks.delegation}`,
       keys: everyMs === undefined ? '' : printKeys(server),

@@ -4,7 +4,9 @@ import { printName, queryMessage, Rcode, ROOT, Rtype, readMasterFile } from '@wi
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
-const [RESOLVER, PARENT, OWN] = ['127.0.0.1', '127.0.1.1', '192.0.2.53']
+const RESOLVER = '127.0.0.1'
+const PARENT = '127.0.1.1'
+const OWN = '192.0.2.53'
 const APEX = 'gslb.example.com.'
 const NS = `${APEX} NS ns1.${APEX}\n`
 const SOA = `${APEX} SOA ns1 h 1 2 3 4 5\n`
@@ -13,7 +15,9 @@ const ABOVE = `example.com. SOA ns h 1 2 3 4 5\nexample.com. NS p.example.com.\n
 const PUBLIC = `${CONFIG.replace('127.0.0.1:5300', '0.0.0.0:53')}server: { resolvers: [${RESOLVER}] }\n`
 const ROUND_MS = 300_000
 
-let [server, clock, later] = []
+let server
+let clock
+let later
 /** The records at each address. The others are silent. */
 let world: Record<string, string | undefined>
 /** What replaces the parts of a response. */

@@ -19,7 +19,9 @@ const OWN = `${CONFIG}revisions: on\nserver: { resolvers: [127.0.0.1], check_ds:
 const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
 const filesOf = (text) => ({ 'windrose.yaml': text, 'gslb.zone': ZONE })
 
-let [server, api, clock] = []
+let server
+let api
+let clock
 /** The DS records of the parent, or how it fails. */
 let parent: string
 let asked: number
@@ -50,7 +52,8 @@ function writeKeys(...keys) {
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder)
   for (const key of keys) {
-    const [{ name }, { publicText, privateText }] = [key, printZoneKey(key)]
+    const { name } = key
+    const { publicText, privateText } = printZoneKey(key)
     writeFileSync(join(folder, `${name}.key`), publicText)
     writeFileSync(join(folder, `${name}.private`), privateText, { mode: 0o600 })
   }

@@ -52,7 +52,8 @@ async function standingOf(
 ): Promise<Standing | undefined> {
   const { hosts, ds } = delegation
   if (hosts.length === 0) return 'gone'
-  const [isNamed, isBroken] = [namesOwnHost(zone, delegation), breaksChain(ds, zone)]
+  const isNamed = namesOwnHost(zone, delegation)
+  const isBroken = breaksChain(ds, zone)
   if (isNamed && !isBroken) return 'sound'
   const { addresses, isComplete } = await resolveHosts(delegation, options)
   // The parent may have other names for the same servers.

@@ -28,7 +28,8 @@ const RECORDS = {
   u: NS + DS.replace(' 2 ', ' 200 '),
 }
 
-let [server, clock] = []
+let server
+let clock
 /** One sign for each server of the parent. */
 let parents: string
 afterEach(() => server.close())

@@ -4,13 +4,17 @@ import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
 import { formatOf } from '../notices/formats/formats.ts'
 
-const [FRA, IAD] = [['192.0.2.1', '2001:db8::1'], ['192.0.2.2']]
+const FRA = ['192.0.2.1', '2001:db8::1']
+const IAD = ['192.0.2.2']
 const BAD_GATEWAY = { outcome: 'failure', reason: 'status 502, expected 200-299' }
 const REFUSED = { outcome: 'failure', reason: 'connection refused', kind: 'closed' }
 const SILENT = { outcome: 'failure', reason: 'no connection within 2000 ms', kind: 'silent' }
 const WARNING =
   'fra still responds with errors, so connected clients stay there unless its proxy relays them: see docs/connected-clients.md.'
-let [fleet, server, api, notices] = []
+let fleet
+let server
+let api
+let notices
 
 beforeEach(async () => {
   fleet = new ProbingFleet()

@@ -43,7 +43,8 @@ async function restart(server: ServerFixture, pauseMs: number) {
 
 test('a site that goes down is in the status with where its clients go, and stays listed when it is back', async () => {
   const memory = new SharedMemory()
-  const [server, other] = [await open('ns1', memory), await open('ns2', memory)]
+  const server = await open('ns1', memory)
+  const other = await open('ns2', memory)
   const api = await openApi(server)
   closing.push(() => api.close())
   const report = async (address: string, verdict: Verdict): Promise<void> => {

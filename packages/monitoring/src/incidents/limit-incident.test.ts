@@ -41,6 +41,7 @@ test('a limited incident ends when its own services are over, and says how', () 
 })
 
 test('a limited incident is the same object until the incident changes', () => {
-  const [incident, all] = [{ services: [WEB] }, () => true]
+  const incident = { services: [WEB] }
+  const all = () => true
   expect(limitTo(all, incident)).toBe(limitTo(all, incident))
 })

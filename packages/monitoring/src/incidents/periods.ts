@@ -93,7 +93,8 @@ export interface PeriodInputs {
 
 /** Begins and ends the periods of one service. */
 export function followPeriods(known: Periods, inputs: PeriodInputs): Required<Periods> {
-  const [outages, unserved] = [followOutages(known.outages ?? [], inputs), followUnserved(known.unserved ?? [], inputs)]
+  const outages = followOutages(known.outages ?? [], inputs)
+  const unserved = followUnserved(known.unserved ?? [], inputs)
   const kept = { outages: dropShortest(outages), unserved: dropShortest(unserved) }
   const dropped = outages.length - kept.outages.length + unserved.length - kept.unserved.length
   return { ...kept, periodsLeftOut: (known.periodsLeftOut ?? 0) + dropped }

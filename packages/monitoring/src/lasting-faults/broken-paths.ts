@@ -30,7 +30,8 @@ export class BrokenPaths {
 
   async find(fleet: Fleet, slice: TimeSlice): Promise<readonly EndpointFault[]> {
     const { endpointIndex, votes } = fleet
-    const [before, outvoted] = [this.#outvoted, findOutvoted(fleet)]
+    const before = this.#outvoted
+    const outvoted = findOutvoted(fleet)
     // When a site fails, one vantage is always the first to see that. So a path must be outvoted in two scans.
     const confirmed = [...outvoted].filter(([name]) => before.has(name))
     this.#outvoted = outvoted

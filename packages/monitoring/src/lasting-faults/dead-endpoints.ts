@@ -9,7 +9,8 @@ export function findDeadEndpoints({ endpointIndex, verdicts, votes }: Fleet): re
   const found: EndpointFault[] = []
   for (let row = 0; row < endpoints.length; row++) {
     const cell = healthOf(table.health, row)
-    const [isDown, isForced] = [presentResult(cell) === Verdict.down, cell.isForced]
+    const isDown = presentResult(cell) === Verdict.down
+    const isForced = cell.isForced
     if (!isDown && !isForced) continue
     const { id, rule, counting } = endpoints[row]!
     const { verdict, passive } = verdicts.memoryOf(id)

@@ -7,7 +7,11 @@ import { startAgain } from '@windrose/server/testing/server'
 const MINUTE = 60_000
 const SLOW_MS = 900_000
 
-let [fleet, server, sent, failing, stopSin] = []
+let fleet
+let server
+let sent
+let failing
+let stopSin
 afterEach(() => fleet.close())
 
 /** Each service has a standby at iad, and five machines at fra. The fifth has never worked. */

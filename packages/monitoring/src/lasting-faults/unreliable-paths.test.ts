@@ -2,7 +2,8 @@ import { statusHeadline } from '@windrose/messages'
 import { AUTHORIZED } from '@windrose/server/testing/control-api'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
 let world = undefined as never
 afterEach(() => world.close())
 

@@ -55,7 +55,8 @@ export class UnreliablePaths {
       const { vantage, key = '', sampled } = voter
       for (const target of ties.suspectsOf(voter)) {
         const name = `${target} ${key}`
-        const [before, failures] = [this.#paths.get(name), sampled?.[target]?.[1]]
+        const before = this.#paths.get(name)
+        const failures = sampled?.[target]?.[1]
         if (before?.isProven || (before !== undefined && !hearsAll)) next.set(name, before)
         else if (hearsAll && ties.isTied(target)) {
           const failuresBefore = failures && Math.min(failures, before?.failuresBefore ?? failures)
@@ -129,10 +130,8 @@ function listFaults(
   const { list, endpointsOf, table } = endpointIndex
   return (endpointsOf[positionsIn(list).get(target) ?? -1] ?? []).flatMap((endpoint) => {
     if (!endpoint.counting.some((position) => list.ids[position] === target)) return []
-    const [cell, { isOnTrial, scoreExcusedUntil }] = [
-      healthOf(table.health, endpoint.index),
-      verdicts.records.of(endpoint),
-    ]
+    const cell = healthOf(table.health, endpoint.index)
+    const { isOnTrial, scoreExcusedUntil } = verdicts.records.of(endpoint)
     const isExcused = isOnTrial || scoreExcusedUntil !== undefined || isTakenOut(cell)
     const isKnown = cell.state !== 'up' || verdicts.unreliable.endpoints.has(endpoint.id)
     const fault = faultAt(endpointIndex, endpoint.index, false, vantage)

@@ -42,7 +42,8 @@ async function problemsAfter(seconds: number, server: ServerFixture): Promise<st
 }
 
 test('one name server behind a closed firewall is a warning, and both are an error, although each reaches itself', async () => {
-  const [ns1, ns2] = [await start('ns1'), await start('ns2')]
+  const ns1 = await start('ns1')
+  const ns2 = await start('ns2')
   block((server, address) => server === 'ns2' && address === ADDRESSES.ns1)
   expect(await problemsAfter(45, ns1)).toEqual([`warn ${ADDRESSES.ns1}`])
   block((server, address) => address !== ADDRESSES[server])
@@ -175,7 +176,8 @@ const messagesOf = ({ fleet: { problems } }: ServerFixture): string =>
   problems.all.flatMap(({ kind, message }) => (kind.startsWith('name_server') ? message : [])).join('\n')
 
 test('A10: queries that still arrive do not outweigh two vantages', async () => {
-  const [ns1] = [await start('ns1'), await start('ns2')]
+  const ns1 = await start('ns1')
+  await start('ns2')
   block(() => true)
   expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST)
   expect(messagesOf(ns1)).toContain('are unreachable: most vantages get no valid answer')
@@ -215,7 +217,8 @@ describe('without the key', () => {
   ])(
     'A10: one bad path between two servers that listen on %s pages only without queries',
     async (_, listen, isBlocked) => {
-      const [ns1] = [await startAt('ns1', listen), await startAt('ns2', listen)]
+      const ns1 = await startAt('ns1', listen)
+      await startAt('ns2', listen)
       await fleet.clock.advance(20_000)
       block(isBlocked)
       expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST.slice(1))
@@ -236,7 +239,8 @@ describe('without the key', () => {
   })
 
   test('A10: by default, name servers that were reached and are lost during a restart are a page', async () => {
-    const [ns1] = [await startAt('ns1'), await startAt('ns2')]
+    const ns1 = await startAt('ns1')
+    await startAt('ns2')
     expect(await problemsAfter(20, ns1)).toEqual([])
     await ns1.lifecycle.stop()
     block((server, address) => address !== ADDRESSES[server])

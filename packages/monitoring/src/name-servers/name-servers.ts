@@ -169,7 +169,8 @@ function addressProblem({ name, zone, target: { address } }: Queried, hasOneWitn
 
 function zoneProblem({ zones, hosts, evidence }: LostSet): FoundProblem {
   const names = hosts.map(({ name }) => bare(name))
-  const [ofZones, ofHosts] = [printList(zones.map(bare), 3), printList(names, 5)]
+  const ofZones = printList(zones.map(bare), 3)
+  const ofHosts = printList(names, 5)
   const message = {
     'most vantages': `all name servers of ${ofZones} are unreachable: most vantages get no valid answer from ${ofHosts}`,
     'one vantage': `no name server of ${ofZones} is known to be reachable: this server sees no queries arrive at ${ofHosts}, and one vantage for each gets no valid answer. The fault may be in the path from that vantage`,

@@ -1,6 +1,7 @@
 import { Reachability, SETTLE_MS } from './reachability.ts'
 
-const [V4, V6] = ['192.0.2.53', '2001:db8::53']
+const V4 = '192.0.2.53'
+const V6 = '2001:db8::53'
 
 /** Each phase has the results by address, one sign for each of the vantages a, b and c: `+` passed, `-` failed, `.` none. */
 function after(phases: readonly Record<string, string>[], homes = '', phaseMs = SETTLE_MS): Reachability {

@@ -38,7 +38,8 @@ export class Reachability {
   /** Takes the results of all addresses, and forgets others. `now` is in milliseconds of LivedClock. */
   update(all: readonly AddressResults[], now: number): void {
     this.#watched = new Map(all.map(({ address }) => [address, this.#watched.get(address) ?? { reachedBy: new Set() }]))
-    const [withIpv4, withIpv6] = [new Set<string>(), new Set<string>()]
+    const withIpv4 = new Set<string>()
+    const withIpv6 = new Set<string>()
     for (const { address, results } of all) {
       const { reachedBy } = this.#watched.get(address)!
       for (const [vantage, hasPassed] of results) if (hasPassed) reachedBy.add(vantage)

@@ -65,7 +65,8 @@ export class AlertWatch {
     if (alert.kind === 'answers_failing' || alert.kind === 'requests_failing')
       return { kind: 'agreed', seenFrom: this.seenFrom(alert) }
     if (alert.kind !== 'site_down') return { kind: 'problem', seenFrom: this.seenFrom(alert) }
-    const [fleet, { incident }] = [this.#fleet, alert]
+    const fleet = this.#fleet
+    const { incident } = alert
     const weigh = (evidence: Evidence | undefined): Grounds => ({
       kind: evidence === undefined ? 'outdated' : evidence.isDisputed ? 'disputed' : 'agreed',
       seenFrom: (evidence ?? this.#evidence.get(incident.id))?.seenFrom ?? [],

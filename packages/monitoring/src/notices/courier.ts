@@ -68,7 +68,8 @@ export class Courier {
 
   async deliver(delivery: Delivery): Promise<void> {
     const { target, key, topic, alert, isNews, ending } = delivery
-    const [{ served, fleet, log }, ledger] = [this.#server, this.#ledger]
+    const { served, fleet, log } = this.#server
+    const ledger = this.#ledger
     const { notice, entry, alerts, others } = this.#compose(delivery)
     const ended = alerts?.ended.map((one) => one.update) ?? []
     const { status, text, update, incident } = notice

@@ -5,7 +5,8 @@ import type { Alert, Finding } from './alert.ts'
 /** What a notice says about an alert without a real incident. */
 export function describeFindings(alert: Required<Alert>, titleOf: (site: string) => string): string {
   const { kind, subject, incident, findings } = alert
-  const [title, isOver] = [titleOf(subject), incident.upAt !== undefined]
+  const title = titleOf(subject)
+  const isOver = incident.upAt !== undefined
   const problem = `problem ${kind}${subject && ` of ${subject}`}`
   if (!isOver && findings.every((one) => one.isOver)) return `${problem} is flapping, and is absent at the moment`
   const messages = distinct(findings.map(({ message }) => message))

@@ -7,7 +7,8 @@ import { Findings } from './findings.ts'
 function open(target = HOOK, names = ['sin']) {
   const memory = new SharedMemory()
   const servers = names.map((name) => new TestServer(name, [memory]))
-  const [server, world] = [servers[0], Object.assign(new World(), { target })]
+  const server = servers[0]
+  const world = Object.assign(new World(), { target })
   const findings = new Findings(server.fleet, 'sin/sin')
   for (const one of servers) one.see('up', 'up')
   const pass = async (seconds, running = servers) => {

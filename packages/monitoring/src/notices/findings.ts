@@ -39,7 +39,8 @@ export class Findings {
     incidents: readonly Incident[],
     notes: readonly Note[],
   ): ReadonlyMap<string, readonly Finding[]> {
-    const [fleet, server] = [this.#fleet, this.#server]
+    const fleet = this.#fleet
+    const server = this.#server
     const isMinority = isInMinority(fleet.contact)
     const unreached = isMinority ? incidents.flatMap(ofIsolation) : []
     const topics = new Map<string, Finding[]>()

@@ -177,7 +177,8 @@ test('the end of an incident describes that incident, although the site failed a
   await world.pass(26)
   world.up()
   await world.pass(120)
-  const [[fire], [deploy]] = [world.recorded, world.incidents]
+  const [fire] = world.recorded
+  const [deploy] = world.incidents
   expect(world.received).toEqual(['ns2: fra down', 'ns2: fra up'])
   expect(world.notices[1]).toMatchObject({
     incident: { id: fire.id, downAt: new Date(fire.downAt).toISOString(), upAt: new Date(deploy.upAt).toISOString() },

@@ -140,7 +140,8 @@ export class Notifier {
         if (about === undefined || (about.kind === 'site_down') !== isAboutSites) continue
         sender ??= this.#alerts.describeSender()
         if (!siblings.has(name)) siblings.set(name, new Topic())
-        const [key, topic] = [`${receiver}/${name}`, siblings.get(name)!]
+        const key = `${receiver}/${name}`
+        const topic = siblings.get(name)!
         if (!topic.isSending) yield { target, name, key, about, topic, siblings, sent: sentOf(name), pages, sender }
       }
     }
@@ -180,7 +181,8 @@ export class Notifier {
   #step(channel: Channel, seen: Alert | undefined): void {
     const { target, key, about, topic, sent, sender } = channel
     const { now, contact, isInMinority } = sender
-    const [upAt, timeMs] = [seen?.incident.upAt, this.#server.fleet.clock.timeMs()]
+    const upAt = seen?.incident.upAt
+    const timeMs = this.#server.fleet.clock.timeMs()
     topic.see(seen, sent, {
       now,
       timeMs,
@@ -268,7 +270,8 @@ export class Notifier {
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
   #needsRepetition(channel: Channel, alert: Alert): boolean {
-    const [{ target, topic, sent }, { now }] = [channel, channel.sender]
+    const { target, topic, sent } = channel
+    const { now } = channel.sender
     if (sent?.status !== statusOf(alert.incident)) return false
     const { forgetsAlerts, repeatMs } = formatOf(target)
     // A repetition at once would replace the text of a shared page before this server has found what shares it.

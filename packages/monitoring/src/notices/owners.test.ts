@@ -12,7 +12,10 @@ const RECEIVERS = `notify:
   - { url: "http://127.0.0.1:1/mail", team: mail }
 `
 
-let [teams, server, clock, sent] = []
+let teams
+let server
+let clock
+let sent
 beforeEach(async () => {
   clock = new TestClock()
   sent = []

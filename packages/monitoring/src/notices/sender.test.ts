@@ -14,7 +14,8 @@ test.each([
     [0, 1, 2],
   ],
 ])('if the servers %j of three fail their connectivity test, the ranks are %j', async (failing, ranks) => {
-  const [memory, names] = [new SharedMemory(), ['a', 'b', 'c']]
+  const memory = new SharedMemory()
+  const names = ['a', 'b', 'c']
   const servers = names.map((name) => Object.assign(new TestServer(name, [memory]), { isCut: failing.includes(name) }))
   await passTogether(10, ...servers)
   expect(servers.map(({ fleet }, i) => describeSender(fleet, `${names[i]}/${names[i]}`).rank)).toEqual(ranks)

@@ -87,7 +87,8 @@ export class Topic {
 
   see(alert: Alert | undefined, sent: SentNotice | undefined, moment: TopicMoment): void {
     const { now, isOld, unresolved, firesElsewhere } = moment
-    const [before, wasHeld] = [this.alert?.incident, this.isHeldOpen || this.#firesElsewhere]
+    const before = this.alert?.incident
+    const wasHeld = this.isHeldOpen || this.#firesElsewhere
     const wereNews = new Set(this.harms.news.map(({ key }) => key))
     this.alert = alert ?? this.alert
     this.#firesElsewhere = firesElsewhere

@@ -51,7 +51,8 @@ export class BeatLog {
     const last = this.#beats.at(-1)?.states
     const states = new Map<string, Uint8Array>()
     for (const voter of this.#fleet.voters()) {
-      const [key, published] = [`${voter.vantage}/${voter.name}`, this.#statesOf(voter)]
+      const key = `${voter.vantage}/${voter.name}`
+      const published = this.#statesOf(voter)
       const before = last?.get(key)
       states.set(key, before !== undefined && Buffer.compare(before, published) === 0 ? before : published.slice())
     }

@@ -26,7 +26,8 @@ export function addEventsRoute(
   })
 
   function renew(): void {
-    const [mark, at] = [markOf(server, incidents), clock.monotonicMs()]
+    const mark = markOf(server, incidents)
+    const at = clock.monotonicMs()
     restsUntil = Math.max(restsUntil, at + REST_MS)
     if (mark === last.mark && at - last.at < BEAT_MS) return
     const transitions = server.transitions.count

@@ -38,7 +38,8 @@ test('readers of the setup share its predictions until a verdict changes', async
   const causes = async () => (await api.get('/api/v1/setup')).json().siteLosses.map(({ of, cause }) => `${of}:${cause}`)
   const first = await causes()
   const predict = jest.spyOn(LossPredictor.prototype, 'predict')
-  const [second, predictions] = [await causes(), predict.mock.calls.length]
+  const second = await causes()
+  const predictions = predict.mock.calls.length
   await server.report('192.0.2.2', Verdict.down)
   const third = await causes()
   await api.close()
@@ -67,7 +68,8 @@ test('the predicted losses follow a new server, its votes and the load, although
     for (let beat = 0; beat < 5; beat++) for (const { fleet } of [other, server]) await fleet.beat()
     return missingWithoutFra()
   }
-  const [alone, joined] = [missingWithoutFra(), await afterBeats()]
+  const alone = missingWithoutFra()
+  const joined = await afterBeats()
   await seeAllUp(other)
   const confirmed = await afterBeats()
   await other.close()
@@ -82,7 +84,9 @@ test('the predicted losses follow a new server, its votes and the load, although
 test('ten dashboards share a few events while a thousand endpoints fall, and all get the last state', async () => {
   const time = new TestClock()
   const clock = { ...time, sleep: (ms) => new Promise((resolve) => time.after(ms, resolve)) }
-  const [transitions, routes, leave] = [{ count: 0 }, { add: jest.fn() }, new AbortController()]
+  const transitions = { count: 0 }
+  const routes = { add: jest.fn() }
+  const leave = new AbortController()
   const summary = jest.fn(() => transitions)
   addEventsRoute({ ...server, host: { clock }, transitions, routes }, { changes: 0 }, summary)
   const reply = { type: () => ({ header: jest.fn() }) }

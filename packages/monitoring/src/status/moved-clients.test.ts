@@ -35,7 +35,8 @@ test('the status has no moved clients without views', async () => {
 })
 
 test('a service is compared again only when its epoch has moved', async () => {
-  const [clients, index] = [new MovedClients(STILL), indexOf('UUUU DDUU')]
+  const clients = new MovedClients(STILL)
+  const index = indexOf('UUUU DDUU')
   await clients.list(index)
   fillHealth(index.table.health, UP)
   expect((await clients.list(index)).moved).toHaveLength(1)
@@ -44,8 +45,10 @@ test('a service is compared again only when its epoch has moved', async () => {
 })
 
 test('services that there is no time for are counted, and compared at the next request', async () => {
-  let [now, step] = [0, 1000]
-  const [clients, index] = [new MovedClients({ monotonicMs: () => (now += step) }), indexOf('UUUU DDUU')]
+  let now = 0
+  let step = 1000
+  const clients = new MovedClients({ monotonicMs: () => (now += step) })
+  const index = indexOf('UUUU DDUU')
   expect(await clients.list(index)).toEqual({ moved: [], servicesLeftOut: 1 })
   step = 0
   expect(await clients.list(index)).toEqual({ moved: move(['fra'], ['iad']), servicesLeftOut: 0 })

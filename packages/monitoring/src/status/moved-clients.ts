@@ -78,7 +78,8 @@ async function findMoves(
     if (slice.isOver) await slice.next()
     for (const row of rows) setHealth(undisturbed, row, undisturbedCell(health, i + 1, row))
     if (rows.every((row) => isSameState(healthOf(undisturbed, row), healthOf(health, row, i + 1)))) continue
-    const [from, to] = [new Set<string>(), new Set<string>()]
+    const from = new Set<string>()
+    const to = new Set<string>()
     for (const client of classesOf(service, maps).filter(({ view }) => view === i + 1)) {
       if (slice.isOver) await slice.next()
       for (const family of FAMILIES) {

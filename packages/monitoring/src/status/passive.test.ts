@@ -3,10 +3,18 @@ import { openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
 
-const [A, B, C, IAD] = ['192.0.2.1', '192.0.2.11', '192.0.2.12', '192.0.2.2']
+const A = '192.0.2.1'
+const B = '192.0.2.11'
+const C = '192.0.2.12'
+const IAD = '192.0.2.2'
 const PASSIVE = { isPassive: true, reason: 'status 429, passive' }
 const ERROR = { outcome: 'failure', reason: 'status 503' }
-let [fleet, server, api, notices, active, faults] = []
+let fleet
+let server
+let api
+let notices
+let active
+let faults
 
 /** `faults` has a function for each bad address, which gets the vantage and tells whether a probe fails now. */
 async function open({ check = '', edit = (text) => text, first = A } = {}) {

@@ -20,7 +20,9 @@ zones:
   gslb.example.com: { steer: { shop: shop, till.shop: till }, templates: { "*.apps.shop": apps } }
 `
 
-let [server, api, clock] = []
+let server
+let api
+let clock
 afterEach(async () => {
   await api.close()
   await server.close()

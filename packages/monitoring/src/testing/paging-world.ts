@@ -142,7 +142,8 @@ export class World {
       if (this.losesResponses) throw this.failure
       return this.time
     }
-    const [overrides, suspects] = [() => this.overrides, () => this.suspects]
+    const overrides = () => this.overrides
+    const suspects = () => this.suspects
     const log = { info: line, warn: line, error: line }
     const fleet = {
       clock,

@@ -1,7 +1,10 @@
 import { readSavedFleet } from '@windrose/fleet'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [A, B, C, IAD] = ['192.0.2.11', '192.0.2.12', '192.0.2.13', '192.0.2.2']
+const A = '192.0.2.11'
+const B = '192.0.2.12'
+const C = '192.0.2.13'
+const IAD = '192.0.2.2'
 let world = undefined as never
 afterEach(() => world.close())
 
@@ -98,7 +101,8 @@ test('the restart of the only good machine moves the clients meanwhile, and page
 })
 
 test('a second bad machine that the pool cannot spare does not bring the first one back', async () => {
-  const [D, E] = ['192.0.2.14', '192.0.2.15']
+  const D = '192.0.2.14'
+  const E = '192.0.2.15'
   await open(`{ endpoints: [${[A, B, C, D, E]}], min_healthy: 4 }`, { [A]: 0.5 })
   await world.pass(30)
   expect(await sicken({ [A]: 0.5, [B]: 0.3 }).watch(60)).toEqual([[B, C, D, E].join(' ')])

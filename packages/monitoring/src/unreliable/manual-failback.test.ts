@@ -1,6 +1,9 @@
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, FRA2, IAD, SIN] = ['192.0.2.1', '192.0.2.11', '192.0.2.2', '192.0.2.3']
+const FRA = '192.0.2.1'
+const FRA2 = '192.0.2.11'
+const IAD = '192.0.2.2'
+const SIN = '192.0.2.3'
 const MANUAL = 'policy: [{ failover: { failback: manual } }]'
 const PAIR = `${MANUAL}, pools: { fra: [${FRA}], iad: [${IAD}] }`
 const STAYS = 'its clients stay, because failback is manual; drain the pool to move them'

@@ -1,7 +1,9 @@
 import { readSavedFleet } from '@windrose/fleet'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, IAD, SIN] = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
+const SIN = '192.0.2.3'
 const PAIR = `pools: { fra: [${FRA}], iad: [${IAD}] }`
 const THREE = `pools: { fra: [${FRA}], iad: [${IAD}], sin: [${SIN}] }`
 const BOTH = `${FRA} ${IAD}`
@@ -12,7 +14,8 @@ afterEach(() => world.close())
 function crowd({ needs = 2, share = 0.5, faults = {} } = {}) {
   const idleAt = new Map()
   world.share = (address) => {
-    const [answer, now] = [world.answer(), world.server.fleet.clock.now()]
+    const answer = world.answer()
+    const now = world.server.fleet.clock.now()
     if (!answer.includes(address)) idleAt.set(address, now)
     // Behind caches, the clients take some time to arrive.
     const isLoaded = now - (idleAt.get(address) ?? 0) >= 12_000

@@ -1,7 +1,8 @@
 import { AUTHORIZED } from '@windrose/server/testing/control-api'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 
-const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
 const POOLS = `pools: { fra: [${FRA}], iad: [${IAD}] }`
 let world = undefined as never
 afterEach(() => world.close())

@@ -4,7 +4,8 @@ import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
 import { decide, UNPLACED } from '@windrose/steering'
 
-const [FRA, IAD] = ['192.0.2.1', '192.0.2.2']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
 const AVOIDED = `${CONFIG.replace(', "2001:db8::1"', '')}notify: [{ url: "http://127.0.0.1:1" }]\n`
 /** Without extra probes, the samples follow the pattern of failures that a test makes up. */
 const REGULAR = AVOIDED.replace('timeout: 2s', 'timeout: 2s, fall: 3')

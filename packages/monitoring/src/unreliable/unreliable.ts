@@ -171,7 +171,8 @@ function describeBackoffs({ verdicts: { records }, clock }: Fleet): readonly (re
   return MOVES.of(records, [records.movesRevision], () => [...records.moves()]).flatMap(([place, move]) => {
     const backoff = move.to === Shed.all ? backoffAt(move, Shed.none, clock.now()) : undefined
     if (backoff === undefined || records.find(place) !== undefined) return []
-    const [name, minutes] = [place.split(' ')[0]!, Math.ceil(elapsedMs(clock.now(), backoff.until) / 60_000)]
+    const name = place.split(' ')[0]!
+    const minutes = Math.ceil(elapsedMs(clock.now(), backoff.until) / 60_000)
     return [
       [name, `pool ${name} failed again when its clients returned, so they get other pools for up to ${minutes} min`],
     ]

@@ -70,7 +70,8 @@ test('behind a wildcard CNAME, only the denial of a steered name has the TTL of 
 function provesOnlyWildcard(nsec: Rr, { answers }: Message): boolean {
   const chain = answers.filter(({ rtype }) => rtype === Rtype.CNAME)
   if (!chain.some(({ owner }) => covers(nsec, owner))) return false
-  const [denied, parent] = [chain.at(-1).rdata, parentName(nsec.owner)]
+  const denied = chain.at(-1).rdata
+  const parent = parentName(nsec.owner)
   const isItsWildcard = equalNames(nsec.owner, concatNames(ASTERISK, parent)) && isWithin(denied, parent)
   return !equalNames(nsec.owner, denied) && !isItsWildcard
 }

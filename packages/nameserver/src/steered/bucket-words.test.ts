@@ -96,7 +96,8 @@ function collidingBuckets(): [Uint8Array, Uint8Array] {
     return table
   }
   const step = (hash: number, word: number): number => Math.imul(hash ^ word, 0x01000193) ^ (hash >>> 15)
-  const [one, other] = [step(0, 1), step(0, 2)]
+  const one = step(0, 1)
+  const other = step(0, 2)
   // 0x359c449b is the inverse of 0x01000193.
   const second = other ^ Math.imul(step(one, 0) ^ (other >>> 15), 0x359c449b)
   const tables: [Uint8Array, Uint8Array] = [buckets(1, 0), buckets(2, second)]

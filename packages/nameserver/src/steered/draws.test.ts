@@ -25,7 +25,8 @@ function count(service: ServiceSource, seed: number): { anywhere: Map<string, nu
   /** The addresses by response: there are few different ones. */
   const read = new Map<string, readonly string[]>()
   const random = seededDraws(seed)
-  const [anywhere, first] = [new Map<string, number>(), new Map<string, number>()]
+  const anywhere = new Map<string, number>()
+  const first = new Map<string, number>()
   for (let i = 0; i < QUERIES; i++) {
     server.draws.splice(0, server.draws.length, random())
     const response = server.send(query)

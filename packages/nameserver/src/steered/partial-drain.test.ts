@@ -41,7 +41,8 @@ test('a partial drain moves the same clients for every service and family, on ev
 })
 
 test('with the policy consistent, only the moved clients of the site get another address', () => {
-  const [before, after] = [drained(0), drained(25)]
+  const before = drained(0)
+  const after = drained(25)
   const ask = (server: Fixture, ecs: string) => answer(server, 'same.example.org. A', ecs)
   const changed = NETWORKS.filter((ecs) => ask(before, ecs) !== ask(after, ecs))
   expect(changed).toEqual(moved(after).filter((ecs) => /[12]$/.test(ask(before, ecs))))

@@ -62,7 +62,8 @@ test('A and AAAA lead to the same site while a full site passes clients on, and 
     steer: { '*.example.org.': 'same' },
   })
   server.snapshot.shares.keeps[0] = 0.4 * 65535
-  const [moved, stays] = ['203.0.113.2 2001:db8::2', '203.0.113.1 ']
+  const moved = '203.0.113.2 2001:db8::2'
+  const stays = '203.0.113.1 '
   const pairs = (ask: (i: number) => string): string[] => Array.from({ length: 300 }, (_, i) => ask(i))
   const pair = (name: string, from: string): string => {
     server.draws.splice(0, 2, 0, 2 ** 32 - 1)
@@ -93,7 +94,8 @@ describe('answers picked by client', () => {
   })
 
   test("an answer picked by client is the same on another server, and is the variant of the client's bucket", () => {
-    const [server, another] = [fixture(), fixture()]
+    const server = fixture()
+    const another = fixture()
     for (const ecs of networks(200)) {
       const got = answer(server, 'same.example.org. A', { ecs })
       expect(answer(another, 'same.example.org. A', { ecs })).toBe(got)

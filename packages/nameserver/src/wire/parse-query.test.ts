@@ -40,7 +40,8 @@ describe('packets', () => {
   )
 
   test('a packet with a TSIG record that is not the last record is malformed', () => {
-    const [tsig, opt] = ['00 00fa 00ff 00000000 0000', '00 0029 04d0 00000000 0000']
+    const tsig = '00 00fa 00ff 00000000 0000'
+    const opt = '00 0029 04d0 00000000 0000'
     const rcodeOf = (...records: string[]): number =>
       parse(fixture().send(packet([1, 0, 0, records.length], `${WWW_A} ${records.join(' ')}`))).rcode
     expect([rcodeOf(opt, tsig), rcodeOf(tsig, opt)]).toEqual([Rcode.NOERROR, Rcode.FORMERR])

@@ -72,7 +72,8 @@ function put(path, content) {
 }
 
 test("each cluster has its own keys, the others' public ones, and values without any secret", () => {
-  const [fra, iad] = [secretOf('fra'), secretOf('iad')]
+  const fra = secretOf('fra')
+  const iad = secretOf('iad')
   const own = ['fleet.key', 'redis.password', 'token', 'api.key', 'store.key']
   for (const name of own) expect(fra[name]).not.toBe(iad[name])
   for (const name of ['fleet.yaml', 'tokens.yaml', 'redis.conf', 'ca.crt']) expect(fra[name]).toBe(iad[name])
@@ -200,7 +201,8 @@ test('a renewal replaces the key of the authority in three rounds, in each of wh
       ),
     )
   const confirm = () => sync({ dir, clientsTrustCa: true })
-  const [first, key] = [look(), read('operator/ca.key')]
+  const first = look()
+  const key = read('operator/ca.key')
   const finish = () => renew({ dir, finish: true })
   for (const begin of [() => renew({ dir }), confirm, finish]) {
     const before = look()

@@ -89,10 +89,8 @@ export async function deriveClusters(
     }
     // The chart compares it with that in the values, to catch a Secret that was forgotten or is another cluster's.
     const checksum = digestOf(printSecret(site, secret))
-    const [secretText, file] = [
-      printSecret(site, { ...secret, ...asOctets({ checksum }) }),
-      join(dir, site, VALUES_FILE),
-    ]
+    const secretText = printSecret(site, { ...secret, ...asOctets({ checksum }) })
+    const file = join(dir, site, VALUES_FILE)
     const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
     const last = readRecord(dir, cluster, settings)
     const text = withDerived(file, cluster, {
@@ -116,7 +114,8 @@ export async function deriveClusters(
 
 function readCluster(dir: string, cluster: Cluster): ReadCluster {
   const file = join(dir, cluster.vantage, VALUES_FILE)
-  const [secret, text] = [readSecret(join(dir, cluster.vantage, SECRET_FILE)), readTextFile(file)]
+  const secret = readSecret(join(dir, cluster.vantage, SECRET_FILE))
+  const text = readTextFile(file)
   const values = readValues(file, text)
   return { ...cluster, secret, text, values, store: findStoreAddress(cluster, values) }
 }
@@ -209,7 +208,8 @@ async function certificateFiles(
   stem: string,
   names: readonly string[],
 ): Promise<SecretFiles> {
-  const [cert, key] = [`${stem}.crt`, `${stem}.key`]
+  const cert = `${stem}.crt`
+  const key = `${stem}.key`
   if (before[cert] && before[key] && fits(before[cert], issuers, names))
     return { [cert]: before[cert], [key]: before[key] }
   const issued = await authority.issue(

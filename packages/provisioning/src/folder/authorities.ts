@@ -16,7 +16,8 @@ export const AUTHORITY = {
 
 /** Throws a CommandFailure. */
 export async function readAuthority(dir: string): Promise<PrivateAuthority> {
-  const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
+  const cert = join(dir, AUTHORITY.cert)
+  const key = join(dir, AUTHORITY.key)
   try {
     return await openPrivateAuthority({ cert: readTextFile(cert), key: readTextFile(key) }, new Date())
   } catch (error) {
@@ -43,7 +44,8 @@ export function isRenewing(dir: string): boolean {
 
 /** With `keepsOld`, the folder goes on trusting the retired authorities. */
 export function endRenewal(dir: string, keepsOld: boolean): void {
-  const [file, retiring] = [join(dir, AUTHORITY.cert), readCertificates(join(dir, AUTHORITY.retiring))]
+  const file = join(dir, AUTHORITY.cert)
+  const retiring = readCertificates(join(dir, AUTHORITY.retiring))
   if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), retiring))
   for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(dir, path), { force: true })
 }

@@ -28,7 +28,8 @@ const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 export async function createPrivateAuthority(now: Date): Promise<PrivateAuthority> {
   // Clients that have two authorities of one name may try only the first.
-  const [name, keys] = [`${AUTHORITY_NAME} ${now.toISOString()}`, await makeKeys()]
+  const name = `${AUTHORITY_NAME} ${now.toISOString()}`
+  const keys = await makeKeys()
   const own = await x509.X509CertificateGenerator.createSelfSigned({
     ...termsOf(now),
     name,

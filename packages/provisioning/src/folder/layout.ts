@@ -35,6 +35,7 @@ export function pathOf(named: string | undefined): string | undefined {
 /** Of a server's certificate and its key, below /etc. Empty if either is outside the folders of windrose. */
 export function certificatePaths({ control }: WrittenSettings, use: 'store' | 'api'): readonly string[] {
   if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
-  const [cert, key] = [pathOf(control?.cert_file), pathOf(control?.key_file)]
+  const cert = pathOf(control?.cert_file)
+  const key = pathOf(control?.key_file)
   return cert === undefined || key === undefined || cert === key ? [] : [cert, key]
 }

@@ -23,7 +23,8 @@ const MEMBER_FILE = 'member.yaml'
 export function readLeavers(dir: string): Filed[] {
   const entries = readdirSync(dir).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
   return entries.flatMap((entry): Filed[] => {
-    const [folder, name] = [join(dir, entry), /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]]
+    const folder = join(dir, entry)
+    const name = /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]
     if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
     const file = join(folder, MEMBER_FILE)
     const text = readTextFile(file)

@@ -84,7 +84,8 @@ export function listFiles(dir: string, top: string): Omit<FolderFile, 'unit'>[] 
   let entries = 0
   // Links are followed, as scp does. The limit ends a circle.
   const visit = (path: string): void => {
-    const [source, { files: filesMax, megabytes }] = [join(dir, path), FOLDER_LIMITS]
+    const source = join(dir, path)
+    const { files: filesMax, megabytes } = FOLDER_LIMITS
     if (++entries > filesMax)
       throw new CommandFailure(`${join(dir, top)} has more than ${filesMax} files: copy the others by hand`)
     const info = statSync(source, { throwIfNoEntry: false })

@@ -83,7 +83,8 @@ function readPairs(pairs: object): NewAddresses {
 
 /** Replaces these fields. Throws a CommandFailure. */
 export function writeProgress(folder: string, fields: Partial<Progress>): void {
-  const [file, before] = [join(folder, PROGRESS_FILE), readProgress(folder)]
+  const file = join(folder, PROGRESS_FILE)
+  const before = readProgress(folder)
   const after = { ...before, ...fields }
   try {
     if (!isDeepStrictEqual(before, after)) replaceFileSync(file, `${JSON.stringify(after, null, 2)}\n`, { mode: 0o600 })

@@ -31,7 +31,8 @@ export function makeSecrets(): Secrets {
 }
 
 export function secretFiles(member: Member, { password, privateKey }: Secrets): NewFile[] {
-  const [folder, key] = [`${machineOf(member)}/windrose`, privateKey.export({ format: 'pem', type: 'pkcs8' })]
+  const folder = `${machineOf(member)}/windrose`
+  const key = privateKey.export({ format: 'pem', type: 'pkcs8' })
   return [
     { path: `${folder}/fleet.key`, text: key.toString(), isSecret: true },
     { path: `${folder}/redis.password`, text: `${password}\n`, isSecret: true },

@@ -90,9 +90,11 @@ export function isPointer(record: ExportedRecord): boolean {
 
 /** Whether `www` stood for the apex: one led to the other, or both had the same addresses in the families that both had. */
 export function isWwwTheApex(former: FormerAnswers, zone: string): boolean {
-  const [apex, www] = [former.resolve(zone), former.resolve(`www.${zone}`)]
+  const apex = former.resolve(zone)
+  const www = former.resolve(`www.${zone}`)
   if (apex.path.some((host) => www.path.includes(host))) return true
-  const [apexValues, wwwValues] = [groupValues(apex), groupValues(www)]
+  const apexValues = groupValues(apex)
+  const wwwValues = groupValues(www)
   const shared = [...apexValues.keys()].filter((rtype) => wwwValues.has(rtype))
   return shared.length > 0 && shared.every((rtype) => apexValues.get(rtype) === wwwValues.get(rtype))
 }

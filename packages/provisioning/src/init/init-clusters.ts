@@ -97,7 +97,8 @@ export async function writeClusters(
 ): Promise<{ written: readonly string[]; warnings: readonly string[]; steps: string }> {
   const { zone, agents } = designed
   const clusters = designed.servers.map((server) => ({ ...server, hasStore: designed.stores.includes(server) }))
-  const [fleet, authority] = [{ dir, zone, clusters, agents }, await createPrivateAuthority(new Date())]
+  const fleet = { dir, zone, clusters, agents }
+  const authority = await createPrivateAuthority(new Date())
   const steps = printSteps(firstSteps(designed, clusters))
   const files = [
     ...configurationFiles(designed, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(designed)),

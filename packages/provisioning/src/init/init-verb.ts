@@ -89,7 +89,8 @@ const LINES_MAX = 20
 
 /** Writes all files or none. Returns their paths in `dir`, the warnings of `windrose check`, and the next steps. */
 async function writeChecked(dir: string, designed: Design): ReturnType<typeof writeClusters> {
-  const [isAlone, steps] = [designed.servers.length === 0, nextSteps(designed)]
+  const isAlone = designed.servers.length === 0
+  const steps = nextSteps(designed)
   const files = [
     ...(isAlone
       ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))

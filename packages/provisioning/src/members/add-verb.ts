@@ -50,7 +50,8 @@ export async function addMachine(input: AddInput): Promise<void> {
   const server = input.server === undefined ? undefined : designServer(fleet, input.server, input.store ?? false)
   const member = server ?? agentAt(readLabel('agent', input.agent!))
   refuseSurplus(fleet, member)
-  const [name, secrets] = [machineOf(member), makeSecrets()]
+  const name = machineOf(member)
+  const secrets = makeSecrets()
   const change = {
     member,
     joins: { publicKey: secrets.publicKey, passwordHash: hashPassword(secrets.password) },
@@ -76,7 +77,8 @@ export async function addMachine(input: AddInput): Promise<void> {
     ...nameLeftOut(member, folder.leftOut),
     ...(server === undefined ? [] : nameOtherAddresses(fleet, server)),
   ]
-  const [steps, file] = [[...hints, ...listSteps(grown, work)], `${name}/${STEPS_FILE}`]
+  const steps = [...hints, ...listSteps(grown, work)]
+  const file = `${name}/${STEPS_FILE}`
   const files = [...folder.files, ...secretFiles(member, secrets), { path: file, text: `${printSteps(steps)}\n` }]
   const undo = writeNewFiles(fleet.dir, files)
   try {
@@ -131,7 +133,8 @@ function designServer(fleet: Fleet, texts: readonly string[], hasStore: boolean)
 }
 
 function refuseSurplus(fleet: Fleet, member: Member): void {
-  const [name, kind] = [machineOf(member), `${member.kind}s` as const]
+  const name = machineOf(member)
+  const kind = `${member.kind}s` as const
   if (fleet[kind].some((other) => machineOf(other) === name))
     throw new CommandFailure(`the fleet has ${name} already. To replace it, first run: windrose fleet remove ${name}`)
   if (existsSync(join(fleet.dir, name)))

@@ -76,7 +76,8 @@ interface AddInput extends Input {
 
 /** `windrose fleet add`. */
 export async function addToClusters(input: AddInput): Promise<void> {
-  const [fleet, edits] = [readClusterFolder(input.dir), new Edits()]
+  const fleet = readClusterFolder(input.dir)
+  const edits = new Edits()
   const { dir } = fleet
   const { grown, files, cluster } =
     input.server === undefined

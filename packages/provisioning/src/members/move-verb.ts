@@ -114,7 +114,8 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
 /** Reads `NEW`, `PUBLIC/PRIVATE` and `OLD=NEW`. The member of the result has the new addresses. `pending` is its unfinished move. */
 function readChange(member: FolderMember, texts: readonly string[], pending: NewAddresses): AddressChange {
   const name = machineOf(member)
-  const [outer, inner]: [Record<string, string>, Record<string, string>] = [{}, {}]
+  const outer: Record<string, string> = {}
+  const inner: Record<string, string> = {}
   const moved = new Map<ServerAddress, ServerAddress>()
   if (texts.length > ADDRESSES_MAX) throw invalid('addresses', texts.join(' '), `expected at most ${ADDRESSES_MAX}`)
   for (const text of texts) {
@@ -223,7 +224,8 @@ async function certify(dir: string, before: FolderServer, change: AddressChange,
   const folder = join(dir, before.name)
   const listOf = ({ addresses = [] }: FolderMember): string[] =>
     addresses.flatMap((one) => [one.address, one.private ?? []].flat())
-  const [former, present] = [listOf(before), listOf(change.member)]
+  const former = listOf(before)
+  const present = listOf(change.member)
   if (former.join() === present.join()) return []
   const settings = parseSettings(join(folder, OWN_FILE))
   const authorities = readCertificates(join(dir, AUTHORITY.cert)).filter(isOurs)

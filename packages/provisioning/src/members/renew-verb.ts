@@ -18,7 +18,8 @@ interface RenewInput {
 /** `windrose fleet renew`. The certificates of `init` end together with their authority, so a renewal replaces that too. */
 export async function renew({ dir, json, finish }: RenewInput): Promise<void> {
   const fleet = isClusterFolder(dir) ? undefined : readFolder(dir)
-  const [cert, key] = [join(dir, AUTHORITY.cert), join(dir, AUTHORITY.key)]
+  const cert = join(dir, AUTHORITY.cert)
+  const key = join(dir, AUTHORITY.key)
   if (fleet?.isTrial)
     throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
   if (finish && fleet === undefined) return syncClusters({ dir, json }, true)

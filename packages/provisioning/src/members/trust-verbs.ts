@@ -25,7 +25,8 @@ interface TrustInput extends DistrustInput {
 
 /** `windrose fleet trust`. */
 export function trust(input: TrustInput): Promise<void> {
-  const [publicKey, { passwordHash }] = [readPublicKey(input.key), input]
+  const publicKey = readPublicKey(input.key)
+  const { passwordHash } = input
   if (publicKey === undefined) throw invalid('key', input.key, 'expected 32 bytes in base64')
   if (!/^[\da-f]{64}$/.test(passwordHash)) throw invalid('hash', passwordHash, 'expected 64 hexadecimal digits')
   return changeThisMachine(input, { publicKey, passwordHash })

@@ -16,7 +16,8 @@ import type { Copy } from './gather.ts'
 /** Writes into shared/ the files and the receivers that all servers have alike. The folders of the `machines` exist already. */
 export function shareCommon({ dir, servers }: Fleet, machines: readonly Copy[]): void {
   const copies = machines.filter(({ name }) => servers.some((one) => one.name === name))
-  const [first, top] = [copies[0]!, join(dir, sharedFolderIn(dir))]
+  const first = copies[0]!
+  const top = join(dir, sharedFolderIn(dir))
   const own = new Set([
     ...[KEY_FILE, CA_FILE, REMOVED_FILE, `windrose/${TOKENS_FILE}`, `windrose/${RECEIVERS_FILE}`],
     ...servers.flatMap((one) => ownFilesOf(modelIn(join(dir, one.name), one))).map((name) => `windrose/${name}`),

@@ -52,7 +52,8 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
   progress('copying the files of the machines')
   const gathered = await withLogins((logins) => gather(logins, server, lost))
   const { machines, revision, leftOut } = gathered
-  const [token, tokenName] = [randomSecret(), `admin-${new Date().toISOString().slice(0, 19).replaceAll(/\D/g, '')}`]
+  const token = randomSecret()
+  const tokenName = `admin-${new Date().toISOString().slice(0, 19).replaceAll(/\D/g, '')}`
   const trusted = machines.flatMap(trustedBy).filter((one, i, all) => !isAmong(one, all.slice(0, i)))
   const files: NewFile[] = [
     ...(await beginRenewal(trusted)),

@@ -63,7 +63,8 @@ test.each([
 test('all scripts of a machine use one login, whose shell gets a single word', async () => {
   const input = randomBytes(300_000)
   const { result, logins } = await withMachine({}, async (logins) => {
-    const [shell, again] = [await logins.open(['ns1']), await logins.open(['ns1'])]
+    const shell = await logins.open(['ns1'])
+    const again = await logins.open(['ns1'])
     return Promise.all([
       shell.read('cat', input),
       again.read("echo 'it'\\''s \\'", Buffer.from('echo left over\n'.repeat(20_000))).then(String),

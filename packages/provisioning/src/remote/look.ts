@@ -128,7 +128,8 @@ export function unitsOf({ kind, store }: FolderMember): readonly Unit[] {
 
 /** Works on several items at once, but not on so many that a jump host would refuse the connections. */
 export async function sideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
-  const [results, waiting] = [new Array<R>(items.length), items.entries()]
+  const results = new Array<R>(items.length)
+  const waiting = items.entries()
   const takeNext = async (): Promise<void> => {
     for (const [i, item] of waiting) results[i] = await work(item)
   }

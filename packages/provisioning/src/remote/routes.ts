@@ -19,7 +19,8 @@ export async function findRoutes(host: string, forbidden: readonly string[], for
     execFile('ssh', ['-G', '--', host], { timeout: SETTINGS_MS }, (_, text) => resolve(text)),
   )
   const setting = (key: string): string | undefined => new RegExp(`^${key} (.*)`, 'm').exec(settings)?.[1]
-  const [name, port] = [setting('hostname') ?? host, setting('port') ?? '22']
+  const name = setting('hostname') ?? host
+  const port = setting('port') ?? '22'
   // Only a jump host may be able to resolve the name.
   const addresses = (await lookup(name, { all: true }).catch(() => [])).map(({ address }) => address)
   const moved = addresses.flatMap((one) => former[one] ?? []).at(0)

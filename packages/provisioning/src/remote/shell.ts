@@ -55,7 +55,8 @@ export class Shell {
       return { word, output }
     }
     await exchange(commandFor(script, input.length, mark))
-    const [{ word: code, output: stdout }, { output: stderr }] = [await exchange(input), await exchange('')]
+    const { word: code, output: stdout } = await exchange(input)
+    const { output: stderr } = await exchange('')
     if (code === '0') return { stdout, stderr }
     if (code === `${LOCKED}`)
       throw new CommandFailure('a step of another sync still runs there: wait for its end', ExitCode.unreachable)

@@ -96,7 +96,8 @@ export class SshSession {
         tail = tail.slice(-MARK_MAX) + chunk.toString('latin1')
         const found = mark.find(tail)
         if (found !== null) {
-          const [all, start] = [Buffer.concat(read), size - tail.length + found.index]
+          const all = Buffer.concat(read)
+          const start = size - tail.length + found.index
           this.#chunks.unshift(all.subarray(start + found[0].length))
           return { word: found[1], output: all.subarray(0, start) }
         }

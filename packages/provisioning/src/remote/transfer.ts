@@ -80,7 +80,8 @@ export async function unpackFiles(archive: Uint8Array, paths: readonly string[])
   })
   if (entries.length > FOLDER_LIMITS.files)
     throw new CommandFailure(`${INSTALLED} has more than ${FOLDER_LIMITS.files} files: move some away`)
-  const [wanted, folders] = [new Set(paths), paths.filter((path) => path.endsWith('/'))]
+  const wanted = new Set(paths)
+  const folders = paths.filter((path) => path.endsWith('/'))
   const isWanted = (name: string): boolean =>
     (wanted.has(name) || folders.some((folder) => name.startsWith(folder))) && !name.split(/[/\\]/).includes('..')
   return new Map(

@@ -68,7 +68,8 @@ function isAsPackaged(path: string, { etc, example }: Places): boolean {
 
 /** What the machine is, if it is something else than the folder says. */
 function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], places: Places): string | undefined {
-  const [ownFile, { name, units }] = [join(places.etc, OWN_FILE), folder]
+  const ownFile = join(places.etc, OWN_FILE)
+  const { name, units } = folder
   const present = identityOf(ownFile, join(places.etc, AGENT_PATH))
   if (present === undefined) {
     // An agent's folder does not replace that file, so no conflict would protect the server.
@@ -82,7 +83,8 @@ function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], p
   const find = (file: string): PlannedFile | undefined => planned.find(({ path }) => path === `windrose/${file}`)
   // A server without a store has only the key of its certificate.
   const signing = existsSync(join(places.etc, 'windrose/fleet.key')) ? find('fleet.key') : undefined
-  const [key, authority] = [signing ?? find(`${name}.key`), find('ca.crt')]
+  const key = signing ?? find(`${name}.key`)
+  const authority = find('ca.crt')
   const isForeign = key?.action === 'conflict' && (authority?.action === 'install' || authority?.action === 'conflict')
   return isForeign ? `${name} of another fleet, with other keys` : undefined
 }

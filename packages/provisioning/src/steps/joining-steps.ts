@@ -13,7 +13,8 @@ import type { Work } from './work.ts'
 
 export function openPorts({ isTrial, sharesNothing }: Fleet, { bare }: Work): Step[] {
   if (isTrial || bare.length === 0) return []
-  const [servers, agents] = [bare.filter(isServer), bare.filter((one) => !isServer(one))]
+  const servers = bare.filter(isServer)
+  const agents = bare.filter((one) => !isServer(one))
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const lines = [
     servers.length > 0 &&

@@ -15,10 +15,8 @@ import type { Work } from './work.ts'
 export function listSteps(fleet: Fleet, work: Work): Step[] {
   const lost = work.leaving.filter(({ isLost }) => isLost)
   const living = work.leaving.filter(({ isLost }) => !isLost)
-  const [servers, agents] = [
-    living.filter(({ member }) => isServer(member)),
-    living.filter(({ member }) => !isServer(member)),
-  ]
+  const servers = living.filter(({ member }) => isServer(member))
+  const agents = living.filter(({ member }) => !isServer(member))
   const urgent = work.moves.filter(({ member }) => lost.some((one) => one.member === member))
   const restarting = [...new Set([...work.outdated, ...toRestartFor([...lost, ...work.trusted])])].filter(
     (one) => !work.readdressing.machines.includes(one) && work.mayRestart(one),

@@ -65,7 +65,8 @@ export function tellUnknown({ unknown, leaving, trusted }: Work): Step[] {
 
 function tellOtherStores({ otherStores }: Fleet, { member, joins }: Change): Step[] {
   if (otherStores.length === 0) return []
-  const [name, urls] = [machineOf(member), printList(otherStores.map(withoutPassword), Infinity)]
+  const name = machineOf(member)
+  const urls = printList(otherStores.map(withoutPassword), Infinity)
   if (joins === undefined)
     return [
       step(
@@ -84,7 +85,8 @@ export function toRestartFor(tellings: readonly Telling[]): readonly FolderMembe
 export function restart({ isTrial }: Fleet, machines: readonly FolderMember[]): Step[] {
   if (isTrial && machines.length > 0)
     return [step('Restart the other servers and agents in turn, with the new list of stores.')]
-  const [servers, agents] = [machines.filter(isServer), machines.filter((one) => !isServer(one))]
+  const servers = machines.filter(isServer)
+  const agents = machines.filter((one) => !isServer(one))
   return stepFor(
     { kind: 'restart', machines: [...servers, ...agents] },
     `Restart ${namesOf([...servers, ...agents])}, with the present program and list of stores.\nNo query is lost:`,

@@ -19,7 +19,8 @@ test.each([
   ['restart b', [B], ''],
   ['await new', [NEW], ''],
 ])('if "%s" fails, and %j was broken before, only "%s" follows', async (failing, unwell, following) => {
-  const [done, model] = [[], { member: B }]
+  const done = []
+  const model = { member: B }
   const plan = {
     steps: TASKS.map((task) => ({ text: '', task })),
     findings: { unwell },

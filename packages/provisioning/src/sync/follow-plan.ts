@@ -51,7 +51,8 @@ async function attempt(
   task: Task,
   member: FolderMember,
 ): Promise<CommandFailure | undefined> {
-  const [name, startedAt] = [machineOf(member), performance.now()]
+  const name = machineOf(member)
+  const startedAt = performance.now()
   progress(`working on ${name}`)
   try {
     await runner.carryOut(task, member)

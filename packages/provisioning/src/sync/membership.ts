@@ -91,7 +91,8 @@ export class Membership {
 
   /** Its machines are those of `machines` that still trust the leaver. */
   findDistrust(leaver: Machine, machines: readonly SeenMachine[]): Telling {
-    const [{ member }, identities] = [leaver, this.#leaving.get(leaver)!]
+    const { member } = leaver
+    const identities = this.#leaving.get(leaver)!
     const trusting = machines.filter((one) => one !== leaver && this.isTrustedOn(leaver, one))
     const isStoreReused = this.#survey.fleet.servers.some(({ store }) => store === member.store)
     const change = { member, store: isStoreReused ? undefined : member.store }

@@ -55,7 +55,8 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
   const { findings } = context
   const membership = new Membership(survey)
   const accepted = survey.members.filter((machine): machine is SeenMachine => {
-    const [objection, { name, failure }] = [membership.findObjection(machine) ?? findMissingAddress(machine), machine]
+    const objection = membership.findObjection(machine) ?? findMissingAddress(machine)
+    const { name, failure } = machine
     if (objection !== undefined) findings.block(objection)
     else if (failure !== undefined) findings.block(`${name} is left out: ${failure.message}`, failure.code)
     return objection === undefined && failure === undefined

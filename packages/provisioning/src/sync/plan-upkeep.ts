@@ -29,7 +29,8 @@ export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' |
 
 /** Finds the work on the members that run. While one machine is unwell, those that work keep their program and their files. */
 export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
-  const [{ running, skipped }, { findings, moving, mayRestart }] = [plan, context]
+  const { running, skipped } = plan
+  const { findings, moving, mayRestart } = context
   // A move repairs what the former address has broken, and changes the files. The next look finds the rest.
   if (moving.length > 0) {
     const untrusting = context.authority?.findStages(plan.serving).untrusting ?? []

@@ -33,10 +33,8 @@ function tell(names, change) {
   for (const name of names) for (const edit of [changeRemoved, changeMachine]) edit(edits, join(etc, name), change)
   edits.write()
 }
-const [NS1, NS3] = [
-  { kind: 'server', vantage: 'fra', name: 'ns1' },
-  { kind: 'server', vantage: 'sin', name: 'ns3' },
-]
+const NS1 = { kind: 'server', vantage: 'fra', name: 'ns1' }
+const NS3 = { kind: 'server', vantage: 'sin', name: 'ns3' }
 const newKey = () => ({ publicKey: makeSecrets().publicKey, passwordHash: hashPassword('x') })
 const forgetRemovals = () => ALL.map((name) => erase(join(etc, name, 'windrose/removed-keys')))
 function rotate(member) {

@@ -43,7 +43,8 @@ export interface Plan extends Survey, MemberPlan {
 /** It changes nothing. */
 export async function makePlan(survey: Survey, permits: Permits, askZones: AskZones): Promise<Plan> {
   const { fleet } = survey
-  const [findings, authority] = [new Findings(), AuthorityChange.of(fleet.dir)]
+  const findings = new Findings()
+  const authority = AuthorityChange.of(fleet.dir)
   const context = { ...permits, fleet, findings, authority, askZones }
   const plan = await planMembers(survey, context)
   const mayRestart = guardLastServer(plan, context)

@@ -56,7 +56,8 @@ export function printOutcome(steps: readonly Step[], findings: Findings, { json 
 
 /** Shows what `--folder-only` has done, and returns the exit code. */
 export function printDerivation(derivation: Derivation, { json }: Output): ExitCode {
-  const [{ written, errors }, notes] = [derivation, [...derivation.differences, ...derivation.notes]]
+  const { written, errors } = derivation
+  const notes = [...derivation.differences, ...derivation.notes]
   if (json) printJson({ steps: [], notes, errors, files: written })
   else {
     for (const note of notes) printNote(`note: ${note}`)

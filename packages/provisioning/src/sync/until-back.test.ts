@@ -10,7 +10,8 @@ const WELL = {
   agents: [{ ...AGENT, state: 'voting' }],
 }
 const ill = (kind, more = {}) => ({ ...WELL, problems: [{ kind, subject: 'x', message: 'ill', ...more }] })
-const [OWN, OF_SERVICE] = [ill('state_not_saved'), ill('service_unhealthy', { about: { services: ['x'] } })]
+const OWN = ill('state_not_saved')
+const OF_SERVICE = ill('service_unhealthy', { about: { services: ['x'] } })
 const NO_STORE = { ...WELL, stores: [{ store: 'a', up: false }] }
 
 test.each([

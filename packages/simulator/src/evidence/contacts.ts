@@ -60,7 +60,8 @@ export class Contacts {
         for (const carried of servers.map((one) => storesOf.get(one)!))
           for (const other of carried.includes(store) ? carried : []) near.add(other)
       for (const other of machines) {
-        const [link, theirs] = [this.#linkOf(server, other), storesOf.get(other)!]
+        const link = this.#linkOf(server, other)
+        const theirs = storesOf.get(other)!
         const isGood = isSteady(server) && isSteady(other) && good.some((store) => theirs.includes(store))
         // At the start of a history no old connection has to time out.
         if (!isGood) link.brokenAt = now < SILENCE_MS ? now - REJOIN_MS + 2 * BEAT_MS : now

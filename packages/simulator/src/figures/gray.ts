@@ -89,7 +89,8 @@ function stayingFigures(failure: GrayFailure, count: number): Figures {
 /** Each burst has a fleet of its own, because the pools of a site would share one page. */
 async function* burstFigures(seed: number): AsyncGenerator<string> {
   for (const [share, forMs] of BURSTS) {
-    let [moved, pages] = [0, 0]
+    let moved = 0
+    let pages = 0
     for (let i = 0; i < BURST_COUNT; i++) {
       const history = initFleet(seed * BURST_COUNT + i, AFTER_BURST_MS)
       const { name, pools } = addInitService(history, { sizes: [1, 1] })

@@ -17,7 +17,8 @@ const DAYS = 40
 function countVerdicts(draw: Draw, share: number, isQuick: boolean, days: number): number {
   const vantages = [0, 1, 3].map((phase): Vantage => ({ phase, score: undefined, asked: 0 }))
   const sample = (): 'failed' | 'passed' => (draw.chance(share) ? 'failed' : 'passed')
-  let [verdicts, wasUnreliable] = [0, false]
+  let verdicts = 0
+  let wasUnreliable = false
   for (let second = 0; second < days * 86_400; second++) {
     for (const one of vantages) {
       const isInDoubt = one.asked-- > 0 || one.score !== undefined

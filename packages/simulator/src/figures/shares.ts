@@ -55,9 +55,11 @@ async function* pagedFigures(seed: number, maxMs: number): AsyncGenerator<string
     const forMs = Math.min(maxMs, minutes * 60_000)
     const scenes = (['init', 'noting'] as const).flatMap((check) => Array(REPEATS).fill({ ...scene, check }))
     const played = await playScenes(seed + i, scenes, forMs)
-    const [init, noting] = [played.slice(0, REPEATS), played.slice(REPEATS)]
+    const init = played.slice(0, REPEATS)
+    const noting = played.slice(REPEATS)
     const truths = noting.map(({ users }) => users.failedShare(FAILS_AT, FAILS_AT + forMs))
-    const [any, own] = [init.map(({ pages }) => pages[0]), noting.map(({ pages }) => pages.find(isOfShare))]
+    const any = init.map(({ pages }) => pages[0])
+    const own = noting.map(({ pages }) => pages.find(isOfShare))
     yield `  ${name} (truly ${printShare(quantile(truths, 0.5))}, for ${forMs / 60_000} min): ${printDelays(any)}; ${printDelays(own)}`
   }
 }

@@ -62,7 +62,8 @@ export class Timeline {
 
   #takeFirst(): Timer {
     const timers = this.#timers
-    const [first, last] = [timers[0]!, timers.pop()!]
+    const first = timers[0]!
+    const last = timers.pop()!
     if (timers.length === 0) return first
     let i = 0
     for (let child = 1; child < timers.length; child = 2 * i + 1) {

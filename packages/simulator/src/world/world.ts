@@ -102,7 +102,8 @@ export class World {
     const { kind, at } = fault
     const end = this.network.add(fault)
     const isHit = ({ member }: { member: Member }): boolean => (kind === 'burn' ? member.site : member.name) === at
-    const [machines, stores] = [this.machines.filter(isHit), this.stores.filter(isHit)]
+    const machines = this.machines.filter(isHit)
+    const stores = this.stores.filter(isHit)
     for (const machine of SWITCH_OFF.includes(kind) ? machines : []) {
       this.#off.add(machine)
       if (kind === 'stopped') machine.stop()

@@ -21,7 +21,8 @@ export function traceAlias(zones: ZoneSet, target: Name): AliasEnd {
     if (found.kind === Found.outside || found.kind === Found.referral) return { kind: 'outside', name, ttl }
     if (found.kind === Found.steered) return { kind: 'steered', service: found.service }
     if (found.kind !== Found.cname && found.kind !== Found.dname) {
-      const [ipv4, ipv6] = [recordsOf(found), recordsOf(lookupName(zones, name, Rtype.AAAA))]
+      const ipv4 = recordsOf(found)
+      const ipv6 = recordsOf(lookupName(zones, name, Rtype.AAAA))
       ttl = Math.min(ttl, ipv4[0]?.ttl ?? ttl, ipv6[0]?.ttl ?? ttl)
       const addresses = { ipv4: ipv4.map(({ rdata }) => rdata), ipv6: ipv6.map(({ rdata }) => rdata), ttl }
       return { kind: 'static', addresses }

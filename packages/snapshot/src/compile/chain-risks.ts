@@ -41,8 +41,10 @@ export function findChainRisks(before: Signed, after: Signed): readonly ChainRis
   const positions = new Map(after.configuration.zones.map(({ apex }, i) => [apex.toLowerCase(), i]))
   return before.configuration.zones.flatMap(({ apex: zone, hasDnssec }, i): ChainRisk[] => {
     if (!hasDnssec) return []
-    const [apex, position] = [readName(zone) as Name, positions.get(zone.toLowerCase())]
-    const [was, is] = [endsOf(before, apex, i), endsOf(after, apex, position ?? -1)]
+    const apex = readName(zone) as Name
+    const position = positions.get(zone.toLowerCase())
+    const was = endsOf(before, apex, i)
+    const is = endsOf(after, apex, position ?? -1)
     const found = (change: ChainRisk['change']): ChainRisk[] => [{ zone, change, before: was, after: is }]
     if (position === undefined) return found('removed')
     if (!after.configuration.zones[position]!.hasDnssec) return found('unsigned')

@@ -78,7 +78,8 @@ test('after any edits, a compilation that builds on the one before gives the res
   const edits = fc.array(fc.record(parts, { requiredKeys: [] }), { maxLength: 4 })
   await fc.assert(
     fc.property(fc.record(parts), edits, async (first, later) => {
-      let [state, before] = [first, undefined]
+      let state = first
+      let before
       for (const edit of [{}, ...later]) {
         state = { ...state, ...edit }
         const file = write(state)
@@ -96,7 +97,8 @@ test('after any edits, the hashes of the own files are those of a full compilati
   const edits = fc.array(fc.record(parts, { requiredKeys: [] }), { maxLength: 4 })
   await fc.assert(
     fc.property(fc.record(parts), edits, async (first, later) => {
-      let [state, known] = [first, undefined]
+      let state = first
+      let known
       for (const edit of [{}, ...later]) {
         state = { ...state, ...edit }
         const file = write(state)

@@ -73,7 +73,8 @@ export function leavingZone(
     ),
     ...(zone.steered.some(isChallenge) ? [CERTIFICATES] : []),
   ]
-  const [head, primary] = [`${printName(apex)} 3600 IN`, printName(nameServers[0]!)]
+  const head = `${printName(apex)} 3600 IN`
+  const primary = printName(nameServers[0]!)
   const [, mailbox, serial] = printRr(written.find(({ rtype }) => rtype === Rtype.SOA)!)
     .split(' ')
     .slice(4)

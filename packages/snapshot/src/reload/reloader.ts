@@ -316,7 +316,8 @@ function isServed(own: Pick<Configuration, 'revision' | 'bareRevision'>, served:
 
 /** What the hash of a revision does not cover: machine settings by their keys, and the files of secrets by their names. */
 function findMachineChanges(before: Configuration, after: Configuration): readonly string[] {
-  const [were = {}, are = {}] = [before.machineDigests, after.machineDigests]
+  const were = before.machineDigests ?? {}
+  const are = after.machineDigests ?? {}
   const files = before.revision === after.revision ? [...after.settings.files] : []
   return [
     ...Object.keys(are).filter((key) => are[key] !== were[key]),

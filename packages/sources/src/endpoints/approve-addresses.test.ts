@@ -14,7 +14,8 @@ const folder = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
 writeFileSync(join(folder, 'tofu'), keyFile('tofu'), { mode: 0o600 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const [OPEN, SECRET] = ['{ type: http }', '{ type: http, auth: { token: api-token } }']
+const OPEN = '{ type: http }'
+const SECRET = '{ type: http, auth: { token: api-token } }'
 const withCheck = (text: string, check: string, networks = '') =>
   text
     .replace('checks:\n', `checks:\n  login: ${check}\n`)
@@ -90,10 +91,12 @@ describe('with tokens and keys', () => {
   })
   afterEach(() => teams.close())
 
-  const [A, B] = ['203.0.113.1', '203.0.113.2']
+  const A = '203.0.113.1'
+  const B = '203.0.113.2'
   const LIST = 'PUT /services/api/pools/fra/sources/asg'
   const SITE = 'PUT /sites/fra/sources/asg'
-  const [ONE, TWO] = ['one.apps.gslb.example.com', 'two.apps.gslb.example.com']
+  const ONE = 'one.apps.gslb.example.com'
+  const TWO = 'two.apps.gslb.example.com'
   /** The endpoints of sources, which are all probed. */
   const served = () =>
     teams.server.served.current.compiled.configuration.endpoints.flatMap(({ endpoint }) =>

@@ -145,11 +145,14 @@ const at = (host, service = 'web', site = 'fra') => ({
   weight: 1,
   source: 'asg',
 })
-const [A, B, C] = [at(1), at(2), at(3)]
+const A = at(1)
+const B = at(2)
+const C = at(3)
 const stored = (part) => Buffer.from(memory.values.get(`server:one/one:${part}`) ?? '').toString()
 
 test('a checked endpoint leaves the parts and the votes of configured targets as they are, and its check travels once', async () => {
-  const [one, two] = [openServer('one'), openServer('two')]
+  const one = openServer('one')
+  const two = openServer('two')
   await pass(8, one, two)
   const old = () => [stored('checks'), stored('detail'), two.fleet.peers[0].body.words, two.fleet.peers[0].body.digest]
   const before = old()
@@ -167,7 +170,8 @@ test('a checked endpoint leaves the parts and the votes of configured targets as
 })
 
 test('an agent probes endpoints of sources; its vote and its reason count while it lives, and it drops those that go', async () => {
-  const [one, agent] = [openServer('one'), openAgent()]
+  const one = openServer('one')
+  const agent = openAgent()
   await pass(5, one, agent)
   one.list([A, B])
   agent.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
@@ -184,7 +188,8 @@ test('an agent probes endpoints of sources; its vote and its reason count while 
 })
 
 test('the vote of a peer does not flicker while both change their lists, each in its own order', async () => {
-  const [one, two] = [openServer('one', [B, A]), openServer('two', [A])]
+  const one = openServer('one', [B, A])
+  const two = openServer('two', [A])
   two.prober.sees.set(A.address, TargetState.down)
   await pass(6, one, two)
   for (let i = 10; i < 40; i++) {
@@ -246,7 +251,8 @@ test('endpoints of sources report the load of a site whose pool is empty in the 
 })
 
 test('servers differ if they keep other endpoints for long, but not because a list keeps changing', async () => {
-  const [one, two] = [openServer('one', [A, B]), openServer('two', [B, A])]
+  const one = openServer('one', [A, B])
+  const two = openServer('two', [B, A])
   const differ = () => sourcesDiffer(one.fleet.sourceDigest, one.fleet.peers[0].body.sources)
   const problems = () => one.fleet.problems.all.filter(({ kind }) => kind === 'servers_differ')
   await pass(6, one, two)
@@ -336,7 +342,8 @@ test.each([
   'servers and agents agree on the pools when an address of %s joins a second one, without a whole new list',
   async (_, address, pools) => {
     const listed = [at(1, 'large'), at(2, 'large'), at(3, 'small')]
-    const [one, agent] = [openServer('one', listed), openAgent()]
+    const one = openServer('one', listed)
+    const agent = openAgent()
     const countPools = async (endpoints) => {
       one.list(endpoints)
       await pass(5, one, agent)

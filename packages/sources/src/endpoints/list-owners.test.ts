@@ -22,7 +22,9 @@ afterEach(() => {
 
 const SITE = '/sites/fra/sources/k8s'
 const POOL = '/services/shop/pools/fra/sources/k8s'
-const [OF_MAIL, OF_SHOP, OF_WEB] = ['mail/fra/198.51.100.130', 'shop/fra/198.51.100.7', 'web/fra/192.0.2.77']
+const OF_MAIL = 'mail/fra/198.51.100.130'
+const OF_SHOP = 'shop/fra/198.51.100.7'
+const OF_WEB = 'web/fra/192.0.2.77'
 const send = async (as: string, request: string, body?: object) => (await teams.send(as, request, body)).json()
 const served = () =>
   teams.server.served.current.compiled.configuration.endpoints

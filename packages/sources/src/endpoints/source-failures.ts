@@ -40,7 +40,8 @@ export class SourceFailures {
   ): void {
     const { author = '', isSpare = false, isPartial = false, afterMs = 0 } = how
     const key = listKey({ service, site, source })
-    const [known, at] = [this.#failures.get(key), this.#registry.clock.now()]
+    const known = this.#failures.get(key)
+    const at = this.#registry.clock.now()
     const since = known?.afterMs === afterMs ? known.since : at
     const isLogged = at - since >= afterMs
     if (isLogged && !(known?.isLogged && known.reason === reason)) {

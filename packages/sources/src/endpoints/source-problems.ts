@@ -108,7 +108,8 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
 
 /** The services whose clients lose their last healthy address when a grace period ends, once half of it has passed (C10). */
 function findEndingGrace(server: WithSources, now: number): readonly FoundProblem[] {
-  const [{ registry }, { sources }] = [server.sources, server.served.current.compiled.configuration]
+  const { registry } = server.sources
+  const { sources } = server.served.current.compiled.configuration
   const found = new Map<string, FoundProblem>()
   let health: HealthView | undefined
   for (const state of registry.inForce) {

@@ -271,7 +271,8 @@ export class SourceWriter {
 
   /** The next version of a list; undefined if the stores need not know. */
   #next(listing: Listing, service: string, all: readonly ListedEndpoint[], timeMs: number): SourceList | undefined {
-    const [endpoints, standby] = [withoutStandby(all), all.filter((one) => one.standby)]
+    const endpoints = withoutStandby(all)
+    const standby = all.filter((one) => one.standby)
     const { source, site, author, content, forMs, isWhole } = listing
     const { registry } = this
     const key = listKey({ service, site, source })

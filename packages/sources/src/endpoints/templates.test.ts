@@ -19,7 +19,8 @@ const TEMPLATED = CONFIG.replace(
 `,
   )
   .replace('plain: plain }', 'plain: plain, own.apps: web, one.apps: web/fra }\n    templates: { "*.apps": app }')
-const [SHOP, BLOG] = ['shop.apps.gslb.example.com', 'blog.apps.gslb.example.com']
+const SHOP = 'shop.apps.gslb.example.com'
+const BLOG = 'blog.apps.gslb.example.com'
 
 let server: ServerFixture
 beforeEach(async () => {

@@ -30,7 +30,8 @@ export function composeUpdate(
 ): { packet: Uint8Array; session?: TsigSession } {
   const { key, zone = 'gslb.example.com.', timeMs = Date.now(), edns = true, ttl = 60, message } = options
   const apex = readName(zone) as Name
-  const [answers, authorities]: [Rr[], Rr[]] = [[], []]
+  const answers: Rr[] = []
+  const authorities: Rr[] = []
   for (const line of lines) {
     const [verb, owner, type = 'ANY', ...data] = line.split(' ')
     const texts = data.map((text) => Buffer.from(text))

@@ -84,7 +84,8 @@ class SerialsFile {
 
   async #write(): Promise<void> {
     const { host, stateDir, log } = this.#server
-    const [file, text] = [serialsFile(stateDir), JSON.stringify(this.#waiting)]
+    const file = serialsFile(stateDir)
+    const text = JSON.stringify(this.#waiting)
     this.#waiting = undefined
     try {
       await host.disk.makeFolder(dirname(file))

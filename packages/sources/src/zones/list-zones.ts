@@ -32,7 +32,8 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
 
   async function describe(zone: string): Promise<ZoneBody> {
     const { image, signer } = images.get(zone) ?? {}
-    const [transfer, copy] = [transfers.get(zone), copyOf.get(zone)]
+    const transfer = transfers.get(zone)
+    const copy = copyOf.get(zone)
     const secondary = transfer && followedZones.find(zone)
     // The time of the copy's file is when a primary last confirmed it.
     const file = transfer && (await host.disk.stat(transfer.file).catch(() => undefined))
@@ -74,7 +75,9 @@ function keysOf(image: ZoneImage, signer: ZoneSigner | undefined): ZoneBody['key
   const rrset = nodeRrset(image, rrsetNode(image, zoneSoa(image)), Rtype.DNSKEY)
   if (rrset < 0) return []
   return rrsetRecords(image, rrset).map(({ rdata }) => {
-    const [tag, algorithm, isEntry] = [keyTag(rdata), rdata[3]!, (rdata[1]! & 1) === 1]
+    const tag = keyTag(rdata)
+    const algorithm = rdata[3]!
+    const isEntry = (rdata[1]! & 1) === 1
     const [asZoneKey, asEntryKey] = [signer?.zoneKeys, signer?.entryKeys].map((keys) =>
       keys?.find((key) => key.tag === tag && key.algorithm === algorithm),
     )

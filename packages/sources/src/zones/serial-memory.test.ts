@@ -60,7 +60,8 @@ function play(seconds: number, contentOf: (server: number, second: number) => st
   const memories = [0, 1, 2].map(() => new SerialMemory({ own: OWN, others: [] }))
   const steps = [[OWN, OWN, OWN]]
   for (let ms = 0; ms < seconds * 1000; ms += 500) {
-    const [last, now] = [steps.at(-1)!, moment(ms)]
+    const last = steps.at(-1)!
+    const now = moment(ms)
     const next = memories.map((memory, i) => {
       const reports = last.flatMap((one, j) => (i === j ? [] : { ...one, isAlive: true }))
       memory.observe(last[i]!, { ...QUIET, reports }, now)

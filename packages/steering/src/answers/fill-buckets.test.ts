@@ -155,13 +155,15 @@ describe('the buckets', () => {
     [1000, 0],
   ])('an endpoint that is removed from a pool of %d moves at most %d of the clients of the others', (count, most) => {
     const list = mixed(count)
-    const [before, after] = [firstsOf(list), firstsOf(list.slice(1))]
+    const before = firstsOf(list)
+    const after = firstsOf(list.slice(1))
     const moved = before.filter((index, bucket) => index !== 0 && index !== after[bucket])
     expect(moved.length / FINE_BUCKETS).toBeLessThanOrEqual(most)
   })
 
   test('a new weight in a large pool moves buckets only to its endpoint', () => {
-    const [before, after] = [firstsOf(mixed(300)), firstsOf(mixed(300).with(7, { ...mixed(8)[7]!, weight: 90 }))]
+    const before = firstsOf(mixed(300))
+    const after = firstsOf(mixed(300).with(7, { ...mixed(8)[7]!, weight: 90 }))
     expect(new Set(after.filter((index, bucket) => index !== before[bucket]))).toEqual(new Set([7]))
   })
 

@@ -80,7 +80,8 @@ test('with consistent, a further failure moves only clients of that pool, and bo
     )
     return Array.from(buckets!, (number) => variants[number]!.endpoints[0]!.label[0]!)
   }
-  const [five, four] = [sitesOf(5, 'ipv4'), sitesOf(4, 'ipv4')]
+  const five = sitesOf(5, 'ipv4')
+  const four = sitesOf(4, 'ipv4')
   expect(five.filter((site) => site === 'a').length / five.length).toBeCloseTo(5 / 6, 1)
   expect(four.filter((site, bucket) => site === 'a' && five[bucket] === 'b')).toEqual([])
   expect(sitesOf(5, 'ipv6').join()).toBe(five.join())

@@ -62,7 +62,8 @@ describe('clients of a full site', () => {
       const { variants, buckets } = decideWith({ keeps: [keeps] }, undefined, CONSISTENT)
       return [...buckets!].map((number) => variants[number]!.endpoints[0]!.label)
     }
-    const [more, less] = [siteOf(0.8), siteOf(0.7)]
+    const more = siteOf(0.8)
+    const less = siteOf(0.7)
     expect(less.filter((label, bucket) => label === 'a1' && more[bucket] !== 'a1')).toEqual([])
   })
 

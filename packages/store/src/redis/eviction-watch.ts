@@ -14,7 +14,8 @@ export class EvictionWatch {
     let problem: string | undefined
     for (const info of infos) {
       const field = (name: string): string | undefined => new RegExp(`^${name}:([\\w-]{1,64})`, 'm').exec(info)?.[1]
-      const [id, count] = [field('run_id'), Number(field('evicted_keys'))]
+      const id = field('run_id')
+      const count = Number(field('evicted_keys'))
       this.#counts.set(id, count)
       // A burst can fill the memory and be gone between two looks.
       if (count > (before.get(id) ?? count)) this.#evictedAt = now

@@ -44,7 +44,8 @@ const text = (octets: unknown) => Buffer.from(octets as Uint8Array).toString()
 
 describe('a store in Redis', () => {
   test('gives what was written, by key, and lists the keys of its namespace', async () => {
-    const [a, b] = [await opened(), await opened()]
+    const a = await opened()
+    const b = await opened()
     await a.write([
       [AMS, new TextEncoder().encode('one')],
       [`${AMS}:checks`, Buffer.from('two')],
@@ -69,7 +70,8 @@ describe('a store in Redis', () => {
   })
 
   test('delivers hints, also after its connection was lost', async () => {
-    const [a, b] = [await opened(), await opened()]
+    const a = await opened()
+    const b = await opened()
     const received: string[] = []
     b.listen((key) => received.push(key))
     const isRead = () => {
@@ -111,7 +113,8 @@ describe('a lost Redis', () => {
 
   test('a lost Redis is disconnected when a reply is cut off', async () => {
     const proxy = await TcpProxy.to(redis.port)
-    const [store, direct] = [await opened({ url: `redis://127.0.0.1:${proxy.port}` }), await opened()]
+    const store = await opened({ url: `redis://127.0.0.1:${proxy.port}` })
+    const direct = await opened()
     await direct.write([[AMS, Buffer.alloc(100_000, 'x')]])
     proxy.cutAfter = 20_000
     await expect(store.read([AMS], 200_000)).rejects.toThrow()

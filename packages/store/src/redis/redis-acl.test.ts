@@ -60,7 +60,8 @@ test('the printed rules allow everything that a server and an agent do', async (
       replicator: new Replicator({ ...options, parts: PARTS, onReceived: () => undefined, onProblem: () => undefined }),
     }
   }
-  const [server, agent] = [await start(SERVER), await start(AGENT)]
+  const server = await start(SERVER)
+  const agent = await start(AGENT)
   server.replicator.publishPart('checks', { list: 'one' })
   agent.replicator.publishPart('detail', { reasons: [] })
   for (let i = 0; i < 3; i++, now += 2000) {

@@ -37,7 +37,8 @@ function open(access: StoreAccess): Store {
 
 /** Two clients that are opened like this exchange entries and hints. A write does not pass an earlier read. */
 async function passes(access: StoreAccess): Promise<void> {
-  const [a, b] = [open(access), open(access)]
+  const a = open(access)
+  const b = open(access)
   await until(() => a.link.up && b.link.up)
   const received: string[] = []
   b.listen((key) => received.push(key))

@@ -122,10 +122,12 @@ export function foldCleared<T extends Instruction>(known: GrowingSet<T>, timeMs:
   )
   if (folded.length + returned.length + expired.size === 0) return known
   const ranges = folded.flatMap(({ id }): IdRange | readonly [] => {
-    const [first, until = Number.POSITIVE_INFINITY] = [numberOfId(id)!, known.made.get(id)?.expiresAt]
+    const first = numberOfId(id)!
+    const until = known.made.get(id)?.expiresAt ?? Number.POSITIVE_INFINITY
     return hasId(before, id) ? [] : { first, last: first, until }
   })
-  const [made, cleared] = [new Map(known.made), new Map(known.cleared)]
+  const made = new Map(known.made)
+  const cleared = new Map(known.cleared)
   for (const id of [...folded.map((one) => one.id), ...returned]) {
     made.delete(id)
     cleared.delete(id)

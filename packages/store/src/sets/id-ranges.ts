@@ -37,7 +37,8 @@ export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges
     const before = merged.at(-1)
     if (before === undefined || before.last + 1 < range.first) merged.push(range)
     else {
-      const [last, until] = [Math.max(before.last, range.last), Math.max(before.until, range.until)]
+      const last = Math.max(before.last, range.last)
+      const until = Math.max(before.until, range.until)
       merged[merged.length - 1] = { first: before.first, last, until }
     }
   }
@@ -63,7 +64,8 @@ export function readRanges(texts: readonly unknown[]): IdRanges {
 const RANGE = /^([0-9a-f]{10})(?:-([0-9a-f]{10}))?(?:@(\d{1,16}))?$/
 
 function rangeOf(ranges: IdRanges, number: number): IdRange | undefined {
-  let [low, high] = [0, ranges.length]
+  let low = 0
+  let high = ranges.length
   while (low < high) {
     const middle = (low + high) >> 1
     if (ranges[middle]!.last < number) low = middle + 1

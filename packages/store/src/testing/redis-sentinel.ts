@@ -42,7 +42,8 @@ export class RedisSentinel {
   /** Starts a Sentinel for a primary with a replica; resolves when it knows both. */
   static async start(primary: RedisServer, options: SentinelOptions = {}): Promise<RedisSentinel> {
     const { access = [], user = {}, isAlone = false } = options
-    const [port, folder] = [await freePort(), mkdtempSync(join(tmpdir(), 'windrose-sentinel-'))]
+    const port = await freePort()
+    const folder = mkdtempSync(join(tmpdir(), 'windrose-sentinel-'))
     const file = join(folder, 'sentinel.conf')
     writeFileSync(
       file,

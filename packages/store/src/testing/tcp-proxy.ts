@@ -56,7 +56,8 @@ export class TcpProxy {
       })
     }
     if (this.#closed) client.destroy()
-    const [toServer, toClient] = [this.#wayTo(server), this.#wayTo(client)]
+    const toServer = this.#wayTo(server)
+    const toClient = this.#wayTo(client)
     let answered = 0
     client.on('data', toServer)
     server.on('data', (octets) => {

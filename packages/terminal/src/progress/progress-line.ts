@@ -45,7 +45,9 @@ export class ProgressLine {
   }
 }
 
-const [LOCK, IS_SHOWN, IS_CLOSED] = [0, 1, 2]
+const LOCK = 0
+const IS_SHOWN = 1
+const IS_CLOSED = 2
 const ERASE_TO_END = '\u001b[K'
 
 /** `process.stderr` of a thread would wait for the main thread. */

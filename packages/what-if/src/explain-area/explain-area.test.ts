@@ -102,10 +102,8 @@ test('a service that does not depend on the client has one class of clients', as
 })
 
 test('classes also depend on the services that a CNAME leads to', async () => {
-  const [there, direct] = [
-    await explain('way.example.org', 'country:DE'),
-    await explain('www.example.org', 'country:DE'),
-  ]
+  const there = await explain('way.example.org', 'country:DE')
+  const direct = await explain('www.example.org', 'country:DE')
   expect(linesOf(there)).toEqual(linesOf(direct))
 })
 

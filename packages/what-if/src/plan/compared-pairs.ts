@@ -39,7 +39,8 @@ export function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is
 
 /** Whether any client may get another answer from `is` than from `was`. If not, there is no need to simulate them. */
 export function canDiffer(before: Side, was: Service, after: Side, is: Service): boolean {
-  const [one, other] = [before.snapshot, after.snapshot]
+  const one = before.snapshot
+  const other = after.snapshot
   if (one.maps[was.clientMap]?.key !== other.maps[is.clientMap]?.key) return true
   if (is.capacity === true && one.shares !== other.shares) return true
   return fingerprint(before, was) !== fingerprint(after, is)

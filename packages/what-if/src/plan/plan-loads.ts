@@ -21,7 +21,8 @@ export function planLoads(
   moved: readonly ServiceMovement[],
 ): readonly PlannedLoad[] {
   if (measured === undefined) return []
-  const [before, after] = [was.configuration, is.configuration]
+  const before = was.configuration
+  const after = is.configuration
   const answers = new Map<string, number>()
   for (const { site, answers: rate } of measured.answers) {
     for (const key of ['', site]) answers.set(key, (answers.get(key) ?? 0) + rate)
@@ -55,7 +56,8 @@ export function planLoads(
     name,
     load: { unit: 'share', value: total === 0 ? null : (answers.get(name) ?? 0) / total },
   }))
-  const [loads, shares] = [predictLoads(inUnits, moving), predictLoads(inShares, moving)]
+  const loads = predictLoads(inUnits, moving)
+  const shares = predictLoads(inShares, moving)
   return names.map((site, i) => {
     const { load, limit = null } = inUnits[i]!
     const { unit, value } = load ?? inShares[i]!.load

@@ -40,7 +40,8 @@ export class Fallbacks {
       const is = this.#after.predictor.predict(loss)
       if (is.unserved.length + is.unnoticed.length + is.overloads.length === 0) return []
       const was = this.#before.predictor.predict(lossesBefore.get(of) ?? NO_LOSS)
-      const [were, are] = [byService(was.unserved), byService(is.unserved)]
+      const were = byService(was.unserved)
+      const are = byService(is.unserved)
       const [wereBlind, areBlind] = [was, is].map(
         ({ unnoticed, following }) => new Set([...unnoticed.map(({ service }) => service), ...following]),
       )

@@ -27,7 +27,8 @@ export function planMoves(
   recent: RecentByService | undefined,
 ): readonly ServiceMovement[] {
   const sites = new SiteNumbers()
-  const [siteBefore, siteAfter] = [sites.reader(before.configuration), sites.reader(after.configuration)]
+  const siteBefore = sites.reader(before.configuration)
+  const siteAfter = sites.reader(after.configuration)
   const movesOf = (was: Service, is: Service): readonly KindMoves[] => {
     const sided = [
       { side: before, service: was, siteOf: siteBefore },

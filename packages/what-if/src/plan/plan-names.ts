@@ -16,9 +16,11 @@ export interface SteeredPair {
 
 /** The steered names of both states, each with its services. */
 export function pairNames(before: Side, after: Side): readonly SteeredPair[] {
-  const [were, are] = [servicesByName(before.snapshot.zones), servicesByName(after.snapshot.zones)]
+  const were = servicesByName(before.snapshot.zones)
+  const are = servicesByName(after.snapshot.zones)
   return [...new Set([...were.keys(), ...are.keys()])].map((name) => {
-    const [was = -1, is = -1] = [were.get(name), are.get(name)]
+    const was = were.get(name) ?? -1
+    const is = are.get(name) ?? -1
     return {
       name,
       before: before.snapshot.services[was],

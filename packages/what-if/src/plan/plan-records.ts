@@ -21,13 +21,17 @@ export function planRecords(
   after: ZoneSet,
   max: number,
 ): { readonly records: readonly PlannedRecordsBody[]; readonly leftOut: number } {
-  const [were, are] = [byApex(before), byApex(after)]
+  const were = byApex(before)
+  const are = byApex(after)
   const differing = [...new Set([...were.keys(), ...are.keys()])].flatMap((apex) => {
-    const [was, is] = [were.get(apex), are.get(apex)]
+    const was = were.get(apex)
+    const is = are.get(apex)
     if (was !== undefined && is !== undefined && isSame(was, is)) return []
-    const [old, now] = [rrsetsOf(was), rrsetsOf(is)]
+    const old = rrsetsOf(was)
+    const now = rrsetsOf(is)
     return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => {
-      const [from, to] = [old.get(key), now.get(key)]
+      const from = old.get(key)
+      const to = now.get(key)
       if (from !== undefined && to !== undefined && contentOf(from) === contentOf(to)) return []
       return [{ key, from, to, rank: to === undefined ? 0 : from === undefined ? 2 : 1 }]
     })
@@ -35,7 +39,8 @@ export function planRecords(
   const first = differing.sort((a, b) => a.rank - b.rank).slice(0, max)
   const records = first.map(({ key, from, to }) => {
     const [name = '', rtype] = key.split('\n')
-    const [old, now] = [printRecords(from), printRecords(to)]
+    const old = printRecords(from)
+    const now = printRecords(to)
     const changed = { before: without(old, now), after: without(now, old) }
     return { name, type: printRtype(Number(rtype)), ...changed, isRemoved: to === undefined }
   })

@@ -19,7 +19,8 @@ export function planRemovals(
   before: ZoneSet,
   after: ZoneSet,
 ): { readonly zonesGone: readonly string[]; readonly namesGone: readonly string[] } {
-  const [were, are] = [byApex(before), byApex(after)]
+  const were = byApex(before)
+  const are = byApex(after)
   const zonesGone = [...were.keys()].filter((apex) => !are.has(apex))
   const hasNewZone = are.size > were.size - zonesGone.length
   const namesGone: string[] = []
@@ -29,7 +30,8 @@ export function planRemovals(
     for (let node = 0; node < nodeCount(image); node++) {
       if (!hasAnswers(image, node)) continue
       const name = nodeName(image, node)
-      const [was, is] = [answerOf(before, name), answerOf(after, name)]
+      const was = answerOf(before, name)
+      const is = answerOf(after, name)
       if (was !== undefined && is !== was && is !== 'records') namesGone.push(printName(name).toLowerCase())
     }
   }

@@ -16,7 +16,8 @@ export function planSettings(
   candidate: ConfigurationFiles,
   isTrusted: boolean,
 ): PlannedSettings {
-  const [was, is] = [states.before.configuration, states.after.configuration]
+  const was = states.before.configuration
+  const is = states.after.configuration
   const isSent = candidate.sandbox !== undefined
   const withMachine = comparesMachine(was, is, candidate, isTrusted)
   const ofFiles = [...compareSigning(states), ...(isSent ? [] : compareDatabases(states))]

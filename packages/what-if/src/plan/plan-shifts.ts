@@ -22,7 +22,8 @@ export function planShifts(
     const classes = census.of({ side: before, service: was }, { side: after, service: is }).classPairs()
     const bodies: PlannedShiftBody[] = []
     for (const [type, family] of familiesOf(was, is)) {
-      const [old, now] = [splitReader(before, was, family), splitReader(after, is, family)]
+      const old = splitReader(before, was, family)
+      const now = splitReader(after, is, family)
       const shifts = shiftsOf(classes.map((one) => [old(one.before), now(one.after)]))
       for (const shift of shifts) bodies.push({ service: was.name, serviceAfter: is.name, type, ...shift })
     }
@@ -44,7 +45,8 @@ function splitReader({ snapshot, configuration }: Side, service: Service, family
     const sites = new Map<string, Map<string, number>>()
     for (const [{ index, label, addressOf }, share] of shuffledShares(variants)) {
       const site = configuration.sites[configuration.endpoints[index]!.site]!.name
-      const [shares, address] = [sites.get(site) ?? new Map<string, number>(), addressOf?.label ?? label]
+      const shares = sites.get(site) ?? new Map<string, number>()
+      const address = addressOf?.label ?? label
       sites.set(site, shares.set(address, (shares.get(address) ?? 0) + share))
     }
     for (const shares of sites.values()) {

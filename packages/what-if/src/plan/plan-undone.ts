@@ -39,7 +39,8 @@ export async function planUndone(
 
 /** A list of addresses is one setting, so endpoints get lines of their own: two people may edit the same pool. */
 function listChanges(from: Version, to: Version): readonly string[] {
-  const [were, are] = [endpointsOf(from), endpointsOf(to)]
+  const were = endpointsOf(from)
+  const are = endpointsOf(to)
   return [
     ...[...were].flatMap((id) => (are.has(id) ? [] : `endpoint ${id} removed`)),
     ...[...are].flatMap((id) => (were.has(id) ? [] : `endpoint ${id} added`)),

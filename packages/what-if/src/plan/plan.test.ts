@@ -428,7 +428,8 @@ test('values of a check that may be secret are not shown', async () => {
 })
 
 test('a simulation and a replay name the changed checks that they do not run', async () => {
-  const [old, config] = [write('old.yaml', BASE), write('new.yaml', TYPO)]
+  const old = write('old.yaml', BASE)
+  const config = write('new.yaml', TYPO)
   const notes = [expect.stringMatching(/^check health: .*windrose plan/)]
   expect(await runSimulation(old, { type: 'A', kill: [], drain: [], set: [], config }, CLOCK)).toMatchObject({ notes })
   expect(await runReplay(old, { config, queries: 'www.example.org' }, CLOCK)).toMatchObject({ notes })
@@ -474,14 +475,16 @@ test('the moves of a plan are those that 10,000 random clients then get from the
     const present = await presentOf(textOf(from))
     const file = write('new.yaml', textOf(to))
     const states = (await compareStates(present, { file }, undefined, new Geographies(realMachine))) as ComparedStates
-    const [before, after] = [new DryRun(states.before.snapshot), new DryRun(states.after.snapshot)]
+    const before = new DryRun(states.before.snapshot)
+    const after = new DryRun(states.after.snapshot)
     const classes = present.compiled.geography.maps[0]?.classes.length ?? 1
     const counts = new Float64Array(classes)
     const groups = new Map<string, { was: number[]; is: number[] }>()
     for (const question of questions) {
       const { clientClass } = before.steering(question)!
       counts[clientClass]!++
-      const [was, is] = [sharesOf(before, question), sharesOf(after, question)]
+      const was = sharesOf(before, question)
+      const is = sharesOf(after, question)
       // A client whose answers are drawn has no site of its own, so it counts together with its class.
       const isDrawn = !was.includes(1) || !is.includes(1)
       const key = isDrawn ? `${clientClass} ${after.steering(question)!.clientClass}` : `${was} to ${is}`

@@ -21,7 +21,8 @@ export async function replay(
 ): Promise<ReplayedQueries> {
   const log = new QueryLogReader()
   const total = { lines: 0, queries: 0, changed: 0, outside: 0 }
-  const [before, after] = [new ReplayedSide(one), new ReplayedSide(other)]
+  const before = new ReplayedSide(one)
+  const after = new ReplayedSide(other)
   const names = new Map<string, NameTally>()
   const aspects: Record<ChangedAspect, number> = { records: 0, ttl: 0, scope: 0, rcode: 0 }
   const add = (query: RecordedQuery): void => {

@@ -16,7 +16,8 @@ export function checkCapacity(
   const capacities = capacitiesOf(sides, sites)
   const shares = (when: 'before' | 'after'): Map<number, number> =>
     new Map([...clients.bySite(when)].map(([site, units]) => [site, units / clients.units]))
-  const [before, after] = [shares('before'), shares('after')]
+  const before = shares('before')
+  const after = shares('after')
   const serving = [...new Set([...before.keys(), ...after.keys()])].filter((site) => site !== NOBODY)
   const left = serving.filter((site) => (after.get(site) ?? 0) > 0)
   const known = left.flatMap((site) => capacities.get(site) ?? [])

@@ -45,7 +45,8 @@ export function clientSpace(map: PlaceMap, networks: AllNetworks | undefined): C
 export function withoutSpecial({ trie, ipv4, ipv6 }: NumberedSpace, embedding: number): NumberedSpace {
   const lay = (root: number, prefixes: readonly Prefix[], place: number): number =>
     prefixes.reduce((laid, prefix) => trie.withPrefix(laid, prefix, place), root)
-  const [special4, special6] = [SPECIAL_PURPOSE.filter(isIpv4), SPECIAL_PURPOSE.filter((prefix) => !isIpv4(prefix))]
+  const special4 = SPECIAL_PURPOSE.filter(isIpv4)
+  const special6 = SPECIAL_PURPOSE.filter((prefix) => !isIpv4(prefix))
   return { trie, ipv4: lay(ipv4, special4, 0), ipv6: lay(lay(ipv6, special6, 0), EMBEDDING_PREFIXES, embedding) }
 }
 

@@ -19,7 +19,8 @@ export function compareServices(
   })
   if (name !== undefined) {
     const qtype = Rtype[type]
-    const [one, other] = [steeringService(before.side, name, qtype), steeringService(after.side, name, qtype)]
+    const one = steeringService(before.side, name, qtype)
+    const other = steeringService(after.side, name, qtype)
     if (one === undefined && other === undefined) return { problem: `no service steers "${name}"` }
     return [pair(one, other)]
   }
@@ -33,7 +34,8 @@ export function compareServices(
   // Nested services such as `web/fra` are shown only on request: while fra is up, their clients go the same way as those of
   // `web`.
   const wanted = new Set(service === undefined ? names.filter((known) => !isPoolReference(known)) : [service])
-  const [were, are] = [byName(before.side), byName(after.side)]
+  const were = byName(before.side)
+  const are = byName(after.side)
   return [...wanted].map((request) => pair(were.get(request), are.get(request)))
 }
 

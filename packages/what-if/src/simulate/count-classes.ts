@@ -16,7 +16,8 @@ export function countClasses(
   const sum = (rows: readonly ClassCount[]): ClassCount[] => {
     const sums = new Map<number, { before: number; after: number; units: number }>()
     for (const row of rows) {
-      const [one, other] = [classIn(before, row.before), classIn(after, row.after)]
+      const one = classIn(before, row.before)
+      const other = classIn(after, row.after)
       const known = sums.get(one * CLASSES + other)
       if (known === undefined) sums.set(one * CLASSES + other, { before: one, after: other, units: row.units })
       else known.units += row.units

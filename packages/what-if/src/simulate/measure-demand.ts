@@ -99,7 +99,8 @@ function printDemand(
 ): DemandBody {
   const seconds = spanOf(queries)
   const capacities = capacitiesOf([sides.before, sides.after], sites)
-  const [before, after] = [all.bySite('before'), all.bySite('after')]
+  const before = all.bySite('before')
+  const after = all.bySite('after')
   const rate = (count: number): number | null => (seconds === null ? null : count / seconds)
   return {
     queries: queries.reduce((sum, { count }) => sum + count, 0),

@@ -117,7 +117,8 @@ function moveAll(
     const { name } = after.service!
     const kind = kinds.of(before.service, after.service)
     if (!byKind.has(kind)) {
-      const [clients, moves] = [census.of(before, after), new ServiceMoves(before, after, 'ipv4')]
+      const clients = census.of(before, after)
+      const moves = new ServiceMoves(before, after, 'ipv4')
       const { by, sums } = clients.weigh(moves, recent?.get(name))
       const networks = moves.sum(clients.count(4).byCountry.flatMap(({ classes }) => classes)).print(nameOf)
       byKind.set(kind, { moves: networks.moves, weighted: { by, ...sums.print(nameOf) } })

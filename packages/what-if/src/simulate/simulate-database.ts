@@ -28,15 +28,13 @@ export async function runDatabaseSimulation(
   if ('refusal' in geography) return geography
   const places = geographies.places([...new Set([...databases, ...compiled.configuration.geo.databases])])
   if ('refusal' in places) return places
-  const [before, after] = [
-    await compareStates(present, undefined, undefined, geographies),
-    await compareStates(
-      { ...present, compiled: { ...compiled, geography } },
-      undefined,
-      undefined,
-      new Geographies(realMachine),
-    ),
-  ]
+  const before = await compareStates(present, undefined, undefined, geographies)
+  const after = await compareStates(
+    { ...present, compiled: { ...compiled, geography } },
+    undefined,
+    undefined,
+    new Geographies(realMachine),
+  )
   if (!('before' in before)) return before
   if (!('before' in after)) return after
   const space = clientSpace(places.map, mapAllNetworks(places.databases))

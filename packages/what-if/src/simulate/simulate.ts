@@ -38,7 +38,8 @@ export function simulate(
   const kinds = new ServiceKinds(before, after, recent)
   const firsts = new Map<string, { readonly name: string; readonly simulated: SimulatedKind }>()
   const services = compared.map((pair): SimulatedServiceBody => {
-    const [was, is] = [pair.before.service, pair.after.service]
+    const was = pair.before.service
+    const is = pair.after.service
     const { name } = (was ?? is)!
     const kind = kinds.of(was, is)
     if (!firsts.has(kind)) {

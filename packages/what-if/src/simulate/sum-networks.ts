@@ -25,7 +25,8 @@ export function sumNetworks(
 ): SummedNetworks {
   if (networks === undefined) return { first: [], leftOut: 0 }
   const size = networks.list.length
-  const [ipv4, ipv6] = [weigh(counts.ipv4, moves, size), weigh(counts.ipv6, moves, size)]
+  const ipv4 = weigh(counts.ipv4, moves, size)
+  const ipv6 = weigh(counts.ipv6, moves, size)
   const columns = [ipv4.moved, ipv6.moved, ipv4.units, ipv6.units]
   const present = Array.from({ length: size }, (_, index) => index).filter(
     (index) => ipv4.units[index]! > 0 || ipv6.units[index]! > 0,

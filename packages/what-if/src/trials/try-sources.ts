@@ -36,7 +36,8 @@ export async function trySources(
   for (const one of added) lists.get(keyOf(one))?.push(one)
   const replaced = new Map<string, readonly AddedEndpoint[]>()
   const sources = changed.map((declared, i): PlannedSourceBody => {
-    const [key, result] = [keyOf(declared), results[i]]
+    const key = keyOf(declared)
+    const result = results[i]
     const { service, site, source } = declared
     const old = new Map(lists.get(key)!.map((one) => [one.address, one]))
     const kept = { source: key, endpoints: old.size, added: 0, removed: 0 }
@@ -72,7 +73,8 @@ function keyOf({ service, site, source }: Pick<AddedEndpoint, 'service' | 'site'
 
 /** As the server would read them. A candidate in another folder is meant to replace the present file, so its relative paths move. */
 export function changedSources(before: Configuration, after: Configuration): readonly DeclaredSource[] {
-  const [from, to] = [dirname(resolve(after.file)), dirname(resolve(before.file))]
+  const from = dirname(resolve(after.file))
+  const to = dirname(resolve(before.file))
   const withResolvers = (one: DeclaredSource, { server }: Configuration): DeclaredSource =>
     one.kind === 'srv' && one.resolvers.length === 0 ? { ...one, resolvers: server.resolvers } : one
   return [...after.declaredSources].flatMap(([key, given]) => {

@@ -34,7 +34,8 @@ export function readRedirect(
   location: string | undefined,
 ): Redirect | undefined {
   if (!REDIRECT_STATUSES.has(status) || location === undefined) return undefined
-  const [asked, url] = [URL.parse(baseOf(request)), URL.parse(location, baseOf(request))]
+  const asked = URL.parse(baseOf(request))
+  const url = URL.parse(location, baseOf(request))
   if (asked === null || url === null) return { refusal: 'the redirect cannot be read' }
   const mayMove = check.followsSite === true && /^https?:$/.test(url.protocol)
   if (mayMove && isForeign(url, asked)) return { foreignHost: printableText(url.hostname, HOST_MAX) }

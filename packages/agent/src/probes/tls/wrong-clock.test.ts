@@ -6,7 +6,8 @@ import { checkDates } from './certificate-dates.ts'
 
 const DAY_MS = 86_400_000
 const { listen } = useServers()
-const [authority, stranger] = [createAuthority(), createAuthority()]
+const authority = createAuthority()
+const stranger = createAuthority()
 afterAll(() => {
   authority.remove()
   stranger.remove()
@@ -78,7 +79,8 @@ test('a tls check accepts a certificate that is not yet valid only if the clock 
 })
 
 test('a wrong clock does not excuse a wrong name or an unknown authority, and such a server gets no request', async () => {
-  const [misnamed, untrusted] = [await serveFuture(authority, 'DNS:other.test'), await serveFuture(stranger)]
+  const misnamed = await serveFuture(authority, 'DNS:other.test')
+  const untrusted = await serveFuture(stranger)
   expect(await probeDoubted({ type: 'https', ...misnamed.check })).toMatchObject({
     outcome: 'failure',
     reason: 'certificate is for other.test, not 127.0.0.1',

@@ -99,7 +99,8 @@ function bpf(libc: Libc, command: number, fields: readonly (number | Uint8Array)
   const view = new DataView(memory.buffer)
   const base = libc.addressOf(memory)
   const places = new Map<Uint8Array, number>()
-  let [at, free] = [0, ATTRIBUTE_OCTETS]
+  let at = 0
+  let free = ATTRIBUTE_OCTETS
   for (const field of fields) {
     if (typeof field === 'number') view.setUint32(at, field, true)
     else if (field.length > 0) {

@@ -32,7 +32,9 @@ export function readInterface(libc: Libc, name: string): NetworkInterface | unde
     return words.slice()
   }
   try {
-    const [index, mtu, hardware] = [ask(Request.index), ask(Request.mtu), ask(Request.hardwareAddress)]
+    const index = ask(Request.index)
+    const mtu = ask(Request.mtu)
+    const hardware = ask(Request.hardwareAddress)
     if (index === undefined || mtu === undefined || hardware === undefined) return undefined
     const isEthernet = (hardware & 0xffff) === ARPHRD_ETHER
     const channels = ethtool(Ethtool.channels)

@@ -98,9 +98,11 @@ function drawSiteTable(
   const shown = columns > 1 ? populations.slice(0, 1) : populations
   const width = MAP_WIDTH / Math.max(columns, 1)
   const cells = sites.map((site, i) => {
-    const [left, y] = [Math.floor(i / rows) * width, (i % rows) * ROW_STEP]
+    const left = Math.floor(i / rows) * width
+    const y = (i % rows) * ROW_STEP
     const texts = shown.map(({ name, population }, kind) => {
-      const [before, after] = [shareAt(population.before, site), shareAt(population.after, site)]
+      const before = shareAt(population.before, site)
+      const after = shareAt(population.after, site)
       const text = isChange ? `${name} ${before} → ${after}` : `${name} ${before}`
       return `<text x="${left + 130 + kind * 210}" y="${y + 11}" class="small">${escapeXml(text)}</text>`
     })

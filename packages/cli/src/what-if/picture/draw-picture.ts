@@ -33,7 +33,8 @@ export function drawPicture(body: SimulationBody, service: SimulatedServiceBody)
     `<g transform="translate(0 ${legendTop})">${legend.svg}</g>`,
     ...lines.map((line, i) => `<text x="0" y="${foot + i * LINE_STEP}" class="tiny faint">${withLinks(line)}</text>`),
   ]
-  const [width, whole] = [MAP_WIDTH + 2 * MARGIN, height + MARGIN]
+  const width = MAP_WIDTH + 2 * MARGIN
+  const whole = height + MARGIN
   return `<svg xmlns="http://www.w3.org/2000/svg" class="windrose" viewBox="0 0 ${width} ${whole}" width="${width}" height="${whole}" role="img" aria-label="${escapeXml(titleOf(body, service))}">
 <title>${escapeXml(titleOf(body, service))}</title>
 <style>${PICTURE_STYLE}</style>

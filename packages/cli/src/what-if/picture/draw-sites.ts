@@ -24,7 +24,8 @@ export function drawSites(
   return placed
     .map((site) => {
       const { name, x, y } = site
-      const [ipv4, ipv6] = [share(service.ipv4, name), share(service.ipv6, name)]
+      const ipv4 = share(service.ipv4, name)
+      const ipv6 = share(service.ipv6, name)
       const label = placeLabel(site, boxes)
       boxes.push(label.box)
       const weighted = share(service.weighted, name)

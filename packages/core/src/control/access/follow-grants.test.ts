@@ -61,7 +61,8 @@ async function open(options = {}) {
 
 async function openTwo() {
   const memory = new SharedMemory()
-  const [a, b] = [await open({ memory, name: 'a' }), await open({ memory, name: 'b' })]
+  const a = await open({ memory, name: 'a' })
+  const b = await open({ memory, name: 'b' })
   const exchange = async () => {
     for (const { server } of [a, b, a, b, a, b]) await server.fleet.beat()
     for (const { server } of [a, b]) server.fleet.step()

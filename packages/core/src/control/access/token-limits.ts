@@ -65,7 +65,8 @@ function findListedExcess(grant: Grant, given: Touched): string | undefined {
   const describe = (kind: string, allowed: readonly string[], wanted: string): string =>
     `"${grant.name}" is limited to the ${kind} ${allowed.join(', ')}; this needs ${wanted.slice(0, 255)}`
   for (const kind of ['site', 'service', 'source'] as const) {
-    const [name, allowed] = [touched[kind], grant[`${kind}s`]]
+    const name = touched[kind]
+    const allowed = grant[`${kind}s`]
     if (name === undefined || allowed === undefined) continue
     if (!allowed.some((pattern) => matchGlob(pattern, name)))
       return describe(kind, allowed, name === '*' ? `all ${kind}s` : name)

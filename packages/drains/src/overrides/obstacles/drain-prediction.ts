@@ -87,7 +87,8 @@ export class DrainPrediction {
   }
 
   #exceedCapacity(overrides: readonly Override[]): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
-    const [configuration, state] = [this.#configuration, this.#state]
+    const configuration = this.#configuration
+    const state = this.#state
     const { loads } = new LossPredictor(configuration, state)
     const busy = new Set(loads.filter(({ load }) => load > 0).map(formatPoolId))
     if (!this.#serving.some(({ id }) => busy.has(poolOfId(id)))) return { overloads: [] }

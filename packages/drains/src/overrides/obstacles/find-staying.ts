@@ -153,7 +153,8 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
   )
   const reasons = endpoints.flatMap((endpoint) => {
     const { id, index } = endpoint
-    const [override, pool] = [overrideOf(id), poolOfId(id)]
+    const override = overrideOf(id)
+    const pool = poolOfId(id)
     if (rows.has(index)) return override?.action === 'up' ? `${pool} ${describe(override)}` : []
     const result = presentResult(healthOf(checked, index))
     // A failback would not help a pool that is still down.

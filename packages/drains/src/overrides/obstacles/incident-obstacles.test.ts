@@ -6,7 +6,10 @@ import { serviceHeadline } from '../../../../dashboard/src/service/headline.ts'
 
 jest.setTimeout(300_000)
 
-const [FRA, IAD, SIN, IAD_2] = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4']
+const FRA = '192.0.2.1'
+const IAD = '192.0.2.2'
+const SIN = '192.0.2.3'
+const IAD_2 = '192.0.2.4'
 let world: Awaited<ReturnType<typeof openSickFleet>>
 afterEach(() => world.close())
 

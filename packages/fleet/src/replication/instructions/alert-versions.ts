@@ -49,7 +49,8 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
   const known = tidySet(foldCleared(set, timeMs), timeMs)
   const groups = groupAlertDrains(known)
   if (groups.length === 0) return known
-  const [made, cleared] = [new Map(known.made), new Map(known.cleared)]
+  const made = new Map(known.made)
+  const cleared = new Map(known.cleared)
   const forget = ({ id }: Override): void => {
     made.delete(id)
     cleared.delete(id)

@@ -211,7 +211,8 @@ export class FleetSet<T extends Instruction> {
   /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
   passTime(timeMs: number): readonly (readonly [event: 'began' | 'expired', one: T])[] {
     this.#learnEnds()
-    const [before, set] = [this.#inForce, this.#set]
+    const before = this.#inForce
+    const set = this.#set
     this.#set = this.#countdowns.retime(set, timeMs)
     this.#settleTimes()
     const ended = before.filter((one) => isExpired(this.#set.made.get(one.id) ?? one, timeMs))

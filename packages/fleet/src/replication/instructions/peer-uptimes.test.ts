@@ -42,13 +42,15 @@ test('clocks agree only while another server is heard that shows the same time',
 })
 
 test('an end that servers pass round gets no earlier after one of their clocks has lost three seconds', () => {
-  const [set, at] = [{ made: new Map([['a', {}]]), cleared: new Map() }, 100_000]
+  const set = { made: new Map([['a', {}]]), cleared: new Map() }
+  const at = 100_000
   const { uptimes, hear } = open()
   for (const now of [0, 4000]) hear(now, now)
   hear(8000, 5000)
   // The other server has started to hear this one only now, through a third.
   const leadThere = { start: 1, ms: 3000 }
-  const [here, there] = [new Countdowns(() => 8000), new Countdowns(() => 5000)]
+  const here = new Countdowns(() => 8000)
+  const there = new Countdowns(() => 5000)
   here.start({ id: 'a', expiresAt: at }, 8000)
   for (let i = 0; i < 10; i++) {
     there.learn(here.published(1), leadThere, set)

@@ -62,7 +62,8 @@ export class PeerUptimes {
 
   /** Whether other servers are heard, and all show the time of day of this one. */
   get doClocksAgree(): boolean {
-    const [now, timeMs] = [this.#clock.monotonicMs(), this.#clock.wallMs()]
+    const now = this.#clock.monotonicMs()
+    const timeMs = this.#clock.wallMs()
     const heard = [...this.#measured].filter(([key, { to }]) => now - to < JITTER_MS && this.leadOf(key))
     return heard.length > 0 && heard.every(([, { epoch, lead }]) => Math.abs(epoch + now + lead.ms - timeMs) < EQUAL_MS)
   }

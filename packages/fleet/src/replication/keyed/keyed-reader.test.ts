@@ -22,7 +22,10 @@ test('whichever levels arrive when, a key never goes back, and the reader ends w
   await fc.assert(
     fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
       const { writer, entry } = openWriter()
-      const [reader, parts, truth, newest] = [new KeyedReader('votes'), new Map(), new Map(), new Map()]
+      const reader = new KeyedReader('votes')
+      const parts = new Map()
+      const truth = new Map()
+      const newest = new Map()
       for (const [time, { key, isDeleted, arriving }] of steps.entries()) {
         truth.set(`k${key}`, isDeleted ? undefined : [time, 'x'.repeat(200)])
         if (isDeleted) writer.delete(`k${key}`)
@@ -60,7 +63,8 @@ test('tombstones do not pile up, and a reader that has missed one still drops it
 })
 
 test('what a writer had before its restart stays until all its new levels are here', () => {
-  const [old, next] = [openWriter(), openWriter('votes', 2)]
+  const old = openWriter()
+  const next = openWriter('votes', 2)
   const reader = new KeyedReader('votes')
   for (const key of ['goes', 'stays']) old.writer.set(key, 'old')
   next.writer.set('stays', 'new')
@@ -101,7 +105,8 @@ test('no part of another process makes a reader throw', async () => {
       const names = ['votesa', 'wantsa']
       const parts = new Map(names.map((name) => [name, { incarnation: 1, part: 1, body }]))
       const entry = { start: 1, incarnation: 1, parts, versions: new Map(names.map((name) => [name, 1])) }
-      const [votes, wants] = [new VotesReader(), new TargetSubscriber()]
+      const votes = new VotesReader()
+      const wants = new TargetSubscriber()
       votes.read(entry, true, 0)
       for (const id of wants.read(entry)) wants.get(id)
       expect([0, 1, 2, 3]).toContain(votes.state('t'))

@@ -34,7 +34,8 @@ export class VotesWriter {
     if (ids.length === first && this.#details.size === 0) return
     const states = this.#prober.states(list)
     const published = this.#published
-    const [were, passive] = [this.#passive, this.#prober.passive?.() ?? NO_MARKS]
+    const were = this.#passive
+    const passive = this.#prober.passive?.() ?? NO_MARKS
     if (published.list === list && published.states === states && were === passive) return
     this.#passive = passive
     this.#published = { list, first, states }

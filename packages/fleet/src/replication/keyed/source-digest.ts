@@ -44,7 +44,8 @@ export class SourceDigest {
 /** Whether two servers of one revision steer endpoints of sources differently. */
 export function sourcesDiffer(own: string | undefined, other: string | undefined): boolean {
   if (own === undefined || other === undefined || own === other) return false
-  const [ours, theirs] = [own.split(',', GROUPS), other.split(',', GROUPS)]
+  const ours = own.split(',', GROUPS)
+  const theirs = other.split(',', GROUPS)
   return Array.from({ length: GROUPS }, (_, i) => [ours[i] ?? '', theirs[i] ?? '']).some(
     ([a, b]) => a !== b && a !== BLANK && b !== BLANK,
   )

@@ -63,7 +63,8 @@ export class LentVotes {
     })
     const isHeldUp = ({ id }: { readonly id: string }): boolean =>
       verdicts.isOnTrial(id) && verdicts.memoryOf(id).verdict === TargetState.up
-    const [own, passive] = [this.#prober.states(list), this.#prober.passive?.() ?? NO_MARKS]
+    const own = this.#prober.states(list)
+    const passive = this.#prober.passive?.() ?? NO_MARKS
     const withheld = (verdicts.hasTrial ? list.ids : []).filter(
       (id, i) => own[i] === TargetState.down && !passive.has(id) && endpointsOf[i]!.some(isHeldUp),
     )

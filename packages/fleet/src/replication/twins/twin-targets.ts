@@ -70,7 +70,8 @@ function pairChecks(own: readonly Check[], others: readonly (readonly Check[])[]
   const differing = others.filter((checks) => checks.length > 0 && !hasSameTimings(own, checks)).map(distinct)
   const ours = new Set(differing.length === 0 ? [] : own.map(definitionText))
   for (const checks of differing) {
-    const [theirs, byProbe] = [new Set(checks.map(definitionText)), Map.groupBy(checks, probeText)]
+    const theirs = new Set(checks.map(definitionText))
+    const byProbe = Map.groupBy(checks, probeText)
     for (const check of distinct(own)) {
       const isNamesake = ({ name }: Check): boolean => name === check.name
       // Two checks that both sides have are meant to differ.
@@ -96,7 +97,8 @@ function distinct(checks: readonly Check[]): readonly Check[] {
 }
 
 function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
-  const [theirs, ours] = [new Map<string, readonly string[]>(), new Map<string, readonly string[]>()]
+  const theirs = new Map<string, readonly string[]>()
+  const ours = new Map<string, readonly string[]>()
   for (const target of targets) {
     const { id, address, family, check, connectTo } = target
     const checks = pairs.get(keyOf(check))
@@ -112,7 +114,8 @@ function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
 }
 
 function hasSameTimings(some: readonly Check[], others: readonly Check[]): boolean {
-  const [a, b] = [new Set(some.map(timingText)), new Set(others.map(timingText))]
+  const a = new Set(some.map(timingText))
+  const b = new Set(others.map(timingText))
   return a.size === b.size && [...a].every((text) => b.has(text))
 }
 

@@ -18,7 +18,8 @@ const inOrder = (targets) => listOf(targets).ids.map((id) => targets.find((one) 
 
 /** The entry of a process that knows nothing of twins. `stateOf` and `detailOf` take a target. */
 function entryOf(targets, stateOf, { kind = 'server', detailOf = () => undefined, ...body } = {}) {
-  const [list, sorted] = [listOf(targets), inOrder(targets)]
+  const list = listOf(targets)
+  const sorted = inOrder(targets)
   const parts = new Map([
     ['checks', { body: JSON.parse(JSON.stringify(printPublished(list, sorted))) }],
     ['detail', { body: { [list.hash]: packDetails(sorted.map(detailOf)) } }],
@@ -31,7 +32,8 @@ function entryOf(targets, stateOf, { kind = 'server', detailOf = () => undefined
 /** A server with these targets that has received some entries. */
 function open(targets, ...entries) {
   const received = new Map(entries.map((one) => [one.key, one]))
-  const [peers, list] = [new Peers(() => received), listOf(targets)]
+  const peers = new Peers(() => received)
+  const list = listOf(targets)
   peers.setList(list, list, inOrder(targets))
   const statesAt = (now = 0) => {
     const [peer] = peers.all(now)
@@ -67,7 +69,8 @@ describe('the vote of a server that has a target only with another check', () =>
   })
 
   test('brings its reason, its mark and its scores', () => {
-    const [ours, theirs] = [targetOf(TCP), targetOf(SLOW)]
+    const ours = targetOf(TCP)
+    const theirs = targetOf(SLOW)
     const findingsOn = ({ id }) => ({ counted: { failed: [id] }, early: { [id]: 40 }, sampled: { [id]: [9, 4] } })
     const entry = entryOf([theirs], () => down, {
       ...findingsOn(theirs),
@@ -90,7 +93,9 @@ describe('the vote of a server that has a target only with another check', () =>
   })
 
   test('counts for the endpoint of a source', () => {
-    const [ours, theirs, entry] = [targetOf(TCP), targetOf(SLOW), entryOf([], () => none)]
+    const ours = targetOf(TCP)
+    const theirs = targetOf(SLOW)
+    const entry = entryOf([], () => none)
     const replicator = {
       publishPart(name, body) {
         entry.versions.set(name, 1)
@@ -114,7 +119,8 @@ describe('the vote of a server that has a target only with another check', () =>
 })
 
 describe('an agent', () => {
-  const [ours, former] = [[targetOf(TCP)], [targetOf(SLOW)]]
+  const ours = [targetOf(TCP)]
+  const former = [targetOf(SLOW)]
   const agent = (targets, state, more) => ({ ...entryOf(targets, () => state, { kind: 'agent' }), ...more })
 
   test('is heard in the list of the process before this one, and until it has probed the new list', () => {
@@ -135,7 +141,8 @@ describe('an agent', () => {
 
 describe('the votes that a server lends', () => {
   function lend(isOnTrial) {
-    const [ours, theirs] = [targetOf(TCP), [targetOf(SLOW), targetOf(SLOW, 2)]]
+    const ours = targetOf(TCP)
+    const theirs = [targetOf(SLOW), targetOf(SLOW, 2)]
     const { peers, list } = open(
       [ours],
       entryOf(theirs, () => up),
@@ -165,7 +172,8 @@ describe('the votes that a server lends', () => {
 test('a server votes on a front also in the list of one that lacks its applications', () => {
   const application = makeProbeTarget('192.0.2.1', 'ipv4', { ...TCP, application: 'shop' })
   const targets = [application, findFront(application)]
-  const [list, theirs] = [listOf(targets), listOf(targets.slice(1))]
+  const list = listOf(targets)
+  const theirs = listOf(targets.slice(1))
   const lent = new LentVotes({ states: () => Uint8Array.from(list.ids, (id) => (id === application.id ? down : up)) })
   lent.update({ list, common: list, targets }, { twins: NO_TWINS, published: [list, theirs] }, { hasTrial: false })
   expect([lent.lists, [...lent.states(theirs)]]).toEqual([[list, theirs], [up]])

@@ -28,7 +28,8 @@ export function smoothRates(
   after: CountedAnswers,
   seconds: number,
 ): CountedAnswers['pools'] {
-  const [rateOf, countOf] = [countsBefore(rates), countsBefore(before.pools)]
+  const rateOf = countsBefore(rates)
+  const countOf = countsBefore(before.pools)
   const weight = 1 - 2 ** (-seconds / RATE_HALF_LIFE_SECONDS)
   return after.pools.map(({ service, site, answers }, i) => {
     const rate = Math.max(0, answers - countOf(service, site, i)) / Math.max(1, seconds)

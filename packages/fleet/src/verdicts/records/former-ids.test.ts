@@ -1,6 +1,7 @@
 import { findFormerIds } from './former-ids.ts'
 
-const [WEB, API] = ['web/fra/192.0.2.1', 'api/fra/192.0.2.1']
+const WEB = 'web/fra/192.0.2.1'
+const API = 'api/fra/192.0.2.1'
 
 test.each([
   [

@@ -5,7 +5,8 @@ import { parseEndpointId, parsePoolId, serviceOfId } from '@windrose/text'
  * Among several, the one with the same service counts, then the one with the same site.
  */
 export function findFormerIds(ids: readonly string[], before: readonly string[]): ReadonlyMap<string, string> {
-  const [present, known] = [new Set(ids), new Set(before)]
+  const present = new Set(ids)
+  const known = new Set(before)
   const removed = before.filter((id) => !present.has(id))
   const gone = Map.groupBy(removed, (id) => parseEndpointId(id).endpoint)
   const former = new Map<string, string>()

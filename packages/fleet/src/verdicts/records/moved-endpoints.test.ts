@@ -8,7 +8,8 @@ const AVOIDING = { check: { ...TCP, whenUnreliable: 'avoid' } }
 /** A layout has the numbers of the addresses, from 1 to 4, by site. Clients prefer the sites in its order. */
 async function open(first, { source, ...more } = {}) {
   const settings = { sites: ['a', 'b', 'c', 'd'], ...more }
-  const [server, base] = [new TestServer('ns1', [], settings), configurationFor(settings)]
+  const server = new TestServer('ns1', [], settings)
+  const base = configurationFor(settings)
   const configure = (layout) => {
     const endpoints = []
     const pools = Object.entries(layout).map(([siteName, numbers], site) => {

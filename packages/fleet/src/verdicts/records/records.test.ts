@@ -20,7 +20,9 @@ const NOTHING = {
 
 /** Every section of the state file, for the first endpoint. */
 function everything(site) {
-  const [pool, id, memory] = [`web/${site}`, `web/${site}/192.0.2.1`, flapping(5000)]
+  const pool = `web/${site}`
+  const id = `web/${site}/192.0.2.1`
+  const memory = flapping(5000)
   return {
     verdicts: { '': { [id]: memory }, eu: { [id]: flapping(7000) } },
     newcomers: { [id]: 2 },
@@ -91,7 +93,8 @@ test.each([
 })
 
 test('an address that a source lists again starts without a verdict', () => {
-  const [listed, empty] = [fromSource(at('fra')), { ...at('fra'), endpoints: [] }]
+  const listed = fromSource(at('fra'))
+  const empty = { ...at('fra'), endpoints: [] }
   for (const [first, next] of [
     [listed, empty],
     [empty, listed],

@@ -79,7 +79,8 @@ export class Records {
   /** Does nothing if there is no such place. */
   setMove(place: string, move: Move): void {
     const [name, family] = splitFamilyKey(place)
-    const [machine, pool] = [this.find(place), this.#pools.get(name)]
+    const machine = this.find(place)
+    const pool = this.#pools.get(name)
     if (machine !== undefined) machine.move = move
     else if (pool !== undefined && family !== undefined) pool[family] = { ...pool[family], move }
     this.#movesRevision++
@@ -114,7 +115,8 @@ export class Records {
     const known = this.#pools
     this.#pools = pools
     for (const [id, formerId] of former) {
-      const [pool, from] = [pools.get(poolOfId(id))!, this.find(formerId)!.pool]
+      const pool = pools.get(poolOfId(id))!
+      const from = this.find(formerId)!.pool
       if (!hasFalls(pool)) inherit(pool, from, !known.has(pool.name) && !pools.has(from.name))
     }
     this.#replace(configuration, before.endpoints, configuration.endpoints, former)

@@ -52,7 +52,8 @@ export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolea
 }
 
 function nextFamily(before: FamilyRecord, present: PresentState, family: Family, sight: PoolSight): FamilyRecord {
-  const [{ health, rows, now }, candidates] = [sight, candidatesOf(sight, family)]
+  const { health, rows, now } = sight
+  const candidates = candidatesOf(sight, family)
   if (candidates.length === 0 && before.state === 'empty') return before
   const hasOnlyOther = candidates.length === 0 && sight.service.pools[sight.position]!.endpoints.length > 0
   if (hasOnlyOther && before === UNSEEN_FAMILY) return NEVER_LISTED
@@ -95,7 +96,8 @@ export function countFalls(record: PoolRecord, sight: PoolSight, hasManualFailba
     for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
       const { falls } = record[family]
       const state = presentState({ service, family, view, health }, position)
-      const [memory = STEADY, result] = [falls?.get(name), state === 'ok' ? TargetState.up : TargetState.down]
+      const memory = falls?.get(name) ?? STEADY
+      const result = state === 'ok' ? TargetState.up : TargetState.down
       if (state === undefined || result === memory.verdict || (isHarmless && view === 0 && state !== 'ok')) continue
       record[family] = { ...before, falls: new Map(falls).set(name, remember(memory, result, now)) }
     }

@@ -39,7 +39,8 @@ export class ClientMoves {
   /** Whether some clients get the pool `taker`, while it works, only because the pool `left` is out. An idle pool gives and takes none. */
   hasTakenClients(taker: Members, left: Members): boolean {
     const isDrained = taker.every(({ index }) => isTakenOut(healthOf(this.#index.table.health, index)))
-    const [present, repaired] = [this.#ask(left, [taker], UP), this.#ask(left, [taker, left], UP)]
+    const present = this.#ask(left, [taker], UP)
+    const repaired = this.#ask(left, [taker, left], UP)
     return !isDrained && repaired.some((keys, i) => gets(keys, left) && gets(present[i]!, taker))
   }
 

@@ -15,7 +15,8 @@ function reading(shares) {
 /** `play` gives each second the shares of the place and its substitute, by the part that is shed. It returns `second:shed` of each move. */
 function open(always = {}) {
   const comparison = new Comparison()
-  let [move, now] = [NO_MOVE, 0]
+  let move = NO_MOVE
+  let now = 0
   return function play(seconds, sharesAt, more = {}) {
     const moves = []
     for (let second = 0; second < seconds; second++, now += 1000) {

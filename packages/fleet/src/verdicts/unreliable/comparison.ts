@@ -35,7 +35,8 @@ export class Comparison {
   step(last: Move, evidence: Evidence): Move {
     const { taker, steps, lost, now } = evidence
     if (last.serial !== this.#serial) this.#restart(last)
-    const [nearer, fallback] = [steps.findLast((one) => one < last.to) ?? Shed.none, this.#fallback]
+    const nearer = steps.findLast((one) => one < last.to) ?? Shed.none
+    const fallback = this.#fallback
     this.#fallback = taker.share > MARGIN && last.to > last.from && isWatched(last, evidence) ? nearer : undefined
     if (taker.isEmpty && lost !== last.lost && fallback !== undefined) return moveTo(fallback, last, 1, now)
     // The shed clients now get a pool that must not serve beside this one.
@@ -65,8 +66,10 @@ export class Comparison {
   /** Either side goes on failing for a while after clients were told to leave it. That is no reason for a second step. */
   #addSamples(move: Move, { further, nearer }: Record<'further' | 'nearer', Shed>, evidence: Evidence): void {
     const { settleMs, now } = evidence
-    const [ageMs, hasLeft] = [elapsedMs(move.at, now), move.to > move.from]
-    const [away, home] = [backoffAt(move, further, now), backoffAt(move, nearer, now)]
+    const ageMs = elapsedMs(move.at, now)
+    const hasLeft = move.to > move.from
+    const away = backoffAt(move, further, now)
+    const home = backoffAt(move, nearer, now)
     if (hasLeft || ageMs >= settleMs) this.#addReturning(costOfReturn(home, ageMs), evidence)
     if (hasLeft && ageMs < (move.to === Shed.all ? settleMs : STEP_MS)) return
     const hasVerdict = this.#takeVerdict(evidence)
@@ -162,7 +165,8 @@ function stepFurther(move: Move, { steps, suspicion, now }: Evidence): Shed {
 
 function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
   const move = { ...recall(last, now), to }
-  const [leaves, hadLeft] = [to > last.to, last.to > last.from]
+  const leaves = to > last.to
+  const hadLeft = last.to > last.from
   if (!isRecent(last, now) || leaves === hadLeft) return move
   const strikes = 1 + (rememberedBackoff(last, last.to, now)?.strikes ?? 0)
   // A substitute that has failed once may only have restarted, so it soon gets a second chance.

@@ -5,7 +5,8 @@ const BACKOFF = { shed: 1, cost: 0.4, strikes: 1, until: 300_000 }
 const MOVE = { serial: 2, from: 1, to: 0, at: 1000, isRecovery: false, backoffs: [BACKOFF], lost: '' }
 
 function open(own = []) {
-  const [heard, published] = [[], []]
+  const heard = []
+  const published = []
   let options = undefined as never
   const share = (_, given) => {
     options = given
@@ -33,7 +34,8 @@ test('the moves of an earlier process are not read with the clock of a later one
 
 test('a server sends nothing before its first move, and then at most 5,000 moves, the ejections first', () => {
   const many = Array.from({ length: 5001 }, (_, i) => [`p${i}`, { ...MOVE, to: Number(i === 5000) }])
-  const [idle, busy] = [open(), open(many)]
+  const idle = open()
+  const busy = open(many)
   for (const { exchange } of [idle, busy, busy]) exchange.step({})
   expect([idle.published, busy.published.map((one) => Object.keys(one).length)]).toEqual([[], [5000]])
   expect(busy.published[0].p5000.to).toBe(1)

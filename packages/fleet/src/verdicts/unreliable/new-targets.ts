@@ -12,7 +12,9 @@ export class NewTargets {
 
   /** Returns the rows of the endpoints whose scores prove nothing yet. */
   step({ endpoints, targets }: EndpointIndex, members: Members, now: number): ReadonlySet<number> {
-    const [before, countsFrom, rows] = [this.#countsFrom, new Map<string, number>(), new Set<number>()]
+    const before = this.#countsFrom
+    const countsFrom = new Map<string, number>()
+    const rows = new Set<number>()
     for (const { index: row } of members) {
       for (const { id, check } of endpoints[row]!.counting.map((position) => targets[position]!)) {
         const waitMs = before === undefined ? 0 : Math.min(WAIT_MAX_MS, PROBES_TO_CLEAN * check.intervalMs)

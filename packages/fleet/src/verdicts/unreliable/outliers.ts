@@ -46,7 +46,8 @@ export class Outliers {
   #compareWithPool(compared: Members, members: Members, isBad: Test, isAway: Test): void {
     const { records, grades, early, confirmed, read } = this.#look
     const serving = grades.serving(members)
-    const [away, rest] = [serving.filter(isAway), serving.filter((one) => !isAway(one))]
+    const away = serving.filter(isAway)
+    const rest = serving.filter((one) => !isAway(one))
     // Several machines may be bad at once, and must not keep each other in the answers.
     const shares = new Map(rest.map((one) => [one, read([one]).share]))
     const better = rest.toSorted((a, b) => shares.get(a)! - shares.get(b)!).slice(0, Math.ceil(serving.length / 2))
@@ -115,7 +116,8 @@ export class Outliers {
     }
     const comparison = this.#before?.get(key) ?? new Comparison()
     this.#comparisons.set(key, comparison)
-    const [own, settleMs] = [read(place), Math.max(SETTLE_MIN_MS, grades.ttlMs(place) / 2)]
+    const own = read(place)
+    const settleMs = Math.max(SETTLE_MIN_MS, grades.ttlMs(place) / 2)
     const move = comparison.step(last, { ...known, own, settleMs, now })
     if (move !== last) records.setMove(key, move)
     // Quick samples can trip a rate limit. So they last only a short time, and a substitute gets none unless it fails by itself.

@@ -82,7 +82,8 @@ export class Overloads {
     const find = (name: string): readonly Members[] =>
       FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((one) => one !== undefined)
     for (const [service, overload] of this.#overloads) {
-      const [sharing, ageMs] = [overload.pools.flatMap(find), look.now - overload.since]
+      const sharing = overload.pools.flatMap(find)
+      const ageMs = look.now - overload.since
       const isAllowed =
         sharing.every((one) => mayShare(one, look)) && overload.pools.every((one) => find(one).length > 0)
       if (!isAllowed || (sharing.length === 0 && ageMs >= RETURN_MS)) this.#overloads.delete(service)
@@ -102,7 +103,8 @@ export class Overloads {
 
 /** A pool that sheds clients shares them too. That lasts once it has failed twice more with all of them. */
 export function sheddingOf(members: Members, takers: readonly Members[], { records, now }: Look): Overload | undefined {
-  const [move, name] = [records.moveOf(keyOf(members[0]!))!, nameOf(members)]
+  const move = records.moveOf(keyOf(members[0]!))!
+  const name = nameOf(members)
   if (!isShedding(move) || takers.length === 0) return undefined
   const isLasting = (backoffAt(move, Shed.none, now)?.strikes ?? 0) >= 2
   const pools = [name, ...takers.map(nameOf)].sort()

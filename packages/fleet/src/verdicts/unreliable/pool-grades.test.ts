@@ -25,7 +25,8 @@ test.each([
 ])('whether a pool has recovered if %s', (_, fra, bad, expected) => {
   const { service, health } = fixture({ fra })
   const gradeOf = ({ index }) => (index < bad ? 'unreliable' : 'clean')
-  const [grades, { endpoints }] = [new PoolGrades({ table: { health } }), service.pools[0]]
+  const grades = new PoolGrades({ table: { health } })
+  const { endpoints } = service.pools[0]
   expect(grades.hasRecovered(endpoints, grades.serving(endpoints), gradeOf)).toBe(expected)
 })
 

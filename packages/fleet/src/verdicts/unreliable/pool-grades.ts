@@ -116,7 +116,8 @@ export class PoolGrades {
   /** For each group of clients that may use a pool: the other pools that could take them. Only fences set groups apart. */
   alternatives(own: Members): readonly (readonly Members[])[] {
     const { maps } = this.#index
-    const [family, key] = [familyOf(own[0]!), keyOf(own[0]!)]
+    const family = familyOf(own[0]!)
+    const key = keyOf(own[0]!)
     const isOwn = (members: Members): boolean => members.length > 0 && keyOf(members[0]!) === key
     return servicesOf(this.#index, own)
       .flatMap((service) => listDependants(service, classesOf(service, maps)))

@@ -4,7 +4,9 @@ import { readSavedFleet } from '../../state/read-saved-fleet.ts'
 import { EPOCH, passTogether, TCP, TestServer } from '../../testing/fleet.ts'
 
 const SETTINGS = { sites: ['fra', 'iad', 'sin'], check: { ...TCP, whenUnreliable: 'avoid' } }
-const [CLEAN, SUSPECT, BAD] = [undefined, 0, 30]
+const CLEAN = undefined
+const SUSPECT = 0
+const BAD = 30
 const DRAIN = {
   id: 'deploy',
   target: { kind: 'site', site: 'fra' },

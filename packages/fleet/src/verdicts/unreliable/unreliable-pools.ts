@@ -117,7 +117,8 @@ export class UnreliablePools {
     const { scores, states, now } = situation
     if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !situation.hasEarlyVerdicts)) return []
     const records = this.#records
-    const [excuses, samples] = [this.#excuses, this.#samples]
+    const excuses = this.#excuses
+    const samples = this.#samples
     const look = openLook({ index, records, reports: scores(), global: states[0]!, excuses, samples, now })
     const { health } = index.table
     const bad = [...look.votes.listSuspects('most')]

@@ -29,7 +29,8 @@ test('the first probes of a large pool count with their failures', () => {
 })
 
 test('tallies with one failure each fail together, unless many clean ones outweigh them', () => {
-  const [bad, clean] = [Array(10).fill(tallyOf('.x..')), Array(50).fill(tallyOf('....'))]
+  const bad = Array(10).fill(tallyOf('.x..'))
+  const clean = Array(50).fill(tallyOf('....'))
   expect([bad[0], ProbeTally.join(bad), ProbeTally.join([...clean, ...bad])].map((one) => one.fails(1))).toEqual([
     false,
     true,

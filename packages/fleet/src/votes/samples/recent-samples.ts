@@ -62,7 +62,8 @@ export class RecentSamples {
       if (weight === 0) continue
       const mean = (of: (series: Series) => number): number =>
         seen.reduce((sum, { endpoint, series }) => sum + endpoint.weight * of(series), 0) / weight
-      const [count, failures] = [mean((one) => one.count), mean((one) => one.failures)]
+      const count = mean((one) => one.count)
+      const failures = mean((one) => one.failures)
       byVantage.set(vantage, { count, failures, share: mean((one) => one.share) })
       if (mean(({ failedAt }) => Number(failedAt !== LONG_AGO)) >= FAILING_WEIGHT) failing++
     }
@@ -80,12 +81,15 @@ export class RecentSamples {
 
   #follow({ list, targets }: EndpointIndex, report: ScoreReport): ReadonlyMap<string, Series> {
     const { key, sampled = {}, counted } = report
-    const [known, next] = [this.#series.get(key), new Map<string, Series>()]
-    const [failed, verdicts] = [new Set(counted?.failed), new Set(listVerdicts(report))]
+    const known = this.#series.get(key)
+    const next = new Map<string, Series>()
+    const failed = new Set(counted?.failed)
+    const verdicts = new Set(listVerdicts(report))
     for (const id of new Set([...(known?.keys() ?? []), ...Object.keys(sampled), ...failed, ...verdicts])) {
       const intervalMs = targets[positionsIn(list).get(id) ?? -1]?.check.intervalMs
       if (intervalMs === undefined) continue
-      const [total, hasVerdict] = [sampled[id], verdicts.has(id)]
+      const total = sampled[id]
+      const hasVerdict = verdicts.has(id)
       // What a process reports when it is first heard may be minutes old.
       const before = known === undefined ? { ...PASSING, total, hasVerdict } : (known.get(id) ?? PASSING)
       const intervals = this.#elapsedMs / intervalMs

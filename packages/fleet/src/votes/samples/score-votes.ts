@@ -166,7 +166,8 @@ function readerOf(
   const detailAt = details()
   return (position) => {
     if (states[position] === TargetState.none) return []
-    const [detail, quick] = [detailAt(position), early?.[ids[position]!]]
+    const detail = detailAt(position)
+    const quick = early?.[ids[position]!]
     if (detail === undefined && quick === undefined) return [{ grade: 'open', percent: 0 }]
     const percent = quick === undefined ? detail?.failedPercent : detail?.failedPercent || (countsEarly ? quick : 0)
     return [percent === undefined ? CLEAN : { grade: percent > 0 ? 'unreliable' : 'reliable', percent }]

@@ -82,7 +82,8 @@ export function worldClients(isLong: boolean): Map<string, GeoipClient[]> {
   const clients = new Map<string, GeoipClient[]>()
   for (const code of Object.values(CONTINENT_CODES)) clients.set(`continent:${code}`, [{ cn: code.toLowerCase() }])
   for (const country of countryCodes()) {
-    const [cc, continent] = [country.toLowerCase(), continentOf(country)]
+    const cc = country.toLowerCase()
+    const continent = continentOf(country)
     const co = isLong ? (LONG_COUNTRY_CODES.get(cc) ?? cc) : cc
     const continents = [
       continent === undefined ? 'unknown' : CONTINENT_CODES[continent],

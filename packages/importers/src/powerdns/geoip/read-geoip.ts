@@ -66,7 +66,8 @@ function filesOfFolder(draft: Draft, root: SourceValue): SourceValue[] {
 function addDomain(draft: Draft, domain: GeoipDomain, siteOf: SiteOf): void {
   const zone: SteeredZone = { draft, apex: domain.apex, steer: new Map(), lines: [] }
   for (const own of domain.names.values()) {
-    const [position, name] = [own.origin.position!, printName(own.owner).slice(0, -1)]
+    const position = own.origin.position!
+    const name = printName(own.owner).slice(0, -1)
     if (isWithin(own.owner, domain.apex))
       addName(zone, { draft, position, name, domain, own, siteOf, plans: new Map() })
     else if (own.records?.length !== 0) {

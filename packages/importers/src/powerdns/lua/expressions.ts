@@ -34,7 +34,8 @@ export class ExpressionReader {
       const [own, apply] = (kind === 'text' ? undefined : OPERATORS.get(text)) ?? []
       if (own === undefined || own <= strength) return left
       this.#tokens.skip()
-      const [one, other] = [left, this.read(own)]
+      const one = left
+      const other = this.read(own)
       left = (scope) => {
         const value = one(scope)
         if (apply !== undefined) return apply(value, other(scope), scope.host)
@@ -79,7 +80,8 @@ export class ExpressionReader {
         last = field(own, this.read())
         tokens.expect(']')
       } else if (tokens.take(':')) {
-        const [name, values] = [tokens.name(), this.#arguments() ?? tokens.refuse(': expected (')]
+        const name = tokens.name()
+        const values = this.#arguments() ?? tokens.refuse(': expected (')
         last = (scope) => callMethod(own(scope), name, evaluateAll(values, scope), scope.host)
       } else {
         const values = this.#arguments()

@@ -34,7 +34,9 @@ export class AddressMeter {
     const { endpoints, targets } = results.index
     const endpoint = endpoints[row]!
     const failedMs = new Map<string, number>()
-    let [excuses, leadMaxMs, isUnreached] = [ENDLESS, Number.POSITIVE_INFINITY, false]
+    let excuses = ENDLESS
+    let leadMaxMs = Number.POSITIVE_INFINITY
+    let isUnreached = false
     for (const position of endpoint.counting) {
       const { id, check } = targets[position]!
       const count = inView(results.of(position), viewer)

@@ -6,7 +6,8 @@ const DEAD = { failed: 1, excuses: { restartMs: 20_000, chanceMs: 35_000 } }
 /** Each phase is `SECONDS ANSWERED DEAD UNKNOWN`, with a letter for each endpoint. */
 function play(...phases) {
   const meter = new ClientMeter({}, answer(phases[0].split(' ')[1]))
-  let [now, lost] = [0]
+  let now = 0
+  let lost
   for (const [seconds, answered, dead = '-', unknown = ''] of phases.map((phase) => phase.split(' '))) {
     meter.caches.replace(answer(answered), now)
     const addresses = { failing: new Map([[dead, DEAD]]), unknown: [...unknown], kept: new Set() }

@@ -27,7 +27,8 @@ export function describeShares(
       causes.length === 0
         ? `${who} had failing requests${UNCONFIRMED}`
         : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
-    const [{ family, area }, pools] = [client, [...new Set(causes.map(poolOfId))]]
+    const { family, area } = client
+    const pools = [...new Set(causes.map(poolOfId))]
     return [
       {
         kind: 'requests_failing',
@@ -47,7 +48,8 @@ export function describeShares(
 
 /** It sends nothing. Without it, this server would forget the page of a quicker one, and send its own. */
 function describePending(service: string): Alarm {
-  const [clients, message] = [service, `requests to ${service} have failed lately`]
+  const clients = service
+  const message = `requests to ${service} have failed lately`
   return {
     kind: 'requests_failing',
     service,

@@ -3,7 +3,9 @@ import { AddressMeter } from './address-meter.ts'
 import { ClientMeter } from './client-meter.ts'
 
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 3000, fall: 3, jitter: 0.1, downAfterMs: 2000 }
-const [STEP_MS, MINUTE_MS, WEEK_MS] = [2000, 60_000, 7 * 86_400_000]
+const STEP_MS = 2000
+const MINUTE_MS = 60_000
+const WEEK_MS = 7 * 86_400_000
 
 /** The only address of a client fails each probe by chance. Returns the mean estimate, and the times at which pages began. */
 function play({ share, forMs, vantages = 3, seed = 1, check = CHECK, checks = 1, word = 'all' }) {
@@ -17,7 +19,8 @@ function play({ share, forMs, vantages = 3, seed = 1, check = CHECK, checks = 1,
   const counts = targets.map(() => ({ failed: new Map(), isUnreached: false }))
   const results = { index: { targets, endpoints: [{ rule, counting: [...targets.keys()] }] }, of: (i) => counts[i] }
   const dueAt = Array.from({ length: vantages }, (_, i) => (-i * check.intervalMs) / vantages)
-  const [address, client] = [new AddressMeter(), new ClientMeter({}, { parts: new Map([['a', 1]]), ttlMs: 30_000 })]
+  const address = new AddressMeter()
+  const client = new ClientMeter({}, { parts: new Map([['a', 1]]), ttlMs: 30_000 })
   const addresses = { failing: new Map(), unknown: [], kept: new Set() }
   const pages = []
   let lostMs = 0

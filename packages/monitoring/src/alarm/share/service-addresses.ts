@@ -73,9 +73,12 @@ export class ServiceAddresses {
   /** By site: the share that would fail without steering. An address that has never worked may be a spare, and is left out. */
   ownShares(): ReadonlyMap<string, number> {
     const { failing, unknown } = this.seenBy()
-    const [weights, failed, skipped] = [new Map(this.#clean), new Map<string, number>(), new Set(unknown)]
+    const weights = new Map(this.#clean)
+    const failed = new Map<string, number>()
+    const skipped = new Set(unknown)
     for (const [id, { endpoint, pool }] of this.doubtful) {
-      const [site, weight] = [pool.siteName, endpoint.weight]
+      const site = pool.siteName
+      const weight = endpoint.weight
       if (weight === 0 || skipped.has(id) || failing.get(id)?.isUnreached) continue
       weights.set(site, (weights.get(site) ?? 0) + weight)
       failed.set(site, (failed.get(site) ?? 0) + weight * (failing.get(id)?.failed ?? 0))

@@ -3,10 +3,18 @@ import { openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG, startAgain } from '@windrose/server/testing/server'
 
-const [A, B, C, IAD] = ['192.0.2.1', '192.0.2.11', '192.0.2.12', '192.0.2.2']
+const A = '192.0.2.1'
+const B = '192.0.2.11'
+const C = '192.0.2.12'
+const IAD = '192.0.2.2'
 /** Its bad machine stays in the answers. */
 const NEEDS_BOTH = `{ endpoints: [${A}, ${B}], min_healthy: 2 }`
-let [fleet, server, api, notices, faults, seen] = []
+let fleet
+let server
+let api
+let notices
+let faults
+let seen
 
 /** `faults` has a function for each bad address, which gets the vantage and tells whether a probe fails now. */
 async function open({

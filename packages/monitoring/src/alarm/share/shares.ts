@@ -85,7 +85,9 @@ export class Shares {
       hasForcedDown,
       announced: this.#announced,
     }
-    const [due, changed, slice] = [this.#listDue(results, previous), this.#due, new TimeSlice(clock)]
+    const due = this.#listDue(results, previous)
+    const changed = this.#due
+    const slice = new TimeSlice(clock)
     this.#due = new Set()
     const shares = new Map<string, ServiceShare | undefined>()
     let work = 0
@@ -112,7 +114,8 @@ export class Shares {
   }
 
   #copyTable(live: EndpointIndex): { readonly previous: EndpointIndex | undefined; readonly present: EndpointIndex } {
-    const [last, { epochs }] = [this.#last, live.table]
+    const last = this.#last
+    const { epochs } = live.table
     const previous = last?.live.table.epochs === epochs && last.live.maps === live.maps ? last.copy : undefined
     const isSame = last?.live === live && last.copy.table.epochs.every((epoch, i) => epoch === epochs[i])
     this.#last = isSame ? last : { live, copy: { ...live, table: copyTable(live.table) } }

@@ -18,7 +18,9 @@ export const NO_COVERAGE: Coverage = { services: 0, missingMs: 0, gaps: 0 }
 
 /** Of the first `until` milliseconds of a day. `measuring` is the number of services with data, if the day still goes on. */
 export function findCoverage(rows: readonly BlockRow[], until: number, measuring: number): Coverage {
-  let [coveredMs, gaps, lasting] = [0, 0, 0]
+  let coveredMs = 0
+  let gaps = 0
+  let lasting = 0
   for (const { blocks } of rows) {
     let end = 0
     for (const block of blocks) {

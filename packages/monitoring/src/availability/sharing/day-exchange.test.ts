@@ -13,7 +13,10 @@ import { DAY_MS } from '../tally.ts'
 import { DayExchange } from './day-exchange.ts'
 
 const TODAY = Date.parse('2026-03-09')
-let [folder, now, requests, events] = []
+let folder
+let now
+let requests
+let events
 /** The servers that run, by their keys. */
 const fleet = new Map()
 
@@ -89,7 +92,8 @@ async function pass(seconds) {
 
 test('a replaced server gets the last 400 days from another, also those without times, and passes them on', async () => {
   for (const i of [...Array(67).keys(), 399, 400].slice(1)) writeDay('fra', TODAY - i * DAY_MS, 86_398_000, 1000)
-  const [fra, iad] = [start('fra'), start('iad')]
+  const fra = start('fra')
+  const iad = start('iad')
   await pass(2)
   expect(iad.exchange.lacking).toHaveLength(67)
   await pass(40)
@@ -126,7 +130,8 @@ test('on the day of the upgrade, a replaced server gets the morning and the time
 })
 
 test('a server that cannot measure a service follows the one that can, with ever fewer requests', async () => {
-  const [fra, iad] = [start('fra'), start('iad')]
+  const fra = start('fra')
+  const iad = start('iad')
   ;[fra.failed, iad.failed] = [1, undefined]
   await pass(3000)
   expect((await iad.report()).lostSeconds).toBeGreaterThan(2700)
@@ -153,7 +158,8 @@ test('two servers that have missed equally much at different times fill both gap
 
 test('a day that a report finds damaged is fetched again', async () => {
   for (const name of ['fra', 'iad']) writeDay(name, TODAY - DAY_MS, 5000)
-  const [, iad] = [start('fra'), start('iad')]
+  start('fra')
+  const iad = start('iad')
   await pass(4)
   writeFileSync(fileOf('iad', TODAY - DAY_MS), 'damaged')
   expect(await iad.report(0, TODAY)).toMatchObject({ measuredSeconds: 0 })
@@ -178,7 +184,8 @@ test.each([
   writeDay('fra', TODAY - DAY_MS, 9000)
   writeDay('iad', TODAY - DAY_MS, 5000)
   start('fra').respond = respond
-  const [, sin] = [start('iad'), start('sin')]
+  start('iad')
+  const sin = start('sin')
   await pass(40)
   expect(await sin.report(0, TODAY)).toMatchObject({ measuredSeconds: 5 })
   expect([...new Set(events)]).toEqual(logged)
@@ -187,7 +194,8 @@ test.each([
 test('a server whose disk was full gets the days when it has room again', async () => {
   writeDay('fra', TODAY - DAY_MS, 5000)
   const disk = { ...realDisk, replace: () => Promise.reject(Object.assign(new Error('full'), { code: 'ENOSPC' })) }
-  const [, iad] = [start('fra'), start('iad', disk)]
+  start('fra')
+  const iad = start('iad', disk)
   await pass(20)
   expect(iad.exchange.lacking).toEqual([TODAY - DAY_MS])
   Object.assign(disk, realDisk)
@@ -215,7 +223,8 @@ test('a day with a gap loses its blocks after a week, and a later start does not
 
 test('a server that is killed just after midnight gets the end of the day from another', async () => {
   now = TODAY + DAY_MS - 120_000
-  const [fra, killed] = [start('fra'), start('iad')]
+  const fra = start('fra')
+  const killed = start('iad')
   await pass(80)
   await killed.recorder.save()
   fra.failed = killed.failed = 1
@@ -238,7 +247,8 @@ test('a server stops offering a day whose file has been damaged', async () => {
 })
 
 test('a service whose data comes and goes causes ever fewer requests', async () => {
-  const [fra, iad] = [start('fra'), start('iad')]
+  const fra = start('fra')
+  const iad = start('iad')
   for (let minute = 0; minute < 30; minute++) {
     for (const [server, failed, seconds] of [
       [fra, 0, 2],

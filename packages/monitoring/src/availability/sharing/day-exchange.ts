@@ -141,7 +141,8 @@ export class DayExchange {
   }
 
   #publish(): void {
-    const [request, responses] = [this.#open?.request, this.#responses]
+    const request = this.#open?.request
+    const responses = this.#responses
     const { coverages, until } = this.#index
     const has = printCoverages([...coverages].filter(([day]) => day <= until)).slice(0, DAYS_KEPT)
     const ids = [request, ...responses].map((one) => one?.id).join('\n')

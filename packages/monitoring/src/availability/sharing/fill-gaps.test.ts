@@ -24,7 +24,8 @@ const gapsOf = (maxLength) => fc.array(fc.tuple(fc.nat(255), fc.nat(100)), { max
 test('two servers with different gaps end up with each slot that one of them has measured, once', async () => {
   await fc.assert(
     fc.property(fc.nat(256), gapsOf(2), gapsOf(2), (slots, ownGaps, otherGaps) => {
-      const [isOwn, isOther] = [outside(ownGaps), outside(otherGaps)]
+      const isOwn = outside(ownGaps)
+      const isOther = outside(otherGaps)
       const own = measure(slots, isOwn)
       const filled = fillGaps(own, measure(slots, isOther), DAY_MS) ?? own
       assert.deepEqual(

@@ -24,7 +24,8 @@ export function fillGaps(
   const chosen = splitPieces(candidates).flatMap((piece) => {
     const leadMs = piece.reduce((sum, { block, isOwn }) => sum + (isOwn ? -1 : 1) * coveredMsOf(block), 0)
     const takesOther = leadMs > 0 && piece.every(({ block }) => block.to <= until)
-    const [ours, theirs] = [piece.filter(({ isOwn }) => isOwn), piece.filter(({ isOwn }) => !isOwn)]
+    const ours = piece.filter(({ isOwn }) => isOwn)
+    const theirs = piece.filter(({ isOwn }) => !isOwn)
     if (!takesOther) return ours
     return harmOf(ours) > harmOf(theirs) ? [...ours, padding(piece, ours.at(-1)!.row, leadMs)] : theirs
   })
@@ -42,7 +43,8 @@ function harmOf(some: readonly Candidate[]): number {
 
 /** A piece can be a whole day, so filling a short gap must not erase an outage that only this server has seen. It takes only the time. */
 function padding(piece: readonly Candidate[], row: BlockRow, measuredMs: number): Candidate {
-  const [from, to] = [piece[0]!.block.from, maxOf(piece.map(({ block }) => block.to))]
+  const from = piece[0]!.block.from
+  const to = maxOf(piece.map(({ block }) => block.to))
   return { row, block: { from, to, tally: { ...newTally(), measuredMs } }, isOwn: false }
 }
 

@@ -213,7 +213,8 @@ function describePool(
     ? 'partial'
     : 'down'
   const siteIndex = indexOfSite(site, reading)
-  const [began, cachedUntil] = [turns.failureOf(endpoints), reading.cachedUntil(service, site)]
+  const began = turns.failureOf(endpoints)
+  const cachedUntil = reading.cachedUntil(service, site)
   return {
     service: service.name,
     site,

@@ -107,11 +107,9 @@ export class IncidentInputsReader {
     const read = (service: Service): ReadService => {
       const known = this.#read.get(service.name)
       if (known !== undefined && this.#isCurrent(known)) return known
-      const [epoch, unserved, overrides] = [
-        table.epochs[service.index]!,
-        fleet.unservedOf(service),
-        fleet.overrides.inForce,
-      ]
+      const epoch = table.epochs[service.index]!
+      const unserved = fleet.unservedOf(service)
+      const overrides = fleet.overrides.inForce
       const avoided = findAvoided(service, reading)
       const caches = followCacheTimes(known?.caches, service, { avoided, health: table.health, at: reading.at })
       return { service, epoch, unserved, overrides, avoided, caches }

@@ -66,7 +66,8 @@ test.each([
 /** Lets archives exchange records for 20 beats. Returns the bodies that each has published. */
 function exchange(...archives) {
   const published = archives.map(() => [])
-  const [readers, shelves] = [[], []]
+  const readers = []
+  const shelves = []
   const fleets = archives.map((_, own) => {
     const publish = (body) => {
       published[own].push(body)
@@ -89,7 +90,8 @@ function exchange(...archives) {
 }
 
 test('a new server gets all records in pieces, and then the stores hold none', async () => {
-  const [{ archive: old }, { archive: fresh }] = [await open(), await open()]
+  const { archive: old } = await open()
+  const { archive: fresh } = await open()
   for (let left = 1; left <= 10; left++) old.put(large(left, 300_000))
   const [bodies] = exchange(old, fresh)
   expect(idsOf(fresh)).toEqual(idsOf(old))
@@ -97,7 +99,8 @@ test('a new server gets all records in pieces, and then the stores hold none', a
 })
 
 test('a server gets no record that is too old for it, too large, malformed or of a wrong clock, but all others', async () => {
-  const [{ archive: old }, { archive: other }] = [await open(), await open()]
+  const { archive: old } = await open()
+  const { archive: other } = await open()
   other.horizon = at(1)
   const refused = [
     large(1, 1),

@@ -140,7 +140,8 @@ export class Archive {
     try {
       await disk.makePrivateFolder(this.#folder)
       for (const key of this.#unwritten) {
-        const [file, kept] = [join(this.#folder, `${key}.json`), this.#kept.get(key)]
+        const file = join(this.#folder, `${key}.json`)
+        const kept = this.#kept.get(key)
         await (kept === undefined ? disk.remove(file) : disk.replace(file, kept.json, 0o600))
         this.#unwritten.delete(key)
         if (this.#kept.get(key) !== kept) this.#unwritten.add(key)

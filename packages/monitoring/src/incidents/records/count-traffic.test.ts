@@ -6,7 +6,8 @@ import { PoolAnswers } from './pool-answers.ts'
 function count(until, more) {
   const { incident } = recordAt('ns1', { began: [100, 104], left: 130 })
   Object.assign(incident.services[0].outages[0], more)
-  const [pools, countedTo] = [new PoolAnswers(), new Map()]
+  const pools = new PoolAnswers()
+  const countedTo = new Map()
   let traffic = []
   for (let second = 0; second <= 1000; second += 2) {
     pools.take({ pools: [{ service: 'web', site: 'fra', answers: 10 * Math.min(second, until) }] }, at(second))

@@ -18,7 +18,8 @@ export function countTraffic(
   const byService = new Map(known.map((one) => [one.service, one]))
   return services.map(({ service, outages = [] }) => {
     const before = byService.get(service)
-    let [answers, counted] = [before?.answers ?? 0, countedTo.get(service) ?? 0]
+    let answers = before?.answers ?? 0
+    let counted = countedTo.get(service) ?? 0
     for (const { began, seenAt, leftAt = seenAt, ended, isDown } of outages) {
       const from = Math.max(counted, ((began.earliest ?? began.latest!) + began.latest!) / 2)
       // After its verdict, a pool with endpoints up is answered only with these.

@@ -191,7 +191,8 @@ export class IncidentRecorder {
 
   #countTraffic(drafts: readonly Draft[]): void {
     const { answering, fleet } = this.#server
-    const [pools, at] = [this.#pools, fleet.clock.timeMs()]
+    const pools = this.#pools
+    const at = fleet.clock.timeMs()
     pools.take(countedLoad(answering), at)
     for (const draft of drafts) {
       const { record, countedTo } = draft

@@ -16,7 +16,8 @@ export class PoolAnswers {
 
   /** Call it at every beat, with the answers since the start of the process. Times are in epoch milliseconds. */
   take({ pools }: Pick<CountedAnswers, 'pools'>, at: number): void {
-    const [last, before] = [this.#samples.at(-1), this.#pools]
+    const last = this.#samples.at(-1)
+    const before = this.#pools
     const isSame =
       before.length === pools.length &&
       pools.every((one, i) => one.service === before[i]!.service && one.site === before[i]!.site)
@@ -38,7 +39,8 @@ export class PoolAnswers {
   #countAt(pool: string, at: number): number {
     const samples = this.#samples
     const i = samples.findLastIndex((one) => one.at <= at)
-    const [before, after] = [samples[i], samples[i + 1]]
+    const before = samples[i]
+    const after = samples[i + 1]
     const countIn = (sample: Sample | undefined): number => sample?.counts[sample.positions.get(pool) ?? -1] ?? 0
     if (before === undefined || after === undefined) return countIn(before ?? after)
     return countIn(before) + ((countIn(after) - countIn(before)) * (at - before.at)) / (after.at - before.at)

@@ -72,8 +72,10 @@ function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
 
 /** What all bounds have in common. If they have nothing, the servers disagree, and the result covers the sure part of each. */
 function narrow(all: readonly Bounds[]): Bounds {
-  const [lower, upper] = [all.flatMap(({ earliest }) => earliest ?? []), all.map(({ latest }) => latest!)]
-  const [earliest, latest] = [maxOf(lower), minOf(upper)]
+  const lower = all.flatMap(({ earliest }) => earliest ?? [])
+  const upper = all.map(({ latest }) => latest!)
+  const earliest = maxOf(lower)
+  const latest = minOf(upper)
   if (earliest <= latest) return { earliest: lower.length === 0 ? null : earliest, latest }
   return { earliest: minOf(lower) <= latest ? minOf(lower) : null, latest: maxOf(upper) }
 }

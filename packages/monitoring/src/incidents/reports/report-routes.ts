@@ -50,7 +50,8 @@ export function addReportRoutes(server: Server, records: Records): void {
     const chosen = (await groupRecords(records))
       .flatMap((group) => chooseRecords(group.filter(isWanted), server.id))
       .sort((a, b) => b.downAt - a.downAt)
-    const [incidents, slice] = [[] as IncidentBody[], new TimeSlice(host.clock, signal)]
+    const incidents = [] as IncidentBody[]
+    const slice = new TimeSlice(host.clock, signal)
     for (const one of chosen.slice(0, limit)) {
       if (slice.isOver) await slice.next()
       incidents.push(printListed(one, server.id))

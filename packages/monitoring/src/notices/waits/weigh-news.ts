@@ -53,7 +53,8 @@ export function readPools(
   const outages = new Map(incident.services.map(({ service, outages }) => [service, outages?.at(-1)]))
   const holds = HOLDS.of(overrides, [], () => findHolds(overrides))
   const stateOf = ({ kind, service }: Harm): 'idle' | 'held' | undefined => {
-    const [outage, heldAt] = [outages.get(service), holds.get(`${service}/${incident.site}`)]
+    const outage = outages.get(service)
+    const heldAt = holds.get(`${service}/${incident.site}`)
     if (kind === 'no_address' || outage === undefined) return undefined
     if (heldAt === undefined) return outage.isIdle ? 'idle' : undefined
     // A pool that has awaited failback since an earlier failure has no clients either.

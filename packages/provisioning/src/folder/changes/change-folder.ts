@@ -23,7 +23,9 @@ export interface FolderChange {
 /** Works a change of `member` into the folders of the machines of `others`, and into the fleet settings. */
 export function changeFolder(others: Fleet, change: Change, member: FolderMember): FolderChange {
   const { dir, zone } = others
-  const [edits, members, isJoining] = [new Edits(), membersOf(others), change.joins !== undefined]
+  const edits = new Edits()
+  const members = membersOf(others)
+  const isJoining = change.joins !== undefined
   const folders = members.map((one) => join(dir, machineOf(one)))
   for (const folder of folders) changeMachine(edits, folder, change)
   edits.set(join(dir, MEMBERS_FILE), printRecord(zone, isJoining ? [...members, member] : members))

@@ -24,7 +24,9 @@ export interface Change {
  * keys and passwords that were rotated on the machine stay. Doing it twice changes nothing more.
  */
 export function changeMachine(edits: Edits, dir: string, change: Change): void {
-  const [keys, own, store] = [join(dir, KEY_FILE), join(dir, OWN_FILE), join(dir, STORE_FILE)]
+  const keys = join(dir, KEY_FILE)
+  const own = join(dir, OWN_FILE)
+  const store = join(dir, STORE_FILE)
   edits.change(keys, (text) => changeKeys(keys, text, change))
   edits.change(store, (text) => {
     if (findUser(text, ADMINISTRATOR) !== undefined) return changeUsers(text, change)
@@ -50,7 +52,8 @@ export function parseKeys(file: string, text: string): FleetKeys {
 }
 
 export function changeKeys(file: string, text: string, { member, joins }: Change): string {
-  const [keys, writer] = [new Map(parseKeys(file, text)), writerKey(member)]
+  const keys = new Map(parseKeys(file, text))
+  const writer = writerKey(member)
   // The two would share a Redis user.
   const namesake = [...keys.keys()].find(
     (one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member),
@@ -82,7 +85,8 @@ function addLine(text: string, line: string): string {
 export function changeStores(file: string, text: string, { joins, store }: Change): string {
   if (store === undefined) return text
   const settings = parseSettings(file, text)
-  const [index, name] = [storesOf(settings).indexOf(store), settings.health?.name]
+  const index = storesOf(settings).indexOf(store)
+  const name = settings.health?.name
   if (joins === undefined) return removeItem(text, ['health', 'stores'], index)
   return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], printStore(store, name)) : text
 }

@@ -31,7 +31,8 @@ interface Settings {
 
 /** Works a move into the list of vantages and the zone files. Doing it twice changes nothing more. */
 export function changeSettings({ files, dir, zone }: Settings, move: Move, others: readonly Member[]): ChangedZones {
-  const [file, { member, isJoining }] = [join(dir, FLEET_FILE), move]
+  const file = join(dir, FLEET_FILE)
+  const { member, isJoining } = move
   let settings: WrittenSettings = {}
   files.change(file, (text) => {
     settings = parseSettings(file, text)
@@ -41,7 +42,10 @@ export function changeSettings({ files, dir, zone }: Settings, move: Move, other
 
   const host = `${member.name}.${zone}`
   const hosts = others.flatMap(({ kind, name }) => (kind === 'server' ? `${name}.${zone}` : []))
-  const [edited, byHand, taken, read] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()]
+  const edited = new Set<string>()
+  const byHand = new Set<string>()
+  const taken = new Set<string>()
+  const read = new Set<string>()
   for (const [path, group] of Map.groupBy(listZoneFiles(settings, dir), (one) => one.path)) {
     const apexes = group.map(({ apex }) => apex)
     const addTo = (set: Set<string>): void => {

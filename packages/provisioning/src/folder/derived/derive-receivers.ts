@@ -49,7 +49,8 @@ export function followReceivers(
   before: readonly string[],
   shared: readonly Receiver[],
 ): string {
-  const [own, now] = [listReceiverIds(file, text), shared.map(idOfReceiver)]
+  const own = listReceiverIds(file, text)
+  const now = shared.map(idOfReceiver)
   const gone = own.flatMap((id, i) => (before.includes(id) && !now.includes(id) ? i : []))
   const added = shared.filter((_, i) => ![...own, ...before, ...now.slice(0, i)].includes(now[i]!)).map(printReceiver)
   if (gone.length + added.length === 0) return text

@@ -34,7 +34,8 @@ interface Options {
  */
 export function derive({ dir, servers }: Pick<Fleet, 'dir' | 'servers'>, options: Options = {}): Derivation {
   const done: Derivation = { written: [], differences: [], notes: [], errors: [] }
-  const [shared, settings] = [listShared(dir), listSettings(dir)]
+  const shared = listShared(dir)
+  const settings = listSettings(dir)
   const receiversName = `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`
   const receivers = readReceivers(join(dir, receiversName))
   const copies = servers.map((server) => new ServerFolder(dir, server.name, done))

@@ -29,10 +29,8 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
   const before = readTokenList(file)
   work(file)
   // A server's folder may have another token of a revoked name.
-  const [revoked, done] = [
-    listMissing(readTokenList(file), before),
-    { written: [], differences: [], notes: [], errors: [] },
-  ]
+  const revoked = listMissing(readTokenList(file), before)
+  const done = { written: [], differences: [], notes: [], errors: [] }
   for (const { name, tokenPath, tokens } of fleet.servers.map((one) => new ServerFolder(dir, one.name, done))) {
     const other = tokens.tokens.some(
       (one) => revoked.includes(one.name) && !before.tokens.some(({ sha256 }) => sha256 === one.sha256),

@@ -100,7 +100,8 @@ export class ServerFolder {
   }
 
   followReceivers(shared: readonly Receiver[]): void {
-    const [copy, file] = [`${this.name}/${OWN_FILE}`, join(this.#dir, this.name, OWN_FILE)]
+    const copy = `${this.name}/${OWN_FILE}`
+    const file = join(this.#dir, this.name, OWN_FILE)
     const before = readToEdit(file)
     const text = followReceivers(file, before, this.#receivers, shared)
     const has = listReceiverIds(file, text)
@@ -118,7 +119,8 @@ export class ServerFolder {
   followFiles(sources: readonly Source[]): void {
     const edited = sources.filter((source) => !this.#follow(source))
     if (edited.length === 0) return
-    const [copies, names] = [edited.map(({ path }) => `${this.name}/${path}`), edited.map(({ name }) => name)]
+    const copies = edited.map(({ path }) => `${this.name}/${path}`)
+    const names = edited.map(({ name }) => name)
     this.#done.differences.push(
       `${printList(copies)} ${copies.length === 1 ? 'differs' : 'differ'} from ${printList(names)}, so ${this.name} keeps its own. ` +
         'To use the original, delete the copy. To use the copy everywhere, put it in place of the original',
@@ -127,8 +129,10 @@ export class ServerFolder {
 
   /** False if the copy was edited. */
   #follow({ name, path, isExecutable }: Source): boolean {
-    const [copy, content] = [`${this.name}/${path}`, readFileSync(join(this.#dir, name))]
-    const [present, digest] = [this.#digestOf(copy), digestOf(content)]
+    const copy = `${this.name}/${path}`
+    const content = readFileSync(join(this.#dir, name))
+    const present = this.#digestOf(copy)
+    const digest = digestOf(content)
     const isOwn = ![undefined, digest, this.#derived[name]].includes(present)
     // A copy of gslb/ that came from the machine, as with `fleet recover`, may be that of its first day. It holds no edit to send.
     const isFetched = isSetting(name) && this.#derived[name] === undefined && present === this.#agreed[path]

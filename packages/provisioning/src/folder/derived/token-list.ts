@@ -49,7 +49,9 @@ export function withoutToken(list: TokenList, name: string): TokenList {
 /** The tokens of all lists that none has revoked. Of two with the same hash or name, that of the earlier list stays. */
 export function mergeTokens(lists: readonly TokenList[]): TokenList {
   const revoked = new Set(lists.flatMap((list) => list.revoked))
-  const [tokens, names, hashes] = [[] as KeptToken[], new Set<string>(), new Set<string>()]
+  const tokens = [] as KeptToken[]
+  const names = new Set<string>()
+  const hashes = new Set<string>()
   for (const token of lists.flatMap((list) => list.tokens)) {
     if (revoked.has(idOf(token.sha256)) || names.has(token.name) || hashes.has(token.sha256)) continue
     tokens.push(token)

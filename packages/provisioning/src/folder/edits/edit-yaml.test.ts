@@ -42,7 +42,8 @@ test('an edited text has the edited value, in every style of YAML', async () => 
       fc.constantFrom('\n', '\r\n'),
       (list, n, options, end) => {
         const map = Object.fromEntries(list.map((one, i) => [`k${i}`, one]))
-        const [whole, i] = [{ top: { list, map }, last: 1 }, n % list.length]
+        const whole = { top: { list, map }, last: 1 }
+        const i = n % list.length
         const text = stringify(whole, { ...options, aliasDuplicateObjects: false }).replaceAll('\n', end)
         const expectTop = (edited, top) => expect(parse(edited)).toEqual({ ...whole, top: { ...whole.top, ...top } })
         expectTop(addItem(text, ['top', 'list'], '{ n: 1 }'), { list: [...list, { n: 1 }] })

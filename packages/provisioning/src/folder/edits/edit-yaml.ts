@@ -24,7 +24,8 @@ export function addItem(text: string, path: Path, item: string): string {
   const last = collection.items.at(-1)
   const end = last === undefined ? start + 1 : spanOf(text, last)[1]
   if (collection.flow) return splice(text, end, end, last === undefined ? item : `, ${item}`)
-  const [indent, at] = [' '.repeat(start - startOfLine(text, start)), endOfLine(text, end)]
+  const indent = ' '.repeat(start - startOfLine(text, start))
+  const at = endOfLine(text, end)
   return splice(
     text,
     at,
@@ -36,7 +37,9 @@ export function addItem(text: string, path: Path, item: string): string {
 export function removeItem(text: string, path: Path, index: number): string {
   const collection = collectionAt(text, path)
   const spans = collection?.items.map((item) => spanOf(text, item)) ?? []
-  const [before, own, after] = [spans[index - 1], spans[index], spans[index + 1]]
+  const before = spans[index - 1]
+  const own = spans[index]
+  const after = spans[index + 1]
   if (collection === undefined || own === undefined) return text
   if (spans.length === 1) return replaceValue(text, path, isMap(collection) ? '{}' : '[]')
   if (collection.flow) return after ? splice(text, own[0], after[0], '') : splice(text, before![1], own[1], '')

@@ -67,7 +67,8 @@ function withRelativeOwner(line: string, apex: string): string {
 
 function removeServer(text: string, records: readonly FileRr[], { host, model }: ServerChange): Edited {
   const lines = text.split(/(?<=\n)/)
-  const [label, modelLabel] = [host.split('.')[0], model.split('.')[0]]
+  const label = host.split('.')[0]
+  const modelLabel = model.split('.')[0]
   const kept = records.flatMap((record) => {
     const line = record.position.line - 1
     if (isDelegation(record, host) || isAddress(record, host)) {

@@ -12,7 +12,8 @@ export function replaceAddresses(text: string, addresses: NewAddresses): string 
     part.replaceAll(ADDRESS, (found, at: number) => {
       // A colon may follow as that of a YAML key, and a dot as the end of a sentence.
       const written = readAddress(found) === undefined ? found.replace(/[:.]$/, '') : found
-      const [address, end] = [readAddress(written), at + written.length]
+      const address = readAddress(written)
+      const end = at + written.length
       const replacement = address && addresses[printAddress(address)]
       const length = /^\/(\d{1,3})(?![\w./])/.exec(part.slice(end, end + 5))?.[1]
       const isNetwork = length !== undefined && Number(length) !== 8 * (address?.length ?? 0) && part[at - 1] !== '/'

@@ -16,7 +16,8 @@ export interface FolderBase {
 
 /** It ignores itself in git, so that it is never committed, and an apply leaves the working tree clean. */
 const FOLDER = '.windrose-base'
-const [IGNORE, BASE] = [join(FOLDER, '.gitignore'), join(FOLDER, 'base.json')]
+const IGNORE = join(FOLDER, '.gitignore')
+const BASE = join(FOLDER, 'base.json')
 
 /** The relative paths that `writeBase` writes to. */
 export const BASE_FILES: readonly string[] = [IGNORE, BASE]
@@ -54,6 +55,7 @@ function identityOf(dir: string): string {
 
 /** Whether a folder is in a working tree of git. */
 export function isInGit(dir: string): boolean {
-  const [path, parent] = [resolve(dir), dirname(resolve(dir))]
+  const path = resolve(dir)
+  const parent = dirname(resolve(dir))
   return existsSync(join(path, '.git')) || (parent !== path && isInGit(parent))
 }

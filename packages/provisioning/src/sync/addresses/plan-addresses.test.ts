@@ -11,7 +11,9 @@ import { textIn } from '../../remote/transfer.ts'
 import { ANSWERS, addServer, copy, dir, erase, etc, OFFER, plan, quietly, STATUS } from '../../testing/planned-fleet.ts'
 import { listMovedFiles } from './list-moved-files.ts'
 
-const [OLD, NEW, OWN] = ['192.0.2.53', '192.0.2.55', 'windrose/windrose.yaml']
+const OLD = '192.0.2.53'
+const NEW = '192.0.2.55'
+const OWN = 'windrose/windrose.yaml'
 const DEAF = { ...STATUS, ready: false, waitingFor: ['DNS: this machine has none of the listen addresses'] }
 const MOVED = { ns1: { addresses: [NEW], status: DEAF } }
 const read = (path) => readFileSync(join(dir, path), 'utf8')

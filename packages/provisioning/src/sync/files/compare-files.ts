@@ -39,7 +39,9 @@ export function compareFiles(machine: SeenMachine): Comparison {
 
 function compare(machine: SeenMachine): Comparison {
   const { folder, sight, sent, earlier } = machine
-  const [edited, settings, unclear] = [[] as string[], [] as string[], [] as string[]]
+  const edited = [] as string[]
+  const settings = [] as string[]
+  const unclear = [] as string[]
   const agreed = { ...machine.agreed }
   const isFirst = Object.keys(agreed).length === 0
   const { files } = readMachineFolder(folder)
@@ -80,7 +82,9 @@ function digestsOfBoth(
   { source, path, isExecutable }: FolderFile,
   { sight }: SeenMachine,
 ): readonly [string, string | undefined] {
-  const [content, fetched, hash] = [readFileSync(source), sight.files.get(path), sight.hashes.get(path)]
+  const content = readFileSync(source)
+  const fetched = sight.files.get(path)
+  const hash = sight.hashes.get(path)
   if (fetched !== undefined) return [digestOf(content), digestOf(fetched.content)]
   const ours = digestOf(content)
   return [ours, hash !== undefined && hash === hashOctets(installable(path, content, isExecutable)) ? ours : hash]

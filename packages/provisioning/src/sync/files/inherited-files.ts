@@ -35,9 +35,11 @@ const OF_FLEET = [KEY_FILE, CA_FILE, REMOVED_FILE]
 
 /** What a new machine gets in place of its folder's `files`: tokens, keys, settings and Redis users as the running fleet has them. */
 export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan): Promise<Files> {
-  const [{ member }, { model }] = [machine, plan]
+  const { member } = machine
+  const { model } = plan
   if (model === undefined) return new Map()
-  const [{ shell }, server] = [model.sight, model.member as FolderServer]
+  const { shell } = model.sight
+  const server = model.member as FolderServer
   // An edit that the model is about to get must reach the new machine too.
   const due = compareFiles(model).edited.filter((path) =>
     isServer(member) ? path.startsWith('windrose/') && !isZoneKey(path) : path === CA_FILE,

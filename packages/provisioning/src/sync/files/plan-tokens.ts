@@ -45,7 +45,8 @@ export function planTokens(dir: string, servers: readonly SeenMachine[], { findi
   })
   const filed = readTokenList(join(dir, sharedName))
   const found = mergeTokens([{ ...NO_TOKENS, revoked: filed.revoked }, ...seen.map(({ list }) => list)])
-  const [updates, agreed] = [[] as TokenUpdate[], new Map<Machine, Record<string, string>>()]
+  const updates = [] as TokenUpdate[]
+  const agreed = new Map<Machine, Record<string, string>>()
   const adopted = new Set<string>()
   for (const { machine, path, list } of seen) {
     const { name, member, sight } = machine
@@ -53,7 +54,8 @@ export function planTokens(dir: string, servers: readonly SeenMachine[], { findi
     const isEdited = installed !== undefined && digestOf(installed) !== machine.agreed[path]
     const source = tokensFor(machine, found)
     const wanted = isChosen(send, machine, path) ? mergeTokens([source, list]) : followTokens(list, source, isEdited)
-    const [added, own] = [listUnequal(wanted, list), listUnequal(wanted, source)]
+    const added = listUnequal(wanted, list)
+    const own = listUnequal(wanted, source)
     const hashes = new Set(wanted.tokens.map(({ sha256 }) => sha256))
     const removed = list.tokens.flatMap((token) => (hashes.has(token.sha256) ? [] : token.name))
     if (!hasSameTokens(wanted, list)) updates.push({ member, path, text: printTokenList(wanted), added, removed })

@@ -130,8 +130,10 @@ test.each([
   ['goes off', 'a person'],
 ])('the watchdog %s for a new process if %s has started it', async (watchdog, starter) => {
   const stateDir = mkdtempSync(join(tmpdir(), 'windrose-offer-'))
-  const [leaveTo, args] = [jest.fn(async () => ({})), [join(stateDir, 'takeover')]]
-  const [libc, log] = [await loadLibc(), await createLog({ level: 'fatal' })]
+  const leaveTo = jest.fn(async () => ({}))
+  const args = [join(stateDir, 'takeover')]
+  const libc = await loadLibc()
+  const log = await createLog({ level: 'fatal' })
   const stop = await offerHandOver({
     libc,
     stateDir,

@@ -6,7 +6,8 @@ import { addDashboard } from './add-dashboard.ts'
 const LOCAL = { address: '127.0.0.1', family: 4, port: 8053 }
 const ANYWHERE = { address: '0.0.0.0', family: 4, port: 8443 }
 
-let [dir, made] = []
+let dir
+let made
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'windrose-dashboard-'))
   made = 0

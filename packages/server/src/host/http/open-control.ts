@@ -103,7 +103,8 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
  */
 function writeApiFile(stateDir: string, urls: readonly string[]): boolean {
   const loopbackFirst = ['http:', 'https:'].flatMap((scheme) => urls.filter((url) => url.startsWith(scheme)))
-  const [file, text] = [join(stateDir, 'api'), `${process.pid} ${loopbackFirst.join(' ')}\n`]
+  const file = join(stateDir, 'api')
+  const text = `${process.pid} ${loopbackFirst.join(' ')}\n`
   try {
     // In place, because a full disk may not give back a block that the file has given up.
     writeFileSync(file, text, { mode: 0o600, flag: existsSync(file) ? 'r+' : 'w' })

@@ -8,7 +8,8 @@ export interface LoopLag {
 export function watchLoopLag(): LoopLag {
   let sampledAt = performance.now()
   let windowEnd = sampledAt + WINDOW_MS
-  let [earlierMs, currentMs] = [0, 0]
+  let earlierMs = 0
+  let currentMs = 0
   const timer = setInterval(() => {
     const now = performance.now()
     currentMs = Math.max(currentMs, now - sampledAt - RESOLUTION_MS)

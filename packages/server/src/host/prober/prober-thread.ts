@@ -94,7 +94,8 @@ class ProberThread implements Prober {
   }
 
   #postTargets(): void {
-    const [targets, control] = [[...this.#targets.values()], this.#control]
+    const targets = [...this.#targets.values()]
+    const control = this.#control
     if (control !== undefined) this.#post({ kind: 'probe', targets, control })
   }
 

@@ -7,7 +7,9 @@ import { findSupervisor, notifyReady } from './supervisor.ts'
 
 const PATH = join(tmpdir(), `windrose-notify-${process.pid}`)
 const HEARTBEAT = 'WATCHDOG=1\nWATCHDOG_USEC=60000000'
-const [AF_UNIX, SOCK_DGRAM, SOCK_NONBLOCK] = [1, 2, 0o4000]
+const AF_UNIX = 1
+const SOCK_DGRAM = 2
+const SOCK_NONBLOCK = 0o4000
 let libc: Libc
 let systemd: number
 

@@ -27,7 +27,8 @@ export async function sendMail(
   const access = await loadAccess(target, disk)
   const url = new URL(access.url)
   const secure = url.protocol === 'smtps:'
-  const [host, port] = [url.hostname.replace(/^\[|\]$/g, ''), Number(url.port) || (secure ? 465 : 587)]
+  const host = url.hostname.replace(/^\[|\]$/g, '')
+  const port = Number(url.port) || (secure ? 465 : 587)
   const login = target.auth && { auth: { user: target.auth.user!, pass: access.secret! } }
   const domain = from.slice(from.lastIndexOf('@') + 1)
   const timeout = AbortSignal.timeout(limits.wholeMs)

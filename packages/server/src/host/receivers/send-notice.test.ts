@@ -149,7 +149,8 @@ test('a refused notice is an error with the reason', async () => {
 })
 
 test("a company's certificate is trusted by ca_file, or else by the authorities of the machine", async () => {
-  const [own, other] = [createAuthority(), createAuthority()]
+  const own = createAuthority()
+  const other = createAuthority()
   const secure = createTlsServer(own.issue('IP:127.0.0.1'), (_, response) => response.end())
   await once(secure.listen(0, '127.0.0.1'), 'listening')
   const target = { kind: 'url', url: `https://127.0.0.1:${secure.address().port}`, format: 'json' }
@@ -182,7 +183,8 @@ test('a heartbeat is a GET request, which fails if it is refused or sent on to a
 })
 
 function withSecrets(token = 'first-token\n') {
-  const [secret, key] = [{ file: join(folder, 'token') }, { file: join(folder, 'key') }]
+  const secret = { file: join(folder, 'token') }
+  const key = { file: join(folder, 'key') }
   writeFileSync(secret.file, token)
   writeFileSync(key.file, 'Key the-api-key\r\n')
   return { kind: 'url', format: 'json', url: url(), auth: { secret }, headers: { 'x-org': 'dns', 'x-key': key } }

@@ -97,7 +97,8 @@ test('a stop releases threads, ports and the state directory, and a second stop 
 test('a stop keeps answering for server.stop_delay, and is not ready during that time', async () => {
   const started = await start(`${config()}server: { stop_delay: 300ms }`)
   await started.ready
-  const [begun, stopped] = [performance.now(), started.stop()]
+  const begun = performance.now()
+  const stopped = started.stop()
   expect((await fetch(`http://${started.control}/readyz`)).status).toBe(503)
   expect(answering.stopped).toBe(false)
   await stopped
@@ -206,7 +207,8 @@ test('a server starts with an unreadable state file, and logs what is lost', asy
 test('a server does not start on state of a newer format, unless it still has its own, and overwrites neither', async () => {
   await start()
   await server?.stop()
-  const [own, newer] = [openFleetState(realMachine.disk, file('state')).path, file('state/state.99.json')]
+  const own = openFleetState(realMachine.disk, file('state')).path
+  const newer = file('state/state.99.json')
   const text = `${'0'.repeat(64)}\n{"format":99}\n`
   writeFileSync(newer, text)
   await start()

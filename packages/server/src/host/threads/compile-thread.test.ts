@@ -56,7 +56,8 @@ test('the first compilation begins before it is asked for, in a thread that ends
       })`),
   )
   await compiler.begin({ file: 'first' }, false)
-  const [first, next] = [await compiler.everything({ file: 'first' }), await compiler.everything({ file: 'next' })]
+  const first = await compiler.everything({ file: 'first' })
+  const next = await compiler.everything({ file: 'next' })
   expect([first, next]).toMatchObject([{ file: 'first' }, { file: 'next' }])
   expect(next.threadId).not.toBe(first.threadId)
   await clock.advance(61_000)

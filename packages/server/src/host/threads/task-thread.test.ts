@@ -98,7 +98,8 @@ test('an urgent task has the priority of the process, also after tasks that had 
 async function hurryRunningTask() {
   await niceOfTask()
   await clock.advance(0)
-  const [before, gate] = [worker, new Int32Array(new SharedArrayBuffer(4))]
+  const before = worker
+  const gate = new Int32Array(new SharedArrayBuffer(4))
   const outcome = thread.run({ code: 'Atomics.wait(task.gate, 0, 0); return getPriority()', gate })
   thread.hurry(true)
   Atomics.store(gate, 0, 1)

@@ -70,7 +70,8 @@ test('an urgent task neither waits for a running one nor ends it, and takes the 
 test('a cancelled task leaves the line at once, and a running one ends its thread', async () => {
   const thread = threadOf(`${HANGS}; ${ECHO}`)
   expect(await thread.run(TASK)).toMatchObject({ n: 1 })
-  const [running, waiting] = [new AbortController(), new AbortController()]
+  const running = new AbortController()
+  const waiting = new AbortController()
   const hanging = thread.run({ ...TASK, hangs: true }, '', running.signal)
   const cancelled = Array.from({ length: 7 }, () => thread.run(TASK, '', waiting.signal))
   await clock.advance(1)

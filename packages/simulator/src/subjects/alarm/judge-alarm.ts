@@ -18,7 +18,8 @@ import type { Watched } from './watched.ts'
  * is an outage, and all of it has been paged.
  */
 export function judgeAlarm(history: History, service: Watched): () => boolean {
-  const [contacts, hearing] = [observerOf(history, Contacts), hearingOf(history)]
+  const contacts = observerOf(history, Contacts)
+  const hearing = hearingOf(history)
   let judge: AlarmJudge | undefined
   history.judges.push((world) => {
     judge ??= new AlarmJudge(world, service, contacts, hearing)
@@ -104,7 +105,8 @@ class AlarmJudge {
 
   #findFlaw({ from, at }: Notice): string | false {
     const server = this.#world.server(from.name)
-    const [doubts, { name }] = [this.#doubts.get(server)!, this.#service]
+    const doubts = this.#doubts.get(server)!
+    const { name } = this.#service
     if (doubts.length * EVERY_MS < BEYOND_MS) return `its answers for ${name} have not failed for that long`
     if (at - doubts.at(-1)! > SETTLE_MS) return `its answers for ${name} work again`
     return this.#service.isAnnounced(this.#world, server) === true && `the outage of ${name} is announced`

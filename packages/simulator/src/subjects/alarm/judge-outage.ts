@@ -54,7 +54,8 @@ export class OutageJudge {
 
   /** `answer` is undefined if the server gives none. */
   observe(server: ServerMachine, answer: readonly string[] | undefined, elapsedMs: number): void {
-    const [sight, { timeline, network }] = [this.#sight, this.#world]
+    const sight = this.#sight
+    const { timeline, network } = this.#world
     const isPassing = (one: string): boolean =>
       !sight.mayFail(server, one) && network.probe(server.member, one) === 'success'
     if (answer?.some(isPassing)) this.#servedMs.set(server, (this.#servedMs.get(server) ?? 0) + elapsedMs)

@@ -59,7 +59,8 @@ export class Sight {
   /** Whether an address is failing in the sense of A5, whichever of the uncertain vantages the server hears. */
   isFailing(server: ServerMachine, address: string): boolean {
     const { network, timeline } = this.#world
-    const [passing, failing] = [new Set<string>(), new Set<string>()]
+    const passing = new Set<string>()
+    const failing = new Set<string>()
     for (const [machine, probes] of this.#probes) {
       const { isLost, unsureMs, staleMs } = this.#contacts.between(server, machine)
       const { passedAt, passedMs } = probes.get(address)!

@@ -22,7 +22,8 @@ export const ALIASES: Subject = {
     settings.services['cdn'] = { policy: 'all', checks: ['tcp'], pools }
     settings.zone.steer['cdn'] = 'cdn'
 
-    let [host, changedAt] = [1, 0]
+    let host = 1
+    let changedAt = 0
     const addressOf = (site: string): string => addressAt(layout, site, SUBNET, host)
     for (const site of sites)
       history.addresses.push(addressAt(layout, site, SUBNET, 1), addressAt(layout, site, SUBNET, 2))

@@ -14,13 +14,16 @@ import type { InitService } from '../gray/init-fleet.ts'
  * `laterMs` is how much longer than usual their check takes to see a change. The wait after a verdict is the same for all checks.
  */
 export function failoverJudge({ name, pools }: InitService, laterMs: number): (world: World) => Promise<void> {
-  const [primary, later] = [pools[0]!, pools.slice(1).flat()]
-  let [hasFailedAlone, hasBlinked] = [false, false]
+  const primary = pools[0]!
+  const later = pools.slice(1).flat()
+  let hasFailedAlone = false
+  let hasBlinked = false
   let aloneSince: number | undefined
   let servedAt: number | undefined
   let downAt: number | undefined
   return async (world) => {
-    const [{ now }, { origins }] = [world.timeline, world.network]
+    const { now } = world.timeline
+    const { origins } = world.network
     if (now < WARM_MS) return
     const isLaterWell = !later.some((one) => origins.isFailing(one))
     aloneSince = isLaterWell && primary.every((one) => origins.isFailing(one)) ? (aloneSince ?? now) : undefined

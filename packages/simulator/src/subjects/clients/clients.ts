@@ -81,9 +81,12 @@ export function addService(history: History, service: Service, server: string): 
 }
 
 function addJudges(history: History, service: Service, truth: Truth): void {
-  const [hearing, clients, routine] = [hearingOf(history), clientsOf(history, service), new RoutineJudge(service)]
+  const hearing = hearingOf(history)
+  const clients = clientsOf(history, service)
+  const routine = new RoutineJudge(service)
   const harms = new Harms(service, clients)
-  const [judgePages, reports] = [pageJudge(harms.all), new ReportJudge(harms)]
+  const judgePages = pageJudge(harms.all)
+  const reports = new ReportJudge(harms)
   const holds = new HoldJudge(service)
   const silent = new Set<string>()
   const newJudges = (): readonly SampleJudge[] => [

@@ -10,7 +10,8 @@ export function livingJudge(): SampleJudge {
   let brokenSince: number | undefined
   return (sample) => {
     const { world, server, client, answer } = sample
-    const [ruling, { now }] = [judgeLiving(sample), world.timeline]
+    const ruling = judgeLiving(sample)
+    const { now } = world.timeline
     brokenSince = typeof ruling === 'object' ? (brokenSince ?? now) : undefined
     if (ruling === undefined) return
     const mayWait = client.service.policy === 'manual' && client.service.check !== 'pushed' && answer.length > 0
@@ -135,7 +136,8 @@ export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJu
 
 /** C4: a pool that was down while a later tier served gets no clients back. Nobody runs `windrose failback` here. */
 export function failbackJudge(): SampleJudge {
-  const [served, failed] = [new Set<Pool>(), new Set<Pool>()]
+  const served = new Set<Pool>()
+  const failed = new Set<Pool>()
   return ({ world, server, client, answer, facts, breaks }) => {
     const { service, family } = client
     if (service.policy !== 'manual') return

@@ -48,7 +48,8 @@ export class ReportJudge {
   readonly record = ({ world, server, client, answer }: Sample): void => {
     const key = `${server.name} ${client.site} ${client.family}`
     const pools = client.pools.filter(({ addresses }) => addresses.some((one) => answer.includes(one)))
-    const [{ process }, at] = [server, world.timeline.now]
+    const { process } = server
+    const at = world.timeline.now
     const last = this.#answered.get(key)
     const before = last?.process === process ? last?.since : undefined
     const allDownAt = client.addresses.some((one) => world.network.isUp(one)) ? (last?.allDownAt ?? -NEVER) : at

@@ -85,7 +85,8 @@ export class Crowd {
   #serve({ overloads, failed }: Fate, loads: readonly number[], faults: readonly number[]): void {
     const { capacities, collapses, sparesUsers } = this.#surge
     const failing = loads.map((load, i) => {
-      const [use, before = 0] = [load / (capacities?.[i] ?? 1), overloads[i]]
+      const use = load / (capacities?.[i] ?? 1)
+      const before = overloads[i] ?? 0
       const aim = use <= 1 ? 0 : 1 - (collapses ? Math.max(0, 3 - 2 * use) : 1) / use
       overloads[i] = before + ((aim - before) * JUDGE_MS) / QUEUE_MS
       return load * either(sparesUsers ? 0 : faults[i], overloads[i])

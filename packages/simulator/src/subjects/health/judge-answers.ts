@@ -269,7 +269,8 @@ async function judgeAgreement(look: Look, other: Look): Promise<Ruling> {
   const { world, answer, isSimple, breaks } = look
   if (answer.join() === other.answer.join()) return KEPT
   if (webAddresses(world).some((address) => mayFlap(world, address))) return 'EH5'
-  const [ours, theirs] = [votersIn(world, await look.status()), votersIn(world, await other.status())]
+  const ours = votersIn(world, await look.status())
+  const theirs = votersIn(world, await other.status())
   const hasVotes = webAddresses(world).every((address) => tally(world, ours, address) !== 'unseen')
   const hasSameVotes = hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))
   if (!isSimple && !hasSameVotes) return 'EH4'

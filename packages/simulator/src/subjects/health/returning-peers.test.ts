@@ -3,7 +3,8 @@ import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { ask } from '../../world/user.ts'
 
-const [AMS, ORD] = ['10.1.0.1', '10.2.0.1']
+const AMS = '10.1.0.1'
+const ORD = '10.2.0.1'
 
 test('the failure that a returning server reports counts once a rise at the fast interval is over', async () => {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { stores: ['cloud'], isSigned: false }), 0)

@@ -115,7 +115,8 @@ function flappingLink(periodMs: number, hasLiar: boolean): History {
   history.judges.push((world) => {
     const isCut = world.network.faultsWithin(ROUND_MS).some(({ kind }) => kind === 'cut')
     for (const server of world.servers.slice(isCut ? 1 : 0)) {
-      const [known = [], answer] = [answers.get(server.name), ask(world, server, 'web')?.addresses.join()]
+      const known = answers.get(server.name) ?? []
+      const answer = ask(world, server, 'web')?.addresses.join()
       if (world.timeline.now < WARM_MS || answer === undefined || answer === known.at(-1)) continue
       answers.set(server.name, [...known, answer])
       world.rule(

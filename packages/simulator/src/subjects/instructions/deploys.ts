@@ -14,7 +14,8 @@ export function addDeploy(history: History, { make, end }: Instruction, count: n
     atMs: WARM_MS / 2,
     text: `a deploy makes and clears ${count} drains`,
     run: async (world) => {
-      const [sizes, server] = [sizesOf(world), world.servers[0]!]
+      const sizes = sizesOf(world)
+      const server = world.servers[0]!
       await Promise.all(Array.from({ length: count }, () => call(world, server, make(world))))
       const cleared = await call<{ cleared?: unknown[] }>(world, server, end(world))
       if (cleared?.body.cleared?.length === count) before = sizes

@@ -91,7 +91,9 @@ export class InstructionJudge {
 
   /** Undefined unless a server has acknowledged the latest request. */
   #expect(world: World): Expected | Exception | undefined {
-    const [{ now }, made, ended] = [world.timeline, this.#made, this.#ended]
+    const { now } = world.timeline
+    const made = this.#made
+    const ended = this.#ended
     const { forMs = Number.POSITIVE_INFINITY, isDrill } = this.#instruction
     if (made?.doneAt === undefined) return undefined
     if (ended?.doneAt !== undefined && ended.sentAt > made.doneAt && isKept(world, ended)) {

@@ -74,7 +74,8 @@ export class NoticeJudge {
     const episodes = world.network.episodes.filter(({ fault }) => fault.kind !== 'control')
     const line = world.network.has('control', FLEET) ? 'A6' : 'A2 site'
     for (const { fault, from, to } of episodes) {
-      const [wanted, overdueMs] = [WANTED[fault.kind], world.timeline.now - from - PAGED_MS]
+      const wanted = WANTED[fault.kind]
+      const overdueMs = world.timeline.now - from - PAGED_MS
       if (wanted === undefined || to - from < PAGED_MS || overdueMs < 0 || overdueMs >= EVERY_MS) continue
       // A6: a fire that takes all stores leaves each server in a minority, which names the site in the page `isolated`.
       const takesStores = fault.kind === 'burn' && world.layout.stores.every(({ site }) => site === fault.at)

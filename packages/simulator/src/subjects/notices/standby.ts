@@ -13,7 +13,8 @@ export function standbyHistory(seed: number, faults: number = seed % 3): History
   const { settings, steps, addresses } = history
   const standby = draw.pick(SERVICES)
   const pools = SERVICES.map((service, i) => {
-    const [ams, ord] = [addressAt(layout, 'ams', 1 + i, 1), addressAt(layout, 'ord', 1 + i, 1)]
+    const ams = addressAt(layout, 'ams', 1 + i, 1)
+    const ord = addressAt(layout, 'ord', 1 + i, 1)
     settings.services[service] = { policy: 'failover', checks: ['tcp'], pools: { ams: [ams], ord: [ord] } }
     settings.zone.steer[service] = service
     addresses.push(ams, ord)

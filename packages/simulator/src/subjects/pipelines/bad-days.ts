@@ -86,7 +86,8 @@ export const BAD_DAYS: readonly string[] = Object.keys(PLOTS)
 
 /** Deploys while something is wrong already, or goes wrong with them: T7, T10 and T11. */
 export function badDay(seed: number, plot: string = BAD_DAYS[seed % BAD_DAYS.length]!): History {
-  const [history, draw] = [initFleet(seed, DAY_MS), new Draw(seed).fork('bad day')]
+  const history = initFleet(seed, DAY_MS)
+  const draw = new Draw(seed).fork('bad day')
   const service = addInitService(history, { sizes: Array(3).fill(draw.pick([1, 1, 2])) })
   checkNameServers(history)
   const run = async (world: World): Promise<void> => {

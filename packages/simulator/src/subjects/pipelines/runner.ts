@@ -25,7 +25,9 @@ export interface JobOutcome {
 /** Runs the code of `windrose drain TARGET -- COMMAND`, on a machine outside the sites. */
 export async function runJob(world: World, { target, server, token = 'operator', command }: Job): Promise<JobOutcome> {
   const { timeline, servers } = world
-  let [current, isKilled, hasRun] = [world.server(server), false, false]
+  let current = world.server(server)
+  let isKilled = false
+  let hasRun = false
   const client: Pipeline['client'] = {
     ...createClient<{ readonly signal?: AbortSignal | undefined; readonly timeoutMs?: number }>(
       async (request, options) => {

@@ -13,7 +13,8 @@ export function addressOf(layout: Layout, site: string, host = 1): string {
 }
 
 export function teamFile(layout: Layout, sites: readonly string[]): string {
-  const [home, { service, label, hosts }] = [sites[0]!, UNCHECKED]
+  const home = sites[0]!
+  const { service, label, hosts } = UNCHECKED
   const pools = Object.fromEntries(sites.map((site) => [site, [addressOf(layout, site)]]))
   return JSON.stringify({
     services: {

@@ -8,7 +8,8 @@ import { addressOf, TEAM, UNCHECKED } from './team.ts'
 /** The platform drains an endpoint of the team, which then tries each way to get it back (T6). */
 export function trespassStep(atMs: number, name: string): Step {
   const run = async (world: World): Promise<void> => {
-    const [server, site] = [world.server(name), world.layout.sites[0]!]
+    const server = world.server(name)
+    const site = world.layout.sites[0]!
     const { process } = server
     const address = addressOf(world.layout, site, UNCHECKED.hosts[0])
     const target = `${UNCHECKED.service}/${site}/${address}`

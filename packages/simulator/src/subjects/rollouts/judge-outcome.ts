@@ -44,7 +44,8 @@ export class OutcomeJudge {
       const hasEnded = rollout.id === running.id && rollout.phase !== 'done' && !isRunning(rollout)
       return { flaw: !hasEnded && 'has not ended the running rollout' }
     }
-    const [from, to] = [this.#ledger.editionOf(before.head), this.#ledger.editionOf(rollout.id)]
+    const from = this.#ledger.editionOf(before.head)
+    const to = this.#ledger.editionOf(rollout.id)
     if (isAmong(GOOD, to)) {
       const { phase, aborted } = rollout
       const flaw = isRunning(rollout) ? `has not ended after ${ROLLOUT_MS / 1000}s` : `is ${phase}: ${aborted?.why}`

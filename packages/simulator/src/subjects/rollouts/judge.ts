@@ -36,7 +36,8 @@ export class RolloutJudge {
 
   async judge(world: World): Promise<void> {
     const { now } = world.timeline
-    const [ledger, { attempts, edits }] = [this.#ledger, this.#operators]
+    const ledger = this.#ledger
+    const { attempts, edits } = this.#operators
     this.#shop.observe({ world, hearing: this.#hearing, now })
     for (const server of world.servers) this.#judgeReadiness(world, server)
     await ledger.observe(world)
@@ -140,7 +141,8 @@ export class RolloutJudge {
 
   /** R3: when all hear each other again they serve one branch, and no applied change has gone without a word. */
   async #judgeCalm(world: World): Promise<Ruling> {
-    const [ledger, { attempts }] = [this.#ledger, this.#operators]
+    const ledger = this.#ledger
+    const { attempts } = this.#operators
     const { shown } = ledger
     const calmSince = Math.max(this.#hearing.wholeSince, ...attempts.map(({ sentAt }) => sentAt))
     if (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) return 'ER6'

@@ -66,7 +66,8 @@ export class Operators {
     this.#step(atMs, `edition ${edition.number} is written into the own file of ${at}, and reloaded`, async (world) => {
       const server = world.server(at)
       if (this.edits.some((one) => one.server === server && one.to > world.timeline.now)) return
-      const [edit, { process }] = [this.#edit(world, server, edition), server]
+      const edit = this.#edit(world, server, edition)
+      const { process } = server
       const served = editionAt(server)
       const response = await call(world, server, { method: 'POST', path: 'reload' })
       const isStill = server.process === process && served !== undefined && editionAt(server) === served

@@ -99,7 +99,8 @@ interface Seen {
 /** An orphan is a problem within seconds after the rollout, until it is removed or the name returns. */
 async function judgeStatus(world: World, server: ServerMachine, seen: Map<ServerMachine, Seen>): Promise<void> {
   const { now } = world.timeline
-  const [edition, last] = [editionAt(server), seen.get(server)]
+  const edition = editionAt(server)
+  const last = seen.get(server)
   seen.delete(server)
   if (edition === undefined) return
   if (hasHad(world, 'starved', server.name, LATEST_MS)) return world.rule('R6', 'ER10')

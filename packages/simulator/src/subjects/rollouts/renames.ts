@@ -15,11 +15,13 @@ import { editionAt, renamedIn } from './editions.ts'
  */
 export function addRenames({ layout, settings, steps, judges, busyMs }: History, draw: Draw): void {
   const [site, other] = layout.sites as [string, string]
-  const [primary, standby] = [addressAt(layout, site, SUBNET, HOST), addressAt(layout, other, SUBNET, HOST)]
+  const primary = addressAt(layout, site, SUBNET, HOST)
+  const standby = addressAt(layout, other, SUBNET, HOST)
   for (const name of [renamedIn(0), 'twin'])
     settings.services[name] = { policy: 'failover', pools: { [site]: [primary], [other]: [standby] } }
   Object.assign(settings.zone.steer, { store: renamedIn(0), twin: 'twin' })
-  const [action, { name }] = [draw.pick(['drain', 'down']), draw.pick(layout.servers)]
+  const action = draw.pick(['drain', 'down'])
+  const { name } = draw.pick(layout.servers)
   const rest = draw.pick([site, `${site}/${primary}`])
   steps.push({
     atMs: draw.pick([6000, WARM_MS + draw.between(0, busyMs)]),
@@ -34,7 +36,8 @@ export function addRenames({ layout, settings, steps, judges, busyMs }: History,
   /** The processes that have had the override. Nobody ends it. */
   const informed = new WeakSet<object>()
   async function judgeName(world: World, server: ServerMachine): Promise<void> {
-    const [process, edition] = [server.process, editionAt(server)]
+    const process = server.process
+    const edition = editionAt(server)
     const overrides = (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides
     const shown = overrides?.find(({ reason }) => reason === REASON)?.target
     if (shown === undefined || edition === undefined || edition !== editionAt(server) || process !== server.process)
@@ -57,6 +60,7 @@ export function addRenames({ layout, settings, steps, judges, busyMs }: History,
   })
 }
 
-const [SUBNET, HOST] = [71, 50]
+const SUBNET = 71
+const HOST = 50
 const REASON = 'old data'
 const EVERY_MS = 2000

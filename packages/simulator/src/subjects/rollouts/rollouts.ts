@@ -146,7 +146,8 @@ const race: Scene = ({ layout, steps }, operators, draw, atMs) => {
 
 /** A server misses an apply, goes away in its middle, or is installed again after it. */
 const absence: Scene = (history, operators, draw, atMs) => {
-  const [kind, at] = [draw.pick(['stopped', 'killed', 'wiped', 'wiped'] as const), anyServer(history, draw)]
+  const kind = draw.pick(['stopped', 'killed', 'wiped', 'wiped'] as const)
+  const at = anyServer(history, draw)
   const awayAt = atMs + draw.pick([0, 1500, 2500, 14_000, 14_000])
   history.steps.push(faultStep({ kind, at }, awayAt, atMs + 22_000 - awayAt))
   if (draw.chance(0.4)) history.steps.push(faultStep({ kind: 'unresolved', at }, atMs + 21_000, 8000))

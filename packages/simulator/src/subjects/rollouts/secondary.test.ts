@@ -13,7 +13,8 @@ async function editionsOf(endMs: number, steps: Step[], operate: (operators: Ope
   addFirstEdition(history, false)
   addSecondary(history)
   operate(new Operators(history))
-  let [serial, editions] = [0, '']
+  let serial = 0
+  let editions = ''
   history.judges.push(({ servers }) => {
     for (const copy of servers.flatMap((server) => transferWithSerial(server) ?? [])) {
       if (copy.serial <= serial) continue

@@ -17,7 +17,8 @@ export function addSecondary(history: History): void {
 
 /** The first server of a rollout dies for good, after the secondary has taken its trial. Nothing changes afterwards. */
 export function addLastTrial({ layout, steps, busyMs }: History, operators: Operators, draw: Draw): void {
-  const [at, atMs] = [draw.pick(layout.servers).name, WARM_MS + busyMs]
+  const at = draw.pick(layout.servers).name
+  const atMs = WARM_MS + busyMs
   operators.apply(atMs, at, 'a check that fails')
   steps.push(faultStep({ kind: 'killed', at }, atMs + draw.between(2000, 3000)))
 }
@@ -53,7 +54,8 @@ class SecondaryJudge {
   judge(world: World): void {
     const { servers, network, timeline } = world
     for (const server of servers) {
-      const [copy, before] = [this.#transfer(world, server), this.#served.get(server)]
+      const copy = this.#transfer(world, server)
+      const before = this.#served.get(server)
       if (copy === undefined) {
         this.#served.delete(server)
         continue
@@ -92,7 +94,8 @@ class SecondaryJudge {
     const calmSince = Math.max(heardSince, this.#disturbedAt) + REJOIN_MS
     const served = running.flatMap((server) => this.#served.get(server) ?? [])
     for (const { copy } of served) copy.isKnown ||= timeline.now > Math.max(calmSince, copy.at + HINT_MS)
-    const [first, held] = [served[0]?.copy, this.#held]
+    const first = served[0]?.copy
+    const held = this.#held
     if (first === undefined || held === undefined || served.length < running.length) return
     const isAtRest = ({ copy, since }: (typeof served)[number]): boolean =>
       copy.content === first.content && timeline.now > Math.max(calmSince, since) + SETTLING_MS
@@ -112,7 +115,8 @@ class SecondaryJudge {
   }
 
   #judgeRest(world: World, running: readonly ServerMachine[], copies: readonly Given[], held: Given): Ruling {
-    const [{ network, timeline }, first] = [world, copies[0]!]
+    const { network, timeline } = world
+    const first = copies[0]!
     if (hasHadWrongClock(world, MONTH_MS) || (hasHadWrongClock(world) && !held.isKnown)) return 'ER12'
     if (!held.isKnown && running.length < world.servers.length) return 'ER13'
     const isReached = running.some(({ member }) => network.reaches(OUTSIDE, member))

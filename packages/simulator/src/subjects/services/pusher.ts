@@ -40,7 +40,9 @@ export class Pusher {
   /** Undefined if the pushes may say one thing or another. `listedMs`: for how long the server has surely had the endpoint. */
   resultAt(world: World, server: ServerMachine, contacts: Contacts, listedMs: number): PushResult | undefined {
     const { network, timeline, layout } = world
-    const [{ now }, receiver, run] = [timeline, world.server(this.#receiver), this.#run]
+    const { now } = timeline
+    const receiver = world.server(this.#receiver)
+    const run = this.#run
     const { sureMs, unsureMs, lostMs, isLost } = contacts.between(server, receiver)
     const overMs = PUSH_TTL_MS + 3 * BEAT_MS
     if (!Number.isFinite(this.#offeredAt) && listedMs > overMs && network.origins.conditionOf(this.#address) === 'off')
@@ -71,9 +73,11 @@ export class Pusher {
 
   async #push(world: World): Promise<void> {
     const { network, timeline, layout } = world
-    const [from, receiver] = [somebodyAt(siteOf(layout, this.#address)), world.server(this.#receiver)]
+    const from = somebodyAt(siteOf(layout, this.#address))
+    const receiver = world.server(this.#receiver)
     if (!network.isHeard(from, this.#address)) return
-    const [sentAt, isOk] = [timeline.now, !network.origins.isFailing(this.#address)]
+    const sentAt = timeline.now
+    const isOk = !network.origins.isFailing(this.#address)
     // Another server may get the bad news, even if this one does not.
     if (!isOk) this.#run = undefined
     if (!network.reaches(from, receiver.member)) return

@@ -62,7 +62,8 @@ const deploys: Plot = (service, atMs, draw) =>
 const repeatedFailures: Plot = ({ pools, check }, atMs, draw) => {
   const { fallMs, riseMs } = CHECKS[check]
   const hit = draw.chance(0.6) ? pools : draw.some(pools, 1)
-  const [times, dying] = [draw.between(2, 5), draw.pick(hit)]
+  const times = draw.between(2, 5)
+  const dying = draw.pick(hit)
   return hit.flatMap((pool) =>
     Array.from({ length: times }, (_, i) => ({
       addresses: pool.addresses,
@@ -76,7 +77,8 @@ const repeatedFailures: Plot = ({ pools, check }, atMs, draw) => {
 /** The first pool fails, and the others stumble under its load. Then the first returns. */
 const cascade: Plot = ({ pools: [first, ...others], check }, atMs, draw) => {
   const { fallMs, riseMs } = CHECKS[check]
-  const [aloneMs, stumbleMs] = [2 * fallMs + 14_000, fallMs + draw.pick([0, 6000])]
+  const aloneMs = 2 * fallMs + 14_000
+  const stumbleMs = fallMs + draw.pick([0, 6000])
   const condition = draw.pick(['off', 'off', 'erring'] as const)
   const addresses = others.flatMap((pool) => pool.addresses)
   return [

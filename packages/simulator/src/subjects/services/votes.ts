@@ -94,7 +94,9 @@ export class Votes {
   resultAt(server: Machine, address: string): Result | undefined {
     const { fallMs, riseMs } = this.#timings.get(address)!
     const places = new Map<string, [worst: Vote, best: Vote]>()
-    let [mayBeSeenUp, mayBeSeenDown, hasFailed] = [false, false, false]
+    let mayBeSeenUp = false
+    let mayBeSeenDown = false
+    let hasFailed = false
     for (const [machine, { livedMs, outcomes }] of this.#probers) {
       const contact = this.#contacts.between(server, machine)
       if (contact.isLost) continue

@@ -28,7 +28,8 @@ export function drawTrouble(draw: Draw, effects: readonly GrayFailure['effect'][
   const condition = draw.pick(CONDITIONS)
   const shape = drawShape(draw, 1, 0)
   if (draw.chance(0.2)) {
-    const [forMs, gapMs] = [draw.between(3000, 12_000), draw.between(13_000, 25_000)]
+    const forMs = draw.between(3000, 12_000)
+    const gapMs = draw.between(13_000, 25_000)
     return withFirstPool(shape, (host, size) => ({
       outage: { condition, afterMs: host * gapMs, forMs, everyMs: size * gapMs },
     }))

@@ -92,7 +92,8 @@ class Watch {
 
     // Each address is a sample: of S1 if its owner wants it, and of S3 if not. The fixed one belongs to no source.
     for (const address of new Set([...this.#claims.keys(), ...answer.addresses])) {
-      const [claim = 'removed', isAnswered] = [this.#claims.get(address)?.claim, answer.addresses.includes(address)]
+      const claim = this.#claims.get(address)?.claim ?? 'removed'
+      const isAnswered = answer.addresses.includes(address)
       if (address === pool.fixed) continue
       if (isException(claim)) world.rule('S1', claim)
       else if (claim !== 'listed')

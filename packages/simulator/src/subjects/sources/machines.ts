@@ -52,7 +52,8 @@ export class Machines {
   }
 
   register(atMs: number, host: number, server: string, habit: Habit = 'at one server'): void {
-    const [address, leaseMs] = [this.pool.living[host]!, this.#leaseMs]
+    const address = this.pool.living[host]!
+    const leaseMs = this.#leaseMs
     const lease = leaseMs === undefined ? '' : ` for ${leaseMs / 1000}s, and renews ${habit}`
     this.#step(atMs, address, `registers at ${server}${lease}`, (world) => {
       const { servers, timeline } = world

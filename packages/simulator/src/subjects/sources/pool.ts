@@ -66,7 +66,8 @@ export function addPool(
   const { layout, settings, addresses } = history
   const { site, isChecked, isNested, hasFixed, hasStandby, minHealthy } = options
   const count = Object.keys(settings.tokens).filter((token) => token.endsWith('-pool')).length
-  const [name, subnet] = [`${kind}${count + 1}-pool`, FIRST_SUBNET + count]
+  const name = `${kind}${count + 1}-pool`
+  const subnet = FIRST_SUBNET + count
   const at = (where: string, host: number): string => addressAt(layout, where, subnet, host)
   const living = [1, 2, 3, 4, 5].map((host) => at(site, host))
   const networks = [site, OUTSIDE.site].map((where) => `${at(where, 0)}/24`)
@@ -90,7 +91,9 @@ export function addPool(
 const FIRST_SUBNET = 100
 
 export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
-  const [isChecked, isNested, hasFixed] = [draw.chance(0.7), draw.chance(0.2), draw.chance(0.2)]
+  const isChecked = draw.chance(0.7)
+  const isNested = draw.chance(0.2)
+  const hasFixed = draw.chance(0.2)
   const site = draw.pick(layout.sites)
   return {
     site,

@@ -161,7 +161,8 @@ describe('lists', () => {
       look(55_000)
     })
     expect(breach).toBeUndefined()
-    const [both, [allowed]] = [addresses.join(), addresses]
+    const both = addresses.join()
+    const [allowed] = addresses
     expect(seen).toEqual([200, 200, [both, both], 200, 403, [allowed, allowed]])
   })
 

@@ -81,7 +81,8 @@ export class Updates {
       atMs,
       text: `an UPDATE of ${name} at ${at} ${text}`,
       run: (world) => {
-        const [server, from] = [world.server(at), somebodyAt(site)]
+        const server = world.server(at)
+        const from = somebodyAt(site)
         const packet = composeUpdate(name, record, atMs & 0xffff, world.network.wallMs(OUTSIDE))
         const sent = exchange(world, server, packet, from).then((response): Outcome => {
           world.trace?.(`UPDATE at ${at}: ${response === undefined ? 'no response' : printRcode(response.rcode)}`)

@@ -106,7 +106,8 @@ async function judgeLack(
 ): Promise<Ruling> {
   const said = `${server.name} answers ${rcode.replace('NOERROR', 'NODATA')} for ${fact.label}`
   if (mustHave || rcode !== 'SERVFAIL') return broken(`${said}, which has ${fact.value}`)
-  const [ready, status] = [await read(world, server, 'GET /readyz'), await read(world, server, 'GET /api/v1/status')]
+  const ready = await read(world, server, 'GET /readyz')
+  const status = await read(world, server, 'GET /api/v1/status')
   const saysWhy = ready?.status === 503 && JSON.stringify(status?.body).includes('fleet_not_heard')
   return brokenBy(!saysWhy && `${said}, and /readyz or status does not say why`)
 }

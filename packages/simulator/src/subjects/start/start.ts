@@ -63,7 +63,8 @@ function challenge(draw: Draw): Write {
 /** A server starts, often while the stores are hard to reach, and sometimes once more before they are back. */
 function addStart({ layout, steps, busyMs }: History, draw: Draw): void {
   const { name: at, site } = draw.pick(layout.servers)
-  const [atMs, forMs] = [WARM_MS + draw.between(0, busyMs - 50_000), draw.between(2000, 20_000)]
+  const atMs = WARM_MS + draw.between(0, busyMs - 50_000)
+  const forMs = draw.between(2000, 20_000)
   steps.push(faultStep({ kind: draw.pick(['wiped', 'wiped', 'stopped', 'restored']), at }, atMs, forMs))
   if (draw.chance(0.4)) return
   const trouble = draw.pick([

@@ -50,7 +50,8 @@ export function platformFiles({ layout, settings: first }: History, { number, ch
 
 export function teamFiles(layout: Layout, team: Team, edition: Edition): object {
   const { number, change } = edition
-  const [home, other] = [layout.sites[0]!, OWNERS[(OWNERS.indexOf(team) + 1) % OWNERS.length]!]
+  const home = layout.sites[0]!
+  const other = OWNERS[(OWNERS.indexOf(team) + 1) % OWNERS.length]!
   const areas = { [`${addressAt(layout, home, 255, 0)}/24`]: { sites: [SPARE], fence: 'on' }, default: [home] }
   const isOutside = change === 'a probe outside its networks'
   const checks = { [team]: { type: 'tcp', port: CLOSED_PORT, interval: '60s', timeout: '20s' } }

@@ -106,7 +106,8 @@ test('a file that is empty or ends in the middle of a line counts only after fiv
 })
 
 test('servers with different files do not fight, and the newer file counts until an older one is put back', async () => {
-  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  const a = await open()
+  const b = await open(OF_FILE, 'ns2')
   const old = clock.wallMs() - 60_000
   a.write('192.0.2.11\n')
   b.write('192.0.2.10\n', old)
@@ -150,7 +151,8 @@ test('a list has the time of its content in a field, which decides, and in its a
 })
 
 test('an old file that was renewed behind a partition does not undo a newer one', async () => {
-  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  const a = await open()
+  const b = await open(OF_FILE, 'ns2')
   for (const server of [a, b]) server.write('192.0.2.10\n')
   await pass(60_000)
   a.write('192.0.2.11\n')
@@ -161,7 +163,8 @@ test('an old file that was renewed behind a partition does not undo a newer one'
 })
 
 test('a source that leaves the configuration takes its endpoints with it, on each server when it reloads', async () => {
-  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  const a = await open()
+  const b = await open(OF_FILE, 'ns2')
   const revisionOf = ({ served }) => served.current.compiled.configuration.revision
   for (const [own, other] of [servers, servers.toReversed()]) {
     own.write('192.0.2.10\n')

@@ -72,7 +72,8 @@ export class Publisher {
     if (this.#problem !== undefined) this.#change ??= 'recovered'
     this.#problem = undefined
     const { modifiedAt, lagMs = 0 } = reading as GoodReading
-    const [before, digest] = [this.#own, digestOf(endpoints)]
+    const before = this.#own
+    const digest = digestOf(endpoints)
     let contentAt = modifiedAt
     if (before?.digest === digest) contentAt = before.contentAt
     else if (before !== undefined) {
@@ -101,11 +102,14 @@ export class Publisher {
 
   /** Writes the list if it has changed or is due, and reports what is wrong. */
   async publish(): Promise<void> {
-    const [own, others] = [this.#own, this.#readings.ofOthers(this.key)]
+    const own = this.#own
+    const others = this.#readings.ofOthers(this.key)
     if (own === undefined || this.#problem !== undefined) return this.#publishFailure(others)
     if (others === undefined) return
     const { sources, host, id } = this.#server
-    const [listed, current, change] = [this.#readingOfList(), this.#currentVersion(), this.#change]
+    const listed = this.#readingOfList()
+    const current = this.#currentVersion()
+    const change = this.#change
     const situation = { own, change, others, listed, current }
     const decision =
       this.#declared.kind === 'srv'

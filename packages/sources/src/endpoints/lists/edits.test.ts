@@ -29,7 +29,8 @@ test('servers that took messages apart end with the list of one server that took
       const lists = []
       let alone: SourceList | undefined
       for (const [i, { server, hears, ...change }] of messages.entries()) {
-        const [own, other] = [lists[server], lists[hears]]
+        const own = lists[server]
+        const other = lists[hears]
         const known = own && other ? joinLists(own, other, `s/${server}`) : (own ?? other)
         lists[server] = edit(known, 100 * (i + 1), change, `s/${server}`)
         alone = edit(alone, 100 * (i + 1), change)

@@ -77,7 +77,8 @@ export function viewHealth(
 
   const counted = new Map<string, Successors>()
   const successorsOf = (list: SourceList, address: string): Successors => {
-    const [family, mayBeDrained] = [FAMILIES[familyOf(address)], isDrained(list, address)]
+    const family = FAMILIES[familyOf(address)]
+    const mayBeDrained = isDrained(list, address)
     const key = `${list.service}/${list.site} ${family} ${mayBeDrained}`
     return counted.getOrInsertComputed(key, () => {
       const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}

@@ -3,7 +3,8 @@ import { printSavedAt, printState, readJournal } from './journal-lines.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
 
-const [EPOCH, MINUTE] = [1_700_000_000_000, 60_000]
+const EPOCH = 1_700_000_000_000
+const MINUTE = 60_000
 const KEY = 'web/fra/asg'
 const open = (wallMs) => new SourceRegistry(new SteadyClock({ wallMs: () => wallMs, monotonicMs: () => 0 }))
 const LIST = {
@@ -71,7 +72,8 @@ test('a line with any wrong field is skipped or well-formed, and the others coun
 })
 
 test('a process that takes over drops what the old one has found to be removed', () => {
-  const [old, next] = [open(EPOCH), open(EPOCH)]
+  const old = open(EPOCH)
+  const next = open(EPOCH)
   readJournal(journalAt(EPOCH), next)
   old.watermarks.adopt({ 'lease a/a': EPOCH })
   readJournal(printSavedAt(old, true), next)

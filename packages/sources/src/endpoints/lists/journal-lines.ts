@@ -71,7 +71,8 @@ export function printSavedAt({ clock, watermarks, heardAt }: SourceRegistry, wit
 export function readJournal(text: string, registry: SourceRegistry): number {
   const { clock } = registry
   const lines = text.split('\n').map(parseLine)
-  const [now, wallMs] = [clock.now(), clock.wallMs()]
+  const now = clock.now()
+  const wallMs = clock.wallMs()
   const { savedAt, silentMs = 0 } =
     (lines.findLast((line) => 'savedAt' in line && isSavedAt(line)) as SavedAt | undefined) ?? {}
   const downMs = wallMs - (savedAt ?? wallMs)

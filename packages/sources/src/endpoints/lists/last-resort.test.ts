@@ -6,7 +6,9 @@ let clock: TestClock
 let server: ServerFixture
 afterEach(() => server.close())
 
-const [OLD, NEW, IAD] = ['198.51.100.1', '198.51.100.2', '192.0.2.2']
+const OLD = '198.51.100.1'
+const NEW = '198.51.100.2'
+const IAD = '192.0.2.2'
 const EMPTY_FRA = CONFIG.replace('fra: [192.0.2.1, "2001:db8::1"]', 'fra: []')
 const fencedTo = (site) =>
   EMPTY_FRA.replace(

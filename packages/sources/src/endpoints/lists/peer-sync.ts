@@ -48,7 +48,8 @@ export const GAP_MS: number = 2.5 * BEAT_MS
 /** Whether all that a server publishes of sources was read in the versions that its beat names. */
 export function hasCurrentParts({ incarnation, versions, parts }: PeerEntry): boolean {
   return SOURCE_PARTS.every((name) => {
-    const [named, part] = [versions.get(name), parts.get(name)]
+    const named = versions.get(name)
+    const part = parts.get(name)
     return named === undefined || (part?.incarnation === incarnation && part.part >= named)
   })
 }

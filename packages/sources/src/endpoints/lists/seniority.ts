@@ -17,7 +17,8 @@ export function inheritSince(list: SourceList, known: SourceList | undefined): S
 export function withEarlierSince(list: SourceList, other: SourceList): SourceList {
   const times = new Map(other.endpoints.map(({ address }, i) => [address, other.since?.[i]]))
   const since = list.endpoints.map(({ address }, i) => {
-    const [own, known] = [list.since?.[i], times.get(address)]
+    const own = list.since?.[i]
+    const known = times.get(address)
     return own === undefined || known === undefined ? (own ?? known ?? 0) : Math.min(own, known)
   })
   return since.every((time, i) => time === (list.since?.[i] ?? 0)) ? list : { ...list, since }

@@ -39,7 +39,8 @@ test('registries that get the same lists in any order are equal', async () => {
   await fc.assert(
     fc.property(versions, (made) => {
       const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
-      const [one, other] = [open(), open()]
+      const one = open()
+      const other = open()
       one.merge(lists, 'received')
       for (const list of lists.toReversed()) other.merge([list, list], 'received')
       expect(shown(one)).toEqual(shown(other))
@@ -143,7 +144,8 @@ describe('the time since which a source has had an address', () => {
 })
 
 test('a lease ends when all servers were heard after it, and a day after its end however often it is extended', () => {
-  const [heard, slow] = [open(), open()]
+  const heard = open()
+  const slow = open()
   for (const registry of [heard, slow])
     registry.merge([listOf('a', 0, [1], { writtenAt: EPOCH, expiresAt: EPOCH + 30_000 })], 'taken')
   const after = (ms: number, heardMs: number, registry: SourceRegistry) => {

@@ -289,7 +289,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   #put(state: ListState, cause: ListChange['cause']): ListChange {
     const { list, lease } = state
     const key = listKey(list)
-    const [known, replaced] = [this.#entries.get(key), this.get(key)]
+    const known = this.#entries.get(key)
+    const replaced = this.get(key)
     const before = known?.endpoints ?? NONE
     const isLive = cause === 'taken' || (cause === 'received' && this.server?.hasCaughtUp?.() === true)
     const after = endpointsOf(state, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
@@ -307,7 +308,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.#count += after.length - before.length
     for (const { since = 0 } of after)
       if (since !== NO_SENIORITY) this.#latestSince = Math.max(this.#latestSince, since)
-    const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
+    const added = addressesOnlyIn(after, before)
+    const removed = addressesOnlyIn(before, after)
     return { list, replaced, cause: list.hasLapsed ? 'expired' : cause, before, after, added, removed }
   }
 

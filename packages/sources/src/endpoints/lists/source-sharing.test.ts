@@ -28,8 +28,10 @@ function open(name: string, memories: SharedMemory[]) {
 }
 
 test('a list outlives the server that took it and the store that it was written to', async () => {
-  const [first, second] = [new SharedMemory(), new SharedMemory()]
-  const [a, b] = [open('a', [first]), open('b', [first, second])]
+  const first = new SharedMemory()
+  const second = new SharedMemory()
+  const a = open('a', [first])
+  const b = open('b', [first, second])
   await passTogether(10, a, b)
   a.registry.merge([listOf('asg', 0, [7])], 'taken')
   await passTogether(6, a, b)
@@ -53,7 +55,8 @@ test('a single server that has lost its disk finds its lists in the store', asyn
 
 test('after a split, both sides have the later list of each source', async () => {
   const memory = new SharedMemory()
-  const [a, b] = [open('a', [memory]), open('b', [memory])]
+  const a = open('a', [memory])
+  const b = open('b', [memory])
   a.registry.merge([listOf('x', 2, []), listOf('y', 1, [1])], 'taken')
   b.registry.merge([listOf('x', 1, [2]), listOf('y', 2, [3])], 'taken')
   await passTogether(10, a, b)

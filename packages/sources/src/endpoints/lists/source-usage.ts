@@ -34,7 +34,9 @@ export class SourceUsage {
   }
 
   #count(list: SourceList, count: number, sign: 1 | -1): void {
-    const [usage, source, { author }] = [this.#usage, sourceOf(list), list]
+    const usage = this.#usage
+    const source = sourceOf(list)
+    const { author } = list
     usage.add(ENDPOINTS, author, sign * count)
     usage.add(poolOf(list), author, sign * count)
     usage.add(OCTETS, author, sign * octetsOf(list))

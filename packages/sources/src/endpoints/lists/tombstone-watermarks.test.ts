@@ -33,7 +33,8 @@ test('a backup from before a forgotten removal brings nothing back, and a new se
   const fleet = open(...backup, listOf('removed', 3, { endpoints: [] }))
   fleet.forgetOld(32 * DAY)
   expect(fleet.lists).toEqual([backup[0]])
-  const [restored, added] = [open(...backup), open()]
+  const restored = open(...backup)
+  const added = open()
   for (const [one, other] of [
     [fleet, restored],
     [added, restored],
@@ -75,7 +76,8 @@ test('marks of any form are read as numbers', async () => {
 test('a backup that has marks of its own brings nothing back either, and equal marks repair a damaged disk', () => {
   const fleet = open(listOf('x', 1), listOf('y', 2), listOf('first', 3, { endpoints: [] }))
   fleet.forgetOld(32 * DAY)
-  const [restored, damaged] = [open(...fleet.lists), open()]
+  const restored = open(...fleet.lists)
+  const damaged = open()
   for (const { watermarks } of [restored, damaged]) watermarks.adopt(fleet.watermarks.marks)
   hear(damaged, fleet)
   fleet.merge([listOf('x', 33 * DAY, { endpoints: [], server: 'b/b' })], 'received')

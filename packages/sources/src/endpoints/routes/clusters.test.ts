@@ -5,12 +5,16 @@ import { decide, UNPLACED } from '@windrose/steering'
 import { replacePool } from './replace-lists.ts'
 import { replaceSite } from './replace-site.ts'
 
-const [FRA, IAD] = ['192.0.2.20', '198.51.100.20']
+const FRA = '192.0.2.20'
+const IAD = '198.51.100.20'
 const NOT_FOUND = { outcome: 'failure', reason: 'status 404' }
 const SLOW_MS = 600_000
 const GRACE_S = 240
 
-let [fleet, server, sent, results] = []
+let fleet
+let server
+let sent
+let results
 afterEach(() => fleet.close())
 
 async function open(checks = '[app]', receiver = '') {

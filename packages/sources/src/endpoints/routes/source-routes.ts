@@ -116,7 +116,8 @@ function listSources(
   only: { readonly service?: string | undefined; readonly site?: string | undefined },
 ): SourcesBody {
   const timeMs = host.clock.wallMs()
-  const [failures, { offsetMs }] = [sources.failures.all, sources.registry.clock]
+  const failures = sources.failures.all
+  const { offsetMs } = sources.registry.clock
   const lists = sources.registry.inForce.flatMap((state): SourceListBody[] => {
     const { list, listed } = state
     const { service, site, source, author, server } = list
@@ -172,7 +173,8 @@ function timesOf(
 function heldOf(state: ListState, offsetMs: number): readonly ListedEndpoint[] {
   const named = new Map(state.list.endpoints.map(({ address, heldUntil }) => [address, heldUntil]))
   return answeredOf(state).map((one) => {
-    const [own, written = 0] = [one.until + offsetMs, named.get(one.address)]
+    const own = one.until + offsetMs
+    const written = named.get(one.address) ?? 0
     return { ...one, heldUntil: Math.abs(own - written) < SKEW_MS ? written : own }
   })
 }

@@ -110,7 +110,8 @@ export function readNextHops({ header, attributes }: NetlinkObject): NextHop[] {
 /** About `limit` at most; with that many, the socket is of no more use. */
 export function listNeighbours(netlink: Netlink, limit: number): Neighbour[] {
   return netlink.list(GET_NEIGHBOUR, limit).flatMap(({ header, attributes }) => {
-    const [address, mac] = [attributes.get(NDA_DST), attributes.get(NDA_LLADDR)]
+    const address = attributes.get(NDA_DST)
+    const mac = attributes.get(NDA_LLADDR)
     if (address === undefined || mac?.length !== 6) return []
     return { link: header.readUInt32LE(4), address, mac, isStale: (header.readUInt16LE(8) & NUD_STALE) !== 0 }
   })

@@ -9,7 +9,8 @@ export function digestOf(texts: readonly string[]): Digest {
 
 export function digestHas(digest: Digest, text: string): boolean {
   const wanted = hashOf(text)
-  let [low, high] = [0, Math.floor(digest.length / WIDTH)]
+  let low = 0
+  let high = Math.floor(digest.length / WIDTH)
   while (low < high) {
     const middle = (low + high) >> 1
     const found = digest.slice(middle * WIDTH, (middle + 1) * WIDTH)

@@ -110,7 +110,8 @@ export class FollowedOverrides implements SetView<Override> {
   }
 
   #follow(made: Override, own: Trail | undefined, offered: readonly Trail[]): Trail {
-    const [layout, before] = [this.#layout, this.#before]
+    const layout = this.#layout
+    const before = this.#before
     const last = own && before ? { ...own, footprints: own.footprints.map((one) => retake(one, before)) } : own
     const trails = [...(last ? [last] : []), ...offered].sort((a, b) => b.renames - a.renames)
     if (trails.length === 0) {
@@ -156,7 +157,8 @@ function priorityOf(made: Override): number {
 /** For a prediction: the overrides that a server shows in one configuration, as it will show them after a switch to another. */
 export function followOverrides(shown: readonly Override[], from: LaidOut, to: LaidOut): readonly Override[] {
   if (from === to) return shown
-  const [before, after] = [new Layout(from), new Layout(to)]
+  const before = new Layout(from)
+  const after = new Layout(to)
   return [...Map.groupBy(shown, ({ id }) => id).values()].flatMap((some) => {
     const made = some[0]!.made ?? some[0]!
     if (!followsRenames(made)) return some

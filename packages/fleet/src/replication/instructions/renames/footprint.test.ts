@@ -110,10 +110,8 @@ test('a hold follows a swap and a merge back', () => {
 })
 
 test('a drain follows a start with other names and a state file without notes', () => {
-  const [made, server] = [
-    overrideOf('db/fra', configure(DB)),
-    new FollowedOverrides(configure({ 'sql/fra': [1] }), ['db/fra/1']),
-  ]
+  const made = overrideOf('db/fra', configure(DB))
+  const server = new FollowedOverrides(configure({ 'sql/fra': [1] }), ['db/fra/1'])
   server.update([made], [], [])
   expect(printAll(server.show(made))).toBe('sql/fra')
 })
@@ -150,7 +148,8 @@ test.each([
 test('a drain spares the addresses that served under its old name when its own come back there', () => {
   const away = [{ 'old/fra': [1, 2] }, { 'old/fra': [1, 2], 'db/fra': [7] }]
   expect(follow('db/fra', DB, [...away, { 'db/fra': [1, 2, 7] }]).at(-1)).toBe('db/fra/1 db/fra/2')
-  const [made, server] = [overrideOf('db/fra', configure(DB)), new FollowedOverrides(configure(DB))]
+  const made = overrideOf('db/fra', configure(DB))
+  const server = new FollowedOverrides(configure(DB))
   for (const pools of [DB, ...away, { 'db/fra': [7] }, { 'db/fra': [1, 7] }]) {
     server.adopt(configure(pools))
     server.update([made], [], [])
@@ -182,7 +181,8 @@ describe('the drain of a pool of a source', () => {
   /** Each change is a new configuration, but the last one is a new list of the source. */
   function register(...changes: readonly Pools[]): string {
     const first = configure({ ...API, 'web/fra': ['pod1', 'pod2'], 'old/fra': [7] })
-    const [made, server] = [overrideOf('web/fra', first), new FollowedOverrides(first)]
+    const made = overrideOf('web/fra', first)
+    const server = new FollowedOverrides(first)
     server.update([made], [], [])
     for (const [i, after] of changes.map(configure).entries()) {
       server.adopt(after, i < changes.length - 1 ? undefined : [...after.endpoints.keys()])
@@ -231,7 +231,8 @@ test('500 drains among 1,000 services are all noted', () => {
 })
 
 test('a hold whose addresses join another pool stays a hold, and names that pool', () => {
-  const [before, after] = [configure(TWO), configure({ 'web/iad': [1, 3, 4] })]
+  const before = configure(TWO)
+  const after = configure({ 'web/iad': [1, 3, 4] })
   const shown = followOverrides([overrideOf('web/fra', before, { author: 'windrose' })], before, after)
   expect(shown.map((one) => [printAll([one]), ownerOf(one), one.reason.split(': ').at(-1)])).toEqual([
     ['web/iad/1', 'hold', 'windrose failback web/iad'],
@@ -282,7 +283,8 @@ test('a drain finds its service among a thousand behind one ingress', () => {
 })
 
 test("a team's drain follows only to services of that team", () => {
-  const [first, more] = [{ 'web@shop/fra': [1] }, { author: 'ci (team shop)' }]
+  const first = { 'web@shop/fra': [1] }
+  const more = { author: 'ci (team shop)' }
   expect(follow('web/fra', first, [{ 'www@shop/fra': [1] }], more)).toEqual(['www/fra'])
   expect(follow('web/fra', first, [{ 'www@mail/fra': [1] }], more)).toEqual(['web/fra'])
   expect(follow('web/fra', first, [{ 'www/fra': [1] }], more)).toEqual(['web/fra'])

@@ -38,9 +38,11 @@ export function followsRenames({ action, target }: Override): boolean {
 }
 
 export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint {
-  const [names, members] = [namesOf(target), layout.within(target)]
+  const names = namesOf(target)
+  const members = layout.within(target)
   const spread = [false, true].flatMap((kind) => sampleOf(members.filter(({ isOfSource }) => isOfSource === kind)))
-  const [own, isInScope] = [unitOf(names, names), layout.matcher(scopeOf(target))]
+  const own = unitOf(names, names)
+  const isInScope = layout.matcher(scopeOf(target))
   const others = new Set<string>()
   const exclusive = spread.filter(({ endpoint }) => {
     let isShared = false
@@ -137,13 +139,15 @@ function exists({ target }: Footprint, layout: Layout): boolean {
 function findMoved(made: Override, footprint: Footprint, layout: Layout): readonly OverrideTarget[] {
   const { target, sample } = footprint
   const keptBy = (some: OverrideTarget): readonly Member[] => {
-    const [matches, { service }] = [layout.matcher(some), namesOf(some)]
+    const matches = layout.matcher(some)
+    const { service } = namesOf(some)
     return sample.flatMap((id) => layout.holders(parseEndpointId(id).endpoint, service).filter(matches))
   }
   const kept = keptBy(target)
   if (kept.some(({ isOfSource }) => !isOfSource || !footprint.isOfSource)) return []
   if (footprint.isLost) return kept.length === 0 && keptBy(made.target).length > 0 ? [made.target] : []
-  const [names, isWithinMade] = [namesOf(target), layout.matcher(made.target)]
+  const names = namesOf(target)
+  const isWithinMade = layout.matcher(made.target)
   const heirs = footprint.isOfSource ? heirsOf(footprint, layout) : undefined
   // An address that a source has given up is most often another machine when it comes again.
   const mayFollow = (member: Member): boolean =>
@@ -165,7 +169,9 @@ function hasAddedName(member: Member, { target, known }: Footprint, layout: Layo
 /** The members that an endpoint has become. There are several only if nothing tells them apart. */
 function findSuccessors(id: string, made: Override, footprint: Footprint, layout: Layout): readonly Member[] {
   const { target, others = [], othersSteered = [], steered, isCrowded } = footprint
-  const [was, names, team] = [parseEndpointId(id), namesOf(target), teamOfAuthor(made.author)]
+  const was = parseEndpointId(id)
+  const names = namesOf(target)
+  const team = teamOfAuthor(made.author)
   const isInScope = layout.matcher(scopeOf(target))
   const isNew = (member: Member): boolean => isInScope(member) && !others.includes(unitOf(member, names))
   const ofService = layout.holders(was.endpoint, was.service).filter(isNew)
