@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os'
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { playTurn } from './fuzz/play-turn.mjs'
-import { printSummary, shareTime } from './fuzz/share-time.mjs'
+import { formatSummary, shareTime } from './fuzz/share-time.mjs'
 import { KINDS, listTargets, variableOf } from './fuzz/targets.mjs'
 import { peersOf, unpackPeers } from './peers.mjs'
 import { JEST, ROOT } from './run.mjs'
@@ -65,7 +65,7 @@ async function runFor(minutes) {
   setMaxListeners(0, overdue, process)
   console.log(`Sharing ${minutes} min among ${files.length} test files, ${lanes} at a time, from seed ${seed}.`)
   const played = await shareTime(targets, { seed, lanes, timeUp, play: (turn) => playTurn(turn, overdue) })
-  console.log(`\n${printSummary(targets, played)}`)
+  console.log(`\n${formatSummary(targets, played)}`)
   return played.every(({ outcome }) => outcome === 'passed') ? 0 : 1
 }
 

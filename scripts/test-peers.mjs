@@ -8,7 +8,7 @@ import { readOptions } from './full-run/options.mjs'
 import { Passes } from './full-run/passes.mjs'
 import { runFiles } from './full-run/run-files.mjs'
 import { hasFailed, runJob } from './full-run/run-job.mjs'
-import { printSummary, startStopwatch } from './full-run/summary.mjs'
+import { formatSummary, startStopwatch } from './full-run/summary.mjs'
 import { readCommit } from './release/read-commit.mjs'
 import { ROOT } from './run.mjs'
 import { exitOnSignals } from './temporary-folder.mjs'
@@ -28,13 +28,13 @@ if (list) for (const file of open) console.log(file)
 else await run()
 
 async function run() {
-  const printTime = startStopwatch()
+  const formatTime = startStopwatch()
   const commit = readCommit()
   // An option of jest can leave tests out, so such a run does not show that a file passes.
   const isWhole = !args.some((arg) => arg.startsWith('-'))
   if (isWhole) for (const file of open) passes.forget(file)
   await installNeeds(open)
-  console.log(`Programs and the last release: ${printTime()}. Running ${open.length} of ${files.length} test files.`)
+  console.log(`Programs and the last release: ${formatTime()}. Running ${open.length} of ${files.length} test files.`)
   exitOnSignals()
   // Each running job listens for the exit.
   process.setMaxListeners(0)
@@ -46,7 +46,7 @@ async function run() {
       if (isWhole) passes.record(result)
     },
   })
-  console.log(`\n${printSummary([...earlier, ...results])}\nTotal: ${printTime()}`)
+  console.log(`\n${formatSummary([...earlier, ...results])}\nTotal: ${formatTime()}`)
   if (results.some(hasFailed)) {
     console.log('To run only the files that have not passed, add --resume.')
     process.exitCode = 1

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import { explainFromFile, simulateFromFile } from '@windrose/what-if'
 import { ROOT } from './source-files.ts'
 
@@ -24,7 +24,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 test('the example for users of F5 is valid without a warning', async () => {
-  expect(printProblems((await readConfiguration(file)).problems, { color: false })).toBe('')
+  expect(formatProblems((await readConfiguration(file)).problems, { color: false })).toBe('')
 })
 
 test('Topology chooses the pool of www, and Ratio its member', async () => {

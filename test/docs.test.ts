@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { composeMmdb } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import { planFromFile } from '@windrose/what-if'
 import { parse, stringify } from 'yaml'
 import { allCommands, createProgram } from '../packages/cli/src/program.ts'
@@ -57,7 +57,7 @@ describe('configurations in the documents', () => {
       }
       writeFileSync(join(folder, 'windrose.yaml'), text)
       const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
-      expect(printProblems(problems, { color: false })).toBe('')
+      expect(formatProblems(problems, { color: false })).toBe('')
       expect(configuration).toBeDefined()
     } finally {
       rmSync(folder, { recursive: true })
@@ -86,7 +86,7 @@ describe('configurations in the documents', () => {
         if (info !== 'yaml') continue
         writeFileSync(join(folder, 'windrose.yaml'), text)
         const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
-        expect(printProblems(problems.filter(({ severity }) => severity === 'error'))).toBe('')
+        expect(formatProblems(problems.filter(({ severity }) => severity === 'error'))).toBe('')
         for (const { type } of configuration!.checks) types.add(type)
       }
       const checks = SCHEMA.properties.checks.additionalProperties

@@ -11,8 +11,8 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { packTeam, readConfiguration } from '@windrose/config'
-import { printRr, readMasterFile, readName } from '@windrose/dns'
-import { printProblems } from '@windrose/system'
+import { formatRr, readMasterFile, readName } from '@windrose/dns'
+import { formatProblems } from '@windrose/system'
 import { explainFromFile, planFromFile, simulateFromFile } from '@windrose/what-if'
 import { readInventory, TEAMS } from './company/inventory.ts'
 import { ROOT } from './source-files.ts'
@@ -41,7 +41,7 @@ beforeAll(async () => {
   mkdirSync(join(hidden, 'state/zones'), { recursive: true })
   const text = readFileSync(join(hidden, 'primary/example.com.zone'), 'utf8')
   const { records } = readMasterFile({ file: 'example.com.zone', text, origin: readName('example.com.') })
-  writeFileSync(join(hidden, 'state/zones/example.com.zone'), records.map((one) => `${printRr(one)}\n`).join(''))
+  writeFileSync(join(hidden, 'state/zones/example.com.zone'), records.map((one) => `${formatRr(one)}\n`).join(''))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -52,7 +52,7 @@ test('examples/README.md lists every example', () => {
 
 test.each(NAMES)('the example %s is valid without a warning', async (example) => {
   const { configuration, problems } = await readConfiguration(fileOf(example))
-  expect(printProblems(problems, { color: false })).toBe('')
+  expect(formatProblems(problems, { color: false })).toBe('')
   expect(configuration).toBeDefined()
 })
 
@@ -123,7 +123,7 @@ test('the files of the five teams of company fit their grants without a warning'
   }
   const teams = Object.fromEntries(TEAMS.map((team) => [team, packTeam(pathOf(`teams/${team}.yaml`))]))
   const { configuration, problems } = await readConfiguration(fileOf('company'), { revision: { files, teams } })
-  expect(printProblems(problems, { color: false })).toBe('')
+  expect(formatProblems(problems, { color: false })).toBe('')
   expect(configuration.teams.map(({ services }) => services.length)).toEqual([10, 8, 8, 8, 6])
 })
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { fillBlocks, markCode, printTable } from '../scripts/reference/blocks.ts'
+import { fillBlocks, formatTable, markCode } from '../scripts/reference/blocks.ts'
 import { generatePages } from '../scripts/reference/pages.ts'
 
 test('the generated parts of the manual are current: if not, run npm run reference', async () => {
@@ -25,7 +25,7 @@ test.each([
 
 test('a help text keeps its meaning in a table of Markdown', () => {
   const help = 'with --names: a|b or *, as in geo.max_rate of "windrose fleet sync", not /a_b/c'
-  expect(printTable(['a', 'b'], [['', markCode(help)]]).split('\n')[2]).toBe(
+  expect(formatTable(['a', 'b'], [['', markCode(help)]]).split('\n')[2]).toBe(
     '| | with `--names`: a\\|b or `*`, as in `geo.max_rate` of `windrose fleet sync`, not /a_b/c |',
   )
 })

@@ -9,7 +9,7 @@ import { GeneratorProcess } from './load/generator-process.ts'
 import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { type ListedSuite, PAGES } from './pages.ts'
 import { describeRun } from './report/describe-run.ts'
-import { printGoals, printSection } from './report/print-section.ts'
+import { formatGoals, formatSection } from './report/print-section.ts'
 import { findFlaw, replaceSection } from './report/publish.ts'
 import type { Goal } from './report/section.ts'
 import type { Bench } from './suites/bench.ts'
@@ -127,7 +127,7 @@ async function main(): Promise<number> {
     generator.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  console.log(printGoals(goals))
+  console.log(formatGoals(goals))
   if (failed.length > 0) console.error(`some suites failed: repeat them with --only ${failed.join(',')}`)
   return failed.length > 0 ? 1 : 0
 }
@@ -153,7 +153,7 @@ async function runSuite(
     programs.map(({ program }) => program),
   )
   const section = await run(bench)
-  const text = `${printSection(section)}\n${note}`
+  const text = `${formatSection(section)}\n${note}`
   console.log(text)
   const flaw = findFlaw(section)
   if (flaw !== undefined) throw new Error(`the run of ${name} does not count: ${flaw}`)

@@ -7,7 +7,7 @@ import { hasPassed } from './passes.mjs'
  * @param {readonly import('./run-job.mjs').Result[]} results
  * @returns {string}
  */
-export function printSummary(results) {
+export function formatSummary(results) {
   const commits = results.filter(hasPassed).map(({ commit }) => commit)
   const counts = [...new Set(commits)].map(
     (commit) => `${commits.filter((one) => one === commit).length} of ${results.length} files passed on ${commit}`,

@@ -1,7 +1,7 @@
 // @ts-check
 import { runProcessGroup } from '../process-group.mjs'
 import { JEST } from '../run.mjs'
-import { printReplay } from './share-time.mjs'
+import { formatReplay } from './share-time.mjs'
 import { variableOf } from './targets.mjs'
 
 /**
@@ -18,7 +18,7 @@ export async function playTurn(turn, overdue) {
 
   const ms = performance.now() - startedAt
   if (code === 0) console.log(`PASS ${turn.file} (--${turn.kind} ${turn.count}, ${Math.round(ms / 1000)} s)`)
-  else console.log(`${output}again with: ${printReplay(turn)}`)
+  else console.log(`${output}again with: ${formatReplay(turn)}`)
   if (code === null && overdue.aborted) return { ...turn, ms, outcome: 'hung' }
   return { ...turn, ms, outcome: code === 0 ? 'passed' : 'failed' }
 }

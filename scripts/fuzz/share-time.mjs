@@ -46,14 +46,14 @@ export async function shareTime(targets, { seed, lanes, timeUp, play }) {
  * @param {readonly PlayedTurn[]} played
  * @returns {string}
  */
-export function printSummary(targets, played) {
+export function formatSummary(targets, played) {
   const failed = played.filter(({ outcome }) => outcome !== 'passed')
   const untried = targets.filter(({ file }) => !played.some((turn) => turn.file === file))
   return [
     ...untried.map(({ file }) => `NOT TRIED ${file}`),
     ...failed.map((turn) => {
       const label = turn.outcome === 'hung' ? `HUNG for ${Math.round(turn.ms / 1000)} s:` : 'FAIL'
-      return `${label} ${printReplay(turn)}`
+      return `${label} ${formatReplay(turn)}`
     }),
     `${failed.length} of ${played.length} turns failed. ${targets.length - untried.length} of ${targets.length} files had a turn.`,
     ...(untried.length > 0 ? ['Give more minutes to try the others.'] : []),
@@ -61,6 +61,6 @@ export function printSummary(targets, played) {
 }
 
 /** @param {Turn} turn */
-export function printReplay({ file, kind, count, seed }) {
+export function formatReplay({ file, kind, count, seed }) {
   return `npm run fuzz -- --${kind} ${count} --seed ${seed} ${file}`
 }

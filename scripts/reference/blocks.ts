@@ -21,13 +21,13 @@ export function fillBlocks(file: string, page: string, blocks: Blocks): string {
   return filled
 }
 
-export function printTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const print = (cells: readonly string[]): string =>
+export function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const format = (cells: readonly string[]): string =>
     `|${cells.map((cell) => (cell === '' ? ' ' : ` ${cell.replaceAll('|', '\\|')} `)).join('|')}|`
-  return [print(head), `|${'---|'.repeat(head.length)}`, ...rows.map(print)].join('\n')
+  return [format(head), `|${'---|'.repeat(head.length)}`, ...rows.map(format)].join('\n')
 }
 
-export function printCode(words: readonly string[]): string {
+export function formatCode(words: readonly string[]): string {
   return words.map((word) => `\`${word}\``).join(', ')
 }
 

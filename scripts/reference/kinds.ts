@@ -1,6 +1,6 @@
 import { KINDS, type Kind, NOTE_KINDS } from '../../packages/api/src/problems.ts'
-import { printSpan } from '../../packages/text/src/index.ts'
-import { type Blocks, markCode, printTable } from './blocks.ts'
+import { formatSpan } from '../../packages/text/src/index.ts'
+import { type Blocks, formatTable, markCode } from './blocks.ts'
 import { MEANINGS } from './meanings.ts'
 
 /** The kinds of message that every receiver gets, the problems that are tickets, and the notes. */
@@ -21,15 +21,15 @@ export function kindBlocks(): Blocks {
   const tickets = sent.filter(({ sentTo, isNote }) => sentTo === 'tickets' && !isNote)
   const notes = all.filter(({ isNote }) => isNote)
   return {
-    pages: printTable(
+    pages: formatTable(
       ['`kind`', '`severity`', 'sent when'],
       pages.map((one) => [one.link, `\`${one.severity}\``, meaningOf(one)]),
     ),
     tickets: tickets.map(({ link }) => link).join(',\n'),
-    notes: printTable(
+    notes: formatTable(
       ['`kind`', 'ticket', 'meaning'],
       notes.map((one) => {
-        const when = one.delayMs === 0 ? 'at once' : `after ${printSpan(one.delayMs)}`
+        const when = one.delayMs === 0 ? 'at once' : `after ${formatSpan(one.delayMs)}`
         return [...(one.sentTo === 'none' ? [`\`${one.kind}\``, 'no'] : [one.link, when]), meaningOf(one)]
       }),
     ),

@@ -2,7 +2,7 @@ import { controllerMetrics } from '../../packages/cli/src/kubernetes/controller-
 import type { MetricFamily } from '../../packages/core/src/metrics/print-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from '../../packages/server/src/agent/start-agent.ts'
 import { listMetrics } from '../../packages/server/src/testing/server.ts'
-import { type Blocks, markCode, printCode, printTable } from './blocks.ts'
+import { type Blocks, formatCode, formatTable, markCode } from './blocks.ts'
 
 type Declared = Omit<MetricFamily, 'samples'>
 
@@ -28,18 +28,18 @@ export async function metricBlocks(): Promise<Blocks> {
   return Object.fromEntries(
     Object.keys(SECTIONS).map((section) => [
       section,
-      printMetrics(metrics.filter((one) => sectionOf(one) === section)),
+      formatMetrics(metrics.filter((one) => sectionOf(one) === section)),
     ]),
   )
 }
 
-function printMetrics(metrics: readonly Declared[]): string {
-  return printTable(
+function formatMetrics(metrics: readonly Declared[]): string {
+  return formatTable(
     ['metric', 'type', 'labels', 'meaning'],
     metrics.map(({ name, type, labelNames = [], help }) => [
       `\`${name}\``,
       type,
-      printCode(labelNames),
+      formatCode(labelNames),
       markCode(help),
     ]),
   )

@@ -1,7 +1,7 @@
 import { allCommands, createProgram } from '../../packages/cli/src/program.ts'
 import { pathOf } from '../../packages/cli/src/verbs/define-verb.ts'
 import { API_OPTIONS, JSON_OPTION } from '../../packages/cli/src/verbs/parameters.ts'
-import { type Blocks, markCode, printTable } from './blocks.ts'
+import { type Blocks, formatTable, markCode } from './blocks.ts'
 
 type Command = ReturnType<typeof createProgram>
 type Option = Command['options'][number]
@@ -13,12 +13,12 @@ export function optionBlocks(): Blocks {
     .filter(({ commands, options }) => commands.length === 0 || options.length > 0)
   const ofApi = verbs.find((verb) => verb.name() === 'status')!.options.filter(({ flags }) => flags in API_OPTIONS)
   return {
-    'options that reach a server': printOptions(ofApi),
-    ...Object.fromEntries(verbs.map((verb) => [pathOf(verb).join(' '), printVerb(verb)])),
+    'options that reach a server': formatOptions(ofApi),
+    ...Object.fromEntries(verbs.map((verb) => [pathOf(verb).join(' '), formatVerb(verb)])),
   }
 }
 
-function printVerb(verb: Command): string {
+function formatVerb(verb: Command): string {
   const reachesServer = Object.keys(API_OPTIONS).every((flags) => verb.options.some((one) => one.flags === flags))
   const hasJson = verb.options.some(({ description }) => description === JSON_OPTION['--json'].help)
   const own = verb.options.filter(
@@ -27,11 +27,11 @@ function printVerb(verb: Command): string {
   const operands = verb.usage().replace('[options]', '').replace('[command]', '').trim()
   const usage = [...pathOf(verb), hasJson && '[--json]', reachesServer && '[--api <url>]', operands].filter(Boolean)
   const line = `Usage: \`${usage.join(' ')}\`: ${markCode(verb.summary() || verb.description())}.`
-  return [line, ...(own.length > 0 ? [printOptions(own)] : [])].join('\n\n')
+  return [line, ...(own.length > 0 ? [formatOptions(own)] : [])].join('\n\n')
 }
 
-function printOptions(options: readonly Option[]): string {
-  return printTable(
+function formatOptions(options: readonly Option[]): string {
+  return formatTable(
     ['option', 'meaning'],
     options.map((option) => [`\`${option.flags}\``, describe(option)]),
   )

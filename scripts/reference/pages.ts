@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { printReference } from '../../packages/config/src/reference/print-reference.ts'
+import { formatReference } from '../../packages/config/src/reference/print-reference.ts'
 import { RESTART_RULES } from '../../packages/snapshot/src/reload/restart-keys.ts'
 import { fillBlocks } from './blocks.ts'
 import { kindBlocks } from './kinds.ts'
@@ -11,7 +11,7 @@ import { routeBlocks } from './routes.ts'
 export async function generatePages(): Promise<ReadonlyMap<string, string>> {
   const blocksByPage = {
     'docs/cli.md': optionBlocks(),
-    'docs/configuration-keys.md': { keys: printReference(RESTART_RULES) },
+    'docs/configuration-keys.md': { keys: formatReference(RESTART_RULES) },
     'docs/control-api.md': routeBlocks(),
     'docs/metrics.md': await metricBlocks(),
     'docs/notifications.md': kindBlocks(),

@@ -1,6 +1,6 @@
 import { ROUTES } from '../../packages/api/src/index.ts'
 import type { Route } from '../../packages/api/src/route.ts'
-import { type Blocks, markCode, printCode } from './blocks.ts'
+import { type Blocks, formatCode, markCode } from './blocks.ts'
 
 /** One item for each call of the control API, in the order of the OpenAPI document. The paths are too long for a table. */
 export function routeBlocks(): Blocks {
@@ -8,7 +8,7 @@ export function routeBlocks(): Blocks {
     const fields = Object.keys(input?.shape ?? {}).filter((name) => !call.includes(`{${name}}`))
     const facts = [
       role === undefined ? 'It needs no token.' : `Role: \`${role}\`.`,
-      ...(fields.length > 0 ? [`Parameters: ${printCode(fields)}.`] : []),
+      ...(fields.length > 0 ? [`Parameters: ${formatCode(fields)}.`] : []),
     ]
     return `* \`${call}\`: ${markCode(summary)}. ${facts.join(' ')}`
   })

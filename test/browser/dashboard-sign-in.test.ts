@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import type { OverridesBody } from '@windrose/api'
-import { printTokens } from '@windrose/config'
+import { formatTokens } from '@windrose/config'
 import { hashToken } from '@windrose/system'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
@@ -21,7 +21,7 @@ const PROXY_ADDRESS = Object.values(networkInterfaces())
   .flatMap((addresses) => addresses ?? [])
   .find(({ family, internal }) => family === 'IPv4' && !internal)!.address
 const tokensOf = (...tokens: readonly string[]): string =>
-  printTokens(tokens.map((token) => ({ name: token.split('-').at(-1)!, role: 'operate', sha256: hashToken(token) })))
+  formatTokens(tokens.map((token) => ({ name: token.split('-').at(-1)!, role: 'operate', sha256: hashToken(token) })))
 
 let authority: Authority
 let server: TestServer

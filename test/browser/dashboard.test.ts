@@ -9,7 +9,7 @@ import type { Browser, Page } from 'playwright-core'
 import { fetchApi } from '../../bench/src/measure/fetch-api.ts'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { type Authority, createAuthority } from '../../packages/agent/src/testing/certificates.ts'
-import { printTokens } from '../../packages/config/src/process/control-tokens.ts'
+import { formatTokens } from '../../packages/config/src/process/control-tokens.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { hashToken } from '../../packages/system/src/credentials/token-hash.ts'
 import { findBarriers, keepPicture, READ_TOKEN, signIn } from '../support/browser.ts'
@@ -73,7 +73,7 @@ zones:
   gslb.example: { records: gslb.example.zone, steer: { www: web, whoami: whoami } }
 `,
       'gslb.example.zone': ZONE,
-      'tokens.yaml': printTokens([
+      'tokens.yaml': formatTokens([
         { name: 'alice', role: 'operate', sha256: hashToken(TOKEN) },
         { name: 'reader', role: 'read', sha256: hashToken(READ_TOKEN) },
       ]),

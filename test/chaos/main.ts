@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { printGoals, printSection } from '../../bench/src/report/print-section.ts'
+import { formatGoals, formatSection } from '../../bench/src/report/print-section.ts'
 import type { Section } from '../../bench/src/report/section.ts'
 import { BLIND_FAULTS } from './blind-faults.ts'
 import { BURNT, DRAINED, FAULTS, type Fault } from './faults.ts'
@@ -141,7 +141,7 @@ await Promise.all(Array.from({ length: Math.min(Number(values.worlds), trials.le
 sections.push(sectionOf(played), sightSectionOf(played))
 if (modelled !== undefined) sections.push(await modelled)
 const goals = sections.flatMap((section) => section.goals)
-console.log(`${printGoals(goals)}\n${sections.map(printSection).join('\n')}`)
+console.log(`${formatGoals(goals)}\n${sections.map(formatSection).join('\n')}`)
 if (goals.some(({ value, max }) => value > max)) process.exitCode = 1
 if (process.exitCode !== 1) rmSync(folder, { recursive: true })
 process.exit()

@@ -1,4 +1,4 @@
-import { printPrefix, SPECIAL_PURPOSE } from '@windrose/ip'
+import { formatPrefix, SPECIAL_PURPOSE } from '@windrose/ip'
 import type { GdnsdFiles } from '../support/gdnsd.ts'
 import { seededRandom } from '../support/mutations.ts'
 import { composeClientsDatabase } from './clients-database.ts'
@@ -36,7 +36,7 @@ export const NETWORKS = [
 ] as const
 
 /** Special-purpose networks, which have no location. gdnsd treats those below ::/96 as IPv4. */
-export const SPECIAL_NETWORKS: readonly string[] = SPECIAL_PURPOSE.map(printPrefix).filter(
+export const SPECIAL_NETWORKS: readonly string[] = SPECIAL_PURPOSE.map(formatPrefix).filter(
   (network) => !/^::1?\//.test(network),
 )
 

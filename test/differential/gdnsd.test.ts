@@ -1,4 +1,4 @@
-import { EMBEDDING_PREFIXES, isSpecialPurpose, maskAddress, printPrefix, readPrefix } from '@windrose/ip'
+import { EMBEDDING_PREFIXES, formatPrefix, isSpecialPurpose, maskAddress, readPrefix } from '@windrose/ip'
 import { seededRandom } from '../support/mutations.ts'
 import { windrose } from '../support/processes.ts'
 import { UdpClient } from '../support/udp-client.ts'
@@ -12,7 +12,7 @@ import { type Answer, askAll, type Compared, isSameAnswer, type Probe, SERVICES 
 /** Random clients in the allocated address space; a fifth as many more are in networks that the configuration mentions. */
 const RANDOM_CLIENTS = 8000
 const CHOSEN_CLIENTS = 2000
-const CARRIERS = EMBEDDING_PREFIXES.map(printPrefix)
+const CARRIERS = EMBEDDING_PREFIXES.map(formatPrefix)
 
 describe('a configuration of gdnsd, imported,', () => {
   let world: ImportedWorld
@@ -55,7 +55,7 @@ describe('a configuration of gdnsd, imported,', () => {
   test('an imported configuration has scopes that are valid for every client in them', async () => {
     const neighbours = compared.map(({ probe, our }) => {
       const address = neighbourOf(readPrefix(probe.subnet)!.prefix.address, our.scope!)
-      return { ...probe, subnet: printPrefix({ address, length: address.length * 8 }) }
+      return { ...probe, subnet: formatPrefix({ address, length: address.length * 8 }) }
     })
     const answers = await askAll(ours, neighbours)
     const wrong = compared.filter(({ our }, i) => !isSameAnswer(our, answers[i]!))
@@ -127,7 +127,7 @@ describe('a configuration of gdnsd, imported,', () => {
       }
       if (isSpecialPurpose(address)) continue
       const length = random() < 0.5 ? (isIpv4 ? 24 : 56) : address.length * 8
-      return printPrefix({ address: maskAddress(address, length), length })
+      return formatPrefix({ address: maskAddress(address, length), length })
     }
   }
 
@@ -139,7 +139,7 @@ describe('a configuration of gdnsd, imported,', () => {
     const networks = [NETWORKS.map(([network]) => network), SPECIAL_NETWORKS, FINE_BLOCKS, CARRIERS][below(4)]!
     const { address, length } = readPrefix(networks[below(networks.length)]!)!.prefix
     const client = neighbourOf(address, length)
-    return printPrefix({ address: client, length: client.length * 8 })
+    return formatPrefix({ address: client, length: client.length * 8 })
   }
 
   /** Another address with the same prefix. */

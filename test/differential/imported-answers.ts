@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { printRdata, Rtype, readName } from '@windrose/dns'
+import { formatRdata, Rtype, readName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import type { ImportResult } from '@windrose/importers'
 import { readAddress, readPrefix } from '@windrose/ip'
@@ -72,7 +72,7 @@ export class ImportedAnswers {
     }
     if (decision === undefined)
       add(
-        response.answers.map(({ rtype, rdata }) => printRdata(rtype, rdata)),
+        response.answers.map(({ rtype, rdata }) => formatRdata(rtype, rdata)),
         1,
       )
     else

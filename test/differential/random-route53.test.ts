@@ -38,7 +38,7 @@ test.each(SEEDS)(
         const given = ours.ask({ name: Name.slice(0, -1), type: Type, client })
         const expected = theirs.answer(Name, Type, client)
         if (explained.has(Name) || isSame(given, expected)) return []
-        return [`${Name} ${Type} ${client}: ${print(given)}, not ${print(expected)}`]
+        return [`${Name} ${Type} ${client}: ${format(given)}, not ${format(expected)}`]
       })
       expect(wrong).toEqual([])
       expect(ours.warnings).toEqual([])
@@ -79,7 +79,7 @@ function isSame(given: Shares, expected: Shares): boolean {
   return answers.every((answer) => Math.abs((given.get(answer) ?? 0) - (expected.get(answer) ?? 0)) < 0.001)
 }
 
-function print(shares: Shares): string {
+function format(shares: Shares): string {
   return [...shares].map(([answer, share]) => `${answer} (${share.toFixed(3)})`).join(' or ') || 'nothing'
 }
 

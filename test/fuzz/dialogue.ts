@@ -1,5 +1,5 @@
 import { composeMessage, type Message, parseMessage, queryMessage, Rtype } from '@windrose/dns'
-import { type Address, maskAddress, type Prefix, printAddress, printPrefix } from '@windrose/ip'
+import { type Address, formatAddress, formatPrefix, maskAddress, type Prefix } from '@windrose/ip'
 import { ambientFrom, Exchange, type ExplainedQuestion, Runtime, respond, SILENCE } from '@windrose/nameserver'
 import { plainHealth, setHealth, Verdict } from '@windrose/steering'
 import { nameOf, type World } from './worlds.ts'
@@ -41,7 +41,7 @@ export class Dialogue {
     const client = this.#below(5) === 0 ? undefined : this.#subnet()
     const draw = Math.floor(this.#random() * 2 ** 32)
     const question = { qname: nameOf(name), qtype, resolver, draw, ...(client === undefined ? {} : { client }) }
-    const text = `${name} TYPE${qtype} from ${printAddress(resolver)} for ${client && printPrefix(client)}, draw ${draw}`
+    const text = `${name} TYPE${qtype} from ${formatAddress(resolver)} for ${client && formatPrefix(client)}, draw ${draw}`
     return { question, response: this.#ask(question), text }
   }
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sign } from '@windrose/answering'
 import { storeTeamTexts } from '@windrose/config/teams/pack-team'
-import { composeMessage, parseMessage, printName, printRr, queryMessage, Rcode, Rtype, readName } from '@windrose/dns'
+import { composeMessage, formatName, formatRr, parseMessage, queryMessage, Rcode, Rtype, readName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
 import { ambientFrom, Exchange, Runtime, respond } from '@windrose/nameserver'
@@ -56,7 +56,7 @@ const QUESTIONS = ASKED_NAMES.flatMap(
           const question = { qname: readName(fullName(name)), qtype: Rtype[type], client: readPrefix(client).prefix }
           const query = queryMessage(question)
           const packet = composeMessage({ ...query, edns: { ...query.edns, dnssecOk: i % 2 === 0 } })
-          return { name: printName(question.qname), text: `${name} ${type} from ${client}`, packet }
+          return { name: formatName(question.qname), text: `${name} ${type} from ${client}`, packet }
         },
       ),
     ),
@@ -86,10 +86,10 @@ const isGranted = ({ names }, name) =>
 function outsideOf(grant, response) {
   const { rcode, answers, authorities, additionals, edns } = parseMessage(response)
   const print = (records) =>
-    records.flatMap((one) => (one.rtype === Rtype.RRSIG ? `RRSIG of ${printName(one.owner)}` : printRr(one)))
-  const isOutside = ({ owner }) => !isGranted(grant, printName(owner))
+    records.flatMap((one) => (one.rtype === Rtype.RRSIG ? `RRSIG of ${formatName(one.owner)}` : formatRr(one)))
+  const isOutside = ({ owner }) => !isGranted(grant, formatName(owner))
   const entry = answers.findIndex(
-    (one) => one.rtype === Rtype.CNAME && isGranted(grant, printRr(one).split(/\s/).at(-1)),
+    (one) => one.rtype === Rtype.CNAME && isGranted(grant, formatRr(one).split(/\s/).at(-1)),
   )
   if (entry >= 0) return { rcode: 'any', answers: print(answers.slice(0, entry + 1)) }
   // The addresses of the names that MX and SRV records lead to are optional (RFC 2181 section 9).

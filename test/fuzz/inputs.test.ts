@@ -5,9 +5,9 @@ import { readTsigKey } from '@windrose/config'
 import {
   composeMessage,
   EdnsOption,
+  formatRr,
   type Name,
   parseMessage,
-  printRr,
   queryMessage,
   Rtype,
   readMasterFile,
@@ -69,8 +69,8 @@ test('any master file is refused with a position, or its printed records can be 
       expect(message).not.toBe('')
       expect(position.line).toBeLessThanOrEqual(text.split('\n').length)
     }
-    const printed = records.map(printRr).join('\n')
-    expect(read(printed).records.map(printRr).join('\n')).toBe(printed)
+    const printed = records.map(formatRr).join('\n')
+    expect(read(printed).records.map(formatRr).join('\n')).toBe(printed)
   }
 })
 

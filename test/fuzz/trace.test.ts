@@ -1,4 +1,4 @@
-import { type Message, printRr } from '@windrose/dns'
+import { formatRr, type Message } from '@windrose/dns'
 import { type ExplainedQuestion, explain, type Snapshot } from '@windrose/nameserver'
 import fc from 'fast-check'
 import { seededRandom } from '../support/mutations.ts'
@@ -41,8 +41,8 @@ function converse(world: World, random: () => number, counts: Counts): void {
     const asked = dialogue.next()
     const { question, response } = asked
     const explanation = explain(question, snapshot)!
-    const told = printMessage(explanation.response)
-    const sent = printMessage(response)
+    const told = formatMessage(explanation.response)
+    const sent = formatMessage(response)
     if (told !== sent) fail(asked, [`the explanation has another response: ${told}`, sent])
     const found = differences(explanation, response, snapshot)
     if (found.length > 0) fail(asked, found)
@@ -60,9 +60,9 @@ function converse(world: World, random: () => number, counts: Counts): void {
   }
 }
 
-function printMessage(message: Message): string {
+function formatMessage(message: Message): string {
   const { rcode, aa, tc, answers, authorities, additionals } = message
-  const records = [answers, authorities, additionals].map((section) => section.map(printRr).join('; '))
+  const records = [answers, authorities, additionals].map((section) => section.map(formatRr).join('; '))
   return [rcode, aa, tc, ...records, scopeOf(message)].join(' | ')
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { EdnsOption, type Message, printRr, printRtype, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { EdnsOption, formatRr, formatRtype, type Message, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { composeQuery } from '../../packages/nameserver/src/testing/fixture.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -124,19 +124,19 @@ afterAll(async () => {
 
 /** Asks over TCP, and over UDP with the cookie. Both must give the same records, so one validation holds for both. */
 async function ask(name: string, type: number): Promise<Message> {
-  const question = `${name} ${printRtype(type)}`
+  const question = `${name} ${formatRtype(type)}`
   const query = composeQuery(question, { dnssecOk: true, options: [{ code: EdnsOption.COOKIE, data: cookie }] })
   const { message } = readResponse(await tcp.exchange(query))
-  const print = ({ rcode, answers, authorities, additionals }: Message): string =>
-    [question, rcode, ...[...answers, ...authorities, ...additionals].map(printRecord)].join('\n')
-  assert.strictEqual(print((await udp.exchange(query))!.message), print(message))
-  assert(message.rcode === Rcode.NOERROR || message.rcode === Rcode.NXDOMAIN, print(message))
+  const format = ({ rcode, answers, authorities, additionals }: Message): string =>
+    [question, rcode, ...[...answers, ...authorities, ...additionals].map(formatRecord)].join('\n')
+  assert.strictEqual(format((await udp.exchange(query))!.message), format(message))
+  assert(message.rcode === Rcode.NOERROR || message.rcode === Rcode.NXDOMAIN, format(message))
   return message
 }
 
 /** Without the TTL, which a signature does not cover. */
-function printRecord(record: Rr): string {
-  return printRr({ ...record, ttl: 0 })
+function formatRecord(record: Rr): string {
+  return formatRr({ ...record, ttl: 0 })
 }
 
 async function isValid(name: string, type: number): Promise<boolean> {
@@ -147,7 +147,7 @@ async function isValid(name: string, type: number): Promise<boolean> {
     await delv.closed
     return delv.output.includes('fully validated') && !/failed: (?!ncache)/.test(delv.output)
   }
-  const query = composeQuery(`${name} ${printRtype(type)}`, { dnssecOk: true, message: { rd: true } })
+  const query = composeQuery(`${name} ${formatRtype(type)}`, { dnssecOk: true, message: { rd: true } })
   return (await resolver.exchange(query))?.message.ad === true
 }
 
@@ -159,7 +159,7 @@ test.each(NAMES)('%s has a valid answer for every type, over TCP and over UDP wi
     await ask(name, type)
     // The DS records of an apex belong to the parent.
     if (!canBeValidated(type) || (type === Rtype.DS && name in LABELS)) continue
-    if (!(await isValid(name, type))) invalid.push(printRtype(type))
+    if (!(await isValid(name, type))) invalid.push(formatRtype(type))
   }
   assert.strictEqual(invalid.join(), '', `invalid: ${invalid.join()}\n${unbound.output}`)
   expect(await metric(server, 'windrose_dns_cookie_queries_total')).toBeGreaterThanOrEqual(proven + 2 * TYPES.length)
@@ -171,12 +171,12 @@ test.each([
 ])('every referral to %s has the valid proof of whether the child is signed', async (cut, proofType) => {
   expect(await isValid(cut, Rtype.DS)).toBe(true)
   const { answers, authorities } = await ask(cut, Rtype.DS)
-  const validated = [...answers, ...authorities].map(printRecord)
+  const validated = [...answers, ...authorities].map(formatRecord)
   for (const name of [cut, `ns.${cut}`]) {
     for (const type of TYPES.filter((one) => name !== cut || one !== Rtype.DS)) {
       const proof = (await ask(name, type)).authorities.filter(({ rtype }) => rtype !== Rtype.NS)
       expect([type, ...proof.map(({ rtype }) => rtype)]).toEqual([type, proofType, Rtype.RRSIG])
-      expect(validated).toEqual(expect.arrayContaining(proof.map(printRecord)))
+      expect(validated).toEqual(expect.arrayContaining(proof.map(formatRecord)))
     }
   }
 })

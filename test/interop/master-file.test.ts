@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
   foldName,
+  formatName,
+  formatRr,
+  formatRtype,
   type Name,
-  printName,
-  printRr,
-  printRtype,
   type Rr,
   readMasterFile,
   readName,
@@ -61,7 +61,7 @@ describe.each(CASES)('%s', (apex, forLdns) => {
   if (forLdns === 'nothing') return
   test('the zone has the same records in ldns after we have printed it', () => {
     // ldns prints quotes and leading dollar signs in names without escapes, so its output cannot be read back.
-    const all = records().filter(({ owner }) => !/["$]/.test(printName(owner)))
+    const all = records().filter(({ owner }) => !/["$]/.test(formatName(owner)))
     expect(linesOf(readOurselves(apex, readZone(printed(apex, all), all)))).toEqual(linesOf(all))
   })
 })
@@ -70,8 +70,8 @@ describe.each(CASES)('%s', (apex, forLdns) => {
 function linesOf(records: readonly Rr[]): string[] {
   return records
     .map((rr) => {
-      const owner = printName(foldName(rr.owner))
-      return `${owner} ${rr.ttl} ${printRtype(rr.rtype)} ${Buffer.from(rr.rdata).toString('hex')}`
+      const owner = formatName(foldName(rr.owner))
+      return `${owner} ${rr.ttl} ${formatRtype(rr.rtype)} ${Buffer.from(rr.rdata).toString('hex')}`
     })
     .sort()
 }
@@ -87,7 +87,7 @@ function readOurselves(apex: string, text: string): Rr[] {
 
 function printed(apex: string, records: readonly Rr[]): string {
   const file = join(folder, `${apex}.printed`)
-  writeFileSync(file, `${records.map(printRr).join('\n')}\n`)
+  writeFileSync(file, `${records.map(formatRr).join('\n')}\n`)
   return file
 }
 
@@ -101,7 +101,7 @@ function checkzone(apex: string, file: string): string {
 
 /** The zone as ldns prints it, with all rdata in hexadecimal, so that the wire formats are compared. */
 function readZone(file: string, records: readonly Rr[]): string {
-  const types = [...new Set(records.map(({ rtype }) => printRtype(rtype)))].filter((type) => !type.startsWith('TYPE'))
+  const types = [...new Set(records.map(({ rtype }) => formatRtype(rtype)))].filter((type) => !type.startsWith('TYPE'))
   return run('ldns-read-zone', 'ldnsutils', [...types.flatMap((type) => ['-u', type]), file])
 }
 

@@ -1,5 +1,5 @@
 import { createPublicKey } from 'node:crypto'
-import { Algorithm, printRdata, printRr, Rtype } from '@windrose/dns'
+import { Algorithm, formatRdata, formatRr, Rtype } from '@windrose/dns'
 import { dsRdata } from '../../packages/dnssec/src/ds-record.ts'
 import type { KeyTimes } from '../../packages/dnssec/src/key-times.ts'
 import { makeZoneKey, type ZoneKey } from '../../packages/dnssec/src/zone-key.ts'
@@ -32,7 +32,7 @@ function replacing(apex: string, [activate, remove]: readonly [number, number], 
   const { signer, records } = signingOf(nameOf(apex), [old, next], now)!
   const [first, ...others] = records
   const pair: KeyPair = { signer, publicKey: createPublicKey(next.privateKey), dnskey: first!.rdata }
-  const text = `www A 192.0.2.1\n${others.map(printRr).join('\n')}`
+  const text = `www A 192.0.2.1\n${others.map(formatRr).join('\n')}`
   return { apex, pair, text, anchor: { apex, dnskey: (ds === 'old' ? old : next).dnskey } }
 }
 
@@ -48,7 +48,7 @@ const REPLACING = [
 /** A signed child zone, and the DS record for it in the parent. */
 const CHILD_KEY = makeKey()
 const CHILD = 'safe.example.org.'
-const DS = printRdata(Rtype.DS, dsRdata(nameOf(CHILD), { ...CHILD_KEY, ...CHILD_KEY.signer.zoneKeys[0]! }))
+const DS = formatRdata(Rtype.DS, dsRdata(nameOf(CHILD), { ...CHILD_KEY, ...CHILD_KEY.signer.zoneKeys[0]! }))
 
 /** The address of the server for the child zones. */
 export const CHILD_HOST = '127.0.0.4'

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { printRdata, Rcode, Rtype } from '@windrose/dns'
+import { formatRdata, Rcode, Rtype } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
 import type { Fixture } from '../../packages/nameserver/src/testing/fixture.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
@@ -120,7 +120,7 @@ describe('third-party validators', () => {
     const names = [...new Set(QUESTIONS.map((question) => question.split(' ')[0]!.toLowerCase()))].filter(
       (name) => name.endsWith('example.org') && !name.startsWith('sub.') && !name.startsWith('safe.'),
     )
-    const keys = ANCHORS.map(({ apex, dnskey }) => `${apex} 3600 IN DNSKEY ${printRdata(Rtype.DNSKEY, dnskey)}\n`)
+    const keys = ANCHORS.map(({ apex, dnskey }) => `${apex} 3600 IN DNSKEY ${formatRdata(Rtype.DNSKEY, dnskey)}\n`)
     writeFileSync(join(folder, 'keys'), keys.join(''))
     const servers = ANCHORS.flatMap(({ apex }) => ['-x', `${apex}+:ns1.${apex}=${HOST}:${port}`])
     const probed = join(folder, 'probed.json')

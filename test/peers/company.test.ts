@@ -76,12 +76,12 @@ describeAsRoot('the company', () => {
 
   test('every client begins with living addresses, and two servers choose the same sites', async () => {
     expect(usual.filter((one) => !isLiving(one)).map(nameOf)).toEqual([])
-    const print = (answers: Answer[]): string[] =>
+    const format = (answers: Answer[]): string[] =>
       answers.filter(({ service }) => !SPREAD.includes(service)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
-    expect(print(usual)).toEqual(
+    expect(format(usual)).toEqual(
       expect.arrayContaining(['web DE A: web/fra', 'web US AAAA: web/iad', 'web JP A: web/sin']),
     )
-    expect(print(await askAs(inventory, clients, SITES[2]!.ipv4))).toEqual(print(usual))
+    expect(format(await askAs(inventory, clients, SITES[2]!.ipv4))).toEqual(format(usual))
   })
 
   test(

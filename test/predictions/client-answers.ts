@@ -83,7 +83,7 @@ export function sitesIn({ answers }) {
   return [...new Set(Object.values(answers).flat(2).map(siteOf))]
 }
 
-export function printClient({ name, network, answers }) {
+export function formatClient({ name, network, answers }) {
   const print = (family) => [...new Set(answers[family].map((addresses) => addresses.join(' ') || 'nothing'))]
   return `${network} gets for ${name} A: ${print('ipv4').join(' | ')}, AAAA: ${print('ipv6').join(' | ')}`
 }

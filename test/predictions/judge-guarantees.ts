@@ -3,14 +3,14 @@ import {
   distanceKm,
   familiesOf,
   fareOf,
+  formatClient,
   isInArea,
   NETWORKS,
-  printClient,
   sitesIn,
   turnsClientsAway,
 } from './client-answers.ts'
 import { hasKey, limitedSites, limitOf, namesOf } from './loss-settings.ts'
-import { findDoubt, isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
+import { findDoubt, formatProof, isAssumed, JUDGED, prove } from './run-judge.ts'
 import { withFleet } from './simulated-fleet.ts'
 import { SITE_NAMES, SITES, siteOf } from './world.ts'
 
@@ -141,7 +141,7 @@ async function judgeMoment(fleet, proofs, past) {
     const doubt = findDoubt(status, index)
     const hasSources = hasKey(settings.services, 'sources') || isAssumed(proof, /source/)
     if (doubt?.kind === 'guarantee_broken' && !hasSources && status.overrides.length === 0 && !past.hasBeenFull)
-      throw new Error(`${printProof(proof)}, but status says: ${doubt.message}`)
+      throw new Error(`${formatProof(proof)}, but status says: ${doubt.message}`)
     // Rule: a running server proves again with the endpoints that sources really list.
     if (doubt !== undefined && hasSources) continue
     const most = guarantee.survives ?? guarantee.lost
@@ -158,7 +158,7 @@ async function judgeMoment(fleet, proofs, past) {
     const wrong = clients.find(
       (client) => isAbout(settings, guarantee, client) && breaks(fleet, guarantee, client, past.first),
     )
-    if (wrong !== undefined) throw new Error(`${printProof(proof)}, but ${printClient(wrong)}`)
+    if (wrong !== undefined) throw new Error(`${formatProof(proof)}, but ${formatClient(wrong)}`)
   }
 }
 
@@ -183,7 +183,7 @@ function judgeCopies(fleet, proofs) {
       const networks = NETWORKS.filter((network) => isAbout(settings, guarantee, { service, network }))
       if (networks.some((network) => copy.some((address) => isWrong(network, address))))
         throw new Error(
-          `${printProof(proof)}, but a secondary answers ${name} with ${copy.join(' ')}, whatever is down`,
+          `${formatProof(proof)}, but a secondary answers ${name} with ${copy.join(' ')}, whatever is down`,
         )
     }
   }
@@ -203,7 +203,7 @@ async function seeCounterexamples(fleet, proofs) {
       !isAbout(settings, guarantee, { service: guarantee.service, network }) ||
       down.length > (guarantee.survives ?? guarantee.lost)
     )
-      throw new Error(`${printProof(proof)}, but the guarantee is not about that case`)
+      throw new Error(`${formatProof(proof)}, but the guarantee is not about that case`)
     const isSeen = (client) =>
       site === null
         ? client.answers[family].some(
@@ -224,7 +224,7 @@ async function seeCounterexamples(fleet, proofs) {
     const unnoticed = down.filter((lost) => endpoints.some((one) => one.site === lost && one.verdict === 'up'))
     for (const lost of unnoticed) await fleet.override(lost, 'down')
     await fleet.wait(2000)
-    if (!isOnWire()) throw new Error(`${printProof(proof)}, but ${printClient(ask(100)[0])}`)
+    if (!isOnWire()) throw new Error(`${formatProof(proof)}, but ${formatClient(ask(100)[0])}`)
     for (const lost of unnoticed) await fleet.clear(`site:${lost}`)
     await fleet.wait(2000)
   }

@@ -1,6 +1,6 @@
 import { addressOf, NETWORKS, neighbourOf } from './client-answers.ts'
 import { hasKey, limitedSites, limitOf, namesOf } from './loss-settings.ts'
-import { findDoubt, isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
+import { findDoubt, formatProof, isAssumed, JUDGED, prove } from './run-judge.ts'
 import { withFleet } from './simulated-fleet.ts'
 import { siteOf } from './world.ts'
 
@@ -122,7 +122,7 @@ async function judgeProven(fleet, proof, name, lost) {
     const share = last.reduce((sum, shares) => sum + (shares[site] ?? 0) / last.length, 0)
     if ((share - errorOf(share, count * last.length)) * load > 1.05 * limitOf(settings, site))
       throw new Error(
-        `${printProof(proof)}, but ${site} gets ${Math.round(share * load)} and holds ${limitOf(settings, site)}`,
+        `${formatProof(proof)}, but ${site} gets ${Math.round(share * load)} and holds ${limitOf(settings, site)}`,
       )
   }
 }
@@ -135,6 +135,6 @@ function judgeRefuted(settings, proofs, nameOf, losses) {
         const share = shares.get(nameOf(proof))[site] ?? 0
         return (share + errorOf(share, SAMPLES)) * proof.guarantee.load > limitOf(settings, site)
       })
-    if (!losses.some(mayBeFull)) throw new Error(`${printProof(proof)}, but no loss fills a site`)
+    if (!losses.some(mayBeFull)) throw new Error(`${formatProof(proof)}, but no loss fills a site`)
   }
 }

@@ -1,6 +1,6 @@
-import { askClients, familiesOf, fareOf, printClient } from './client-answers.ts'
+import { askClients, familiesOf, fareOf, formatClient } from './client-answers.ts'
 import { isUnchecked, namesOf } from './loss-settings.ts'
-import { isAssumed, JUDGED, printProof, prove } from './run-judge.ts'
+import { formatProof, isAssumed, JUDGED, prove } from './run-judge.ts'
 import { withFleet } from './simulated-fleet.ts'
 import { siteOf, ZONE } from './world.ts'
 
@@ -61,7 +61,7 @@ class Loss {
       }
       if (!named.includes(service)) {
         // A name that leads to itself fails some of its clients with or without a loss.
-        if (glance.fare === 'left' && !isPartial && !this.fleet.hasCnameLoop) fail(printClient(glance.client))
+        if (glance.fare === 'left' && !isPartial && !this.fleet.hasCnameLoop) fail(formatClient(glance.client))
         continue
       }
       // A service that had unserved clients before the loss may be named again.
@@ -146,5 +146,5 @@ function predictionsOf(proof, site) {
   const named = `${counterexample?.down}` === site ? [guarantee.service] : []
   return isAssumed(proof, /source/)
     ? []
-    : [{ who: 'check', said: printProof(proof), named, isPartial: result !== 'proven' }]
+    : [{ who: 'check', said: formatProof(proof), named, isPartial: result !== 'proven' }]
 }

@@ -37,7 +37,7 @@ export function isAssumed({ assumes }, words) {
   return assumes.some((assumption) => words.test(assumption))
 }
 
-export function printProof({ guarantee, result, message, assumes }) {
+export function formatProof({ guarantee, result, message, assumes }) {
   return `${JSON.stringify(guarantee)} is ${result} (${[message ?? [], assumes].flat().join('; ')})`
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { printRdata, Rtype, readName } from '@windrose/dns'
+import { formatRdata, Rtype, readName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import { evaluateRule, TargetState } from '@windrose/health'
 import { readAddress, readPrefix } from '@windrose/ip'
@@ -79,7 +79,7 @@ export function sitesOf(answers) {
     // The records behind a CNAME are no choice of their own.
     const choices = response.answers.filter(({ rtype }, _, [first]) => rtype === first.rtype)
     const sites =
-      choices.length === 0 ? [null] : choices.map(({ rtype, rdata }) => siteOfTarget(printRdata(rtype, rdata)))
+      choices.length === 0 ? [null] : choices.map(({ rtype, rdata }) => siteOfTarget(formatRdata(rtype, rdata)))
     for (const site of sites) shares.set(site, (shares.get(site) ?? 0) + share / sites.length)
   }
   return shares

@@ -1,8 +1,8 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sendZone, sign } from '@windrose/answering'
-import { composeMessage, parseMessage, printName, queryMessage, Rclass, Rtype, readName } from '@windrose/dns'
-import { printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { composeMessage, formatName, parseMessage, queryMessage, Rclass, Rtype, readName } from '@windrose/dns'
+import { formatAddress, readAddress, readPrefix } from '@windrose/ip'
 import { urlOf } from '@windrose/simulator/host/store'
 import { CONTROL_SERVER, layoutOf } from '@windrose/simulator/layout'
 import { baseSettings } from '@windrose/simulator/world/configuration'
@@ -182,10 +182,10 @@ class SimulatedFleet {
       const query = composeMessage(queryMessage({ qname: readName(next), qtype, client }))
       const response = dns?.weigh(weight, () => dns.respond(query, readAddress(resolver)))
       const answers = response ? parseMessage(response).answers : []
-      const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? printAddress(rdata) : []))
+      const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? formatAddress(rdata) : []))
       const cname = answers.findLast(({ rtype }) => rtype === Rtype.CNAME)
       if (addresses.length > 0 || cname === undefined) return addresses
-      next = printName(cname.rdata)
+      next = formatName(cname.rdata)
     }
     this.hasCnameLoop = true
     return []
@@ -204,9 +204,9 @@ class SimulatedFleet {
     return [...{ [Symbol.iterator]: () => messages }]
       .flatMap((message) => parseMessage(message).answers)
       .filter(
-        ({ owner, rtype }) => printName(owner).replace('*', 'any') === name && [Rtype.A, Rtype.AAAA].includes(rtype),
+        ({ owner, rtype }) => formatName(owner).replace('*', 'any') === name && [Rtype.A, Rtype.AAAA].includes(rtype),
       )
-      .map(({ rdata }) => printAddress(rdata))
+      .map(({ rdata }) => formatAddress(rdata))
   }
 }
 

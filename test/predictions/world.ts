@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { readName } from '@windrose/dns'
 import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { makeMmdb } from '@windrose/geo/testing/mmdb'
-import { printFleetKeys } from '@windrose/system'
+import { formatFleetKeys } from '@windrose/system'
 
 /*
  * What random configurations refer to: sites, clients and files.
@@ -66,7 +66,7 @@ export function writeWorld(folder) {
     'names.txt': 'listed shop\n',
     'part.yaml': 'services: { extra: { policy: all, pools: { fra: [10.1.0.250] } } }',
     'tsig.key': `key "one" { algorithm hmac-sha256; secret "${Buffer.alloc(32, 1).toString('base64')}"; };`,
-    'fleet.yaml': printFleetKeys(new Map([['server:fra/ns1', [publicKey]]])),
+    'fleet.yaml': formatFleetKeys(new Map([['server:fra/ns1', [publicKey]]])),
     'fleet.key': privateKey.export({ format: 'pem', type: 'pkcs8' }),
     'tokens.yaml': '{}',
     'cookie.txt': '01'.repeat(16),

@@ -1,4 +1,4 @@
-import { isSpecialPurpose, maskAddress, printAddress, printPrefix, readAddress } from '@windrose/ip'
+import { formatAddress, formatPrefix, isSpecialPurpose, maskAddress, readAddress } from '@windrose/ip'
 import { seededRandom } from '../support/mutations.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { type Answered, UdpClient } from '../support/udp-client.ts'
@@ -47,7 +47,7 @@ describe('the scope of an answer', () => {
   }
 
   const subnetOf = (address: Uint8Array, length: number): string =>
-    printPrefix({ address: maskAddress(address, length), length })
+    formatPrefix({ address: maskAddress(address, length), length })
   const ask = (address: Uint8Array, length: number, type: 'A' | 'AAAA' = 'A') => ({
     name: 'www.gslb.example',
     type,
@@ -62,15 +62,15 @@ describe('the scope of an answer', () => {
     const sets = new Set<string>()
     const neighbours = clients.flatMap((address, i) => {
       const { scope = -1, rcode, addresses } = answers[i] ?? ({ rcode: -1, addresses: '' } as Answered)
-      if (rcode !== 0 || addresses === '') wrong.push(`${printAddress(address)}: rcode ${rcode}`)
-      if (scope < 1 || scope > whole) wrong.push(`${printAddress(address)}: scope ${scope}`)
+      if (rcode !== 0 || addresses === '') wrong.push(`${formatAddress(address)}: rcode ${rcode}`)
+      if (scope < 1 || scope > whole) wrong.push(`${formatAddress(address)}: scope ${scope}`)
       sets.add(addresses)
       return Array.from({ length: NEIGHBOURS }, () => ({ address: randomNeighbour(address, scope), scope, addresses }))
     })
     const theirs = await client.askAll(neighbours.map(({ address }) => ask(address, whole)))
     neighbours.forEach(({ address, scope, addresses }, i) => {
       const got = theirs[i]?.addresses
-      if (got !== addresses) wrong.push(`${printAddress(address)} in /${scope}: ${got}, not ${addresses}`)
+      if (got !== addresses) wrong.push(`${formatAddress(address)} in /${scope}: ${got}, not ${addresses}`)
     })
     expect(wrong).toEqual([])
     // With equal answers everywhere, the test would show nothing.

@@ -81,7 +81,7 @@ describe('the record', () => {
   })
 
   test('the summary counts the passes of each commit, and names all other files', () => {
-    expect(resultOf(`printSummary(${JSON.stringify([results[0], ...results])})`).split('\n')).toEqual([
+    expect(resultOf(`formatSummary(${JSON.stringify([results[0], ...results])})`).split('\n')).toEqual([
       '2 of 6 files passed on commit0',
       '1 of 6 files passed on commit1',
       'FAIL test/fail.ts',

@@ -20,7 +20,7 @@ function share(seconds: number, costs: Record<string, number>, seed = 0) {
       return { ...turn, outcome, ms: 1000 * costs[turn.file] }
     }
     const played = await shareTime(targets, { seed: ${seed}, lanes: 1, timeUp: time.signal, play })
-    return { played, summary: printSummary(targets, played) }
+    return { played, summary: formatSummary(targets, played) }
   })()`
   return JSON.parse(evaluate(['fuzz/share-time'], expression).stdout)
 }

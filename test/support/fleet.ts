@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
-import { type EntryWriter, printFleetKeys, writerKey } from '@windrose/system'
+import { type EntryWriter, formatFleetKeys, writerKey } from '@windrose/system'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { Running, WINDROSE } from './processes.ts'
 
@@ -78,7 +78,7 @@ export class TestFleet {
       writeFileSync(this.#fileOf(writer, 'key'), privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 })
     }
     const keys = new Map(machines.map(({ writer, publicKey }) => [writerKey(writer), [publicKey]]))
-    writeFileSync(join(this.#folder, 'fleet.yaml'), printFleetKeys(keys))
+    writeFileSync(join(this.#folder, 'fleet.yaml'), formatFleetKeys(keys))
     const users = machines.map(({ writer, password }) => {
       const rules = writer.kind === 'server' ? serverAcl(NAMESPACE) : agentAcl(NAMESPACE, writer, WRITTEN_BY_AGENTS)
       return `user ${userOf(writer)} >${password} ${rules}`

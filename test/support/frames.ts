@@ -1,4 +1,4 @@
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 
 /** A UDP datagram on Ethernet. This file composes and reads it by the RFCs, and shares no code with the server. */
 export interface Datagram {
@@ -68,8 +68,8 @@ export function readFrame(octets: Uint8Array): Datagram | undefined {
     destinationMac: mac(0),
     sourceMac: mac(6),
     tags,
-    source: printAddress(ip.subarray(first, first + size)),
-    destination: printAddress(ip.subarray(first + size, first + 2 * size)),
+    source: formatAddress(ip.subarray(first, first + size)),
+    destination: formatAddress(ip.subarray(first + size, first + 2 * size)),
     sourcePort: udp.readUInt16BE(0),
     destinationPort: udp.readUInt16BE(2),
     payload: new Uint8Array(udp.subarray(8)),

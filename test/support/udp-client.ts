@@ -1,6 +1,6 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { composeMessage, type Message, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
-import { type Prefix, printAddress, readPrefix } from '@windrose/ip'
+import { formatAddress, type Prefix, readPrefix } from '@windrose/ip'
 
 /** A question, with the other settings of the query. */
 export interface Question {
@@ -45,7 +45,7 @@ export function readResponse(packet: Uint8Array): Answered {
     tc: message.tc,
     addresses: message.answers
       .filter(({ rtype }) => rtype === Rtype.A || rtype === Rtype.AAAA)
-      .map(({ rdata }) => printAddress(rdata))
+      .map(({ rdata }) => formatAddress(rdata))
       .sort()
       .join(' '),
     scope: subnet?.data[3],

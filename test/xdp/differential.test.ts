@@ -34,7 +34,7 @@ async function startSide(settings: string) {
       for (let markers = 0; markers < MARKERS.length; await nextTurn()) {
         for (const datagram of client.receive()) {
           if (datagram.destinationPort === MARKER_PORT) markers++
-          else responses.push(printResponse(datagram))
+          else responses.push(formatResponse(datagram))
         }
       }
     },
@@ -47,7 +47,7 @@ async function startSide(settings: string) {
 }
 
 /** Without the link layer: there a response takes the way of its query over AF_XDP, and the route over sockets. */
-function printResponse({ source, sourcePort, destination, destinationPort, payload }: Datagram): string {
+function formatResponse({ source, sourcePort, destination, destinationPort, payload }: Datagram): string {
   return `${source}#${sourcePort} > ${destination}#${destinationPort} ${Buffer.from(payload).toString('hex')}`
 }
 

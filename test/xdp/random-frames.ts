@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { checksum, composeFrame, composeUdp, type Datagram, words } from '../support/frames.ts'
 import { below, hostilePacket } from '../support/mutations.ts'
 import { composeQuery } from '../support/udp-client.ts'
@@ -35,7 +35,7 @@ export function randomFrames(random: () => number): (serial: number) => readonly
     })
     const source = family === 4 ? [198, 18, ...octets(2)] : [0x20, 1, 0x0d, 0xb8, 1, ...octets(11)]
     return queryDatagram(family, {
-      source: printAddress(Uint8Array.from(source)),
+      source: formatAddress(Uint8Array.from(source)),
       sourcePort: 1024 + (serial % 30_000),
       tags: Array.from({ length: pick([0, 0, 0, 0, 1, 2]) }, tag),
       payload: random() < 0.25 ? hostilePacket(query, random) : query,

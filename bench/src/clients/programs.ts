@@ -129,7 +129,7 @@ export class ClientPrograms {
 }
 
 /** The clients and the proxies, each with its version. */
-export function printVersions(): string {
+export function formatVersions(): string {
   const programs = {
     Chromium: ['chromium', '--version'],
     Firefox: ['firefox-esr', '--version'],

@@ -5,7 +5,7 @@ import { WITH_SBIN } from '../network/own-network.ts'
 import type { Suite } from '../suites/bench.ts'
 import type { Played } from './outcome.ts'
 import { playScenes } from './play-scenes.ts'
-import { printVersions } from './programs.ts'
+import { formatVersions } from './programs.ts'
 import { reportScenes } from './report-scenes.ts'
 import { SCENES } from './scenes.ts'
 
@@ -31,7 +31,7 @@ export const realClients: Suite = async ({ folder, say }) => {
         played.push(await playScenes(join(folder, `clients-${played.length}`), scenes, hasHttp2))
       }
     }
-    return reportScenes(played, printVersions())
+    return reportScenes(played, formatVersions())
   } finally {
     run('ip link delete clients0; umount /etc/resolv.conf')
   }

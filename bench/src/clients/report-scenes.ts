@@ -12,7 +12,7 @@ export function reportScenes(played: readonly Played[], versions: string): Secti
     scene.title,
     ...CLIENTS.map((client) =>
       byVersion(scene)
-        .map((trials) => printCell(trials, client))
+        .map((trials) => formatCell(trials, client))
         .join(' / '),
     ),
   ])
@@ -42,7 +42,7 @@ function secondsLost(outcome: Outcome, client: Client): number {
   return sumSeconds(watched(outcome, client).filter(({ site }) => site === undefined))
 }
 
-function printCell(trials: readonly Outcome[], client: Client): string {
+function formatCell(trials: readonly Outcome[], client: Client): string {
   if (trials.some((one) => watched(one, client).at(-1)?.site === undefined)) return 'all'
   return mean(trials.map((one) => (one.scene === KEEPS_ADDRESS ? secondsKept : secondsLost)(one, client))).toFixed(0)
 }

@@ -35,7 +35,7 @@ export function reportCosts(played: ReadonlyMap<string, Played>): Section {
     text: [TEXT, ...Object.entries(NOT_TIMED).map(([why, names]) => `* ${why}: \`${names.join('`, `')}\`.`)].join('\n'),
     columns: ['command or route', ...shapes],
     rows: [
-      ...steps.map(({ step }) => [step, ...shapes.map((shape) => printCell(costsOf(shape, step)))]),
+      ...steps.map(({ step }) => [step, ...shapes.map((shape) => formatCell(costsOf(shape, step)))]),
       ['failover delay during reloads, s', ...delays.map(({ value }) => value.toFixed(1))],
     ],
     goals: [...listed, ...delays].sort((a, b) => gapOf(b) - gapOf(a)),
@@ -55,7 +55,7 @@ function goalOf(what: string, [own, other]: readonly (Cost | undefined)[], max: 
   return own && other ? [{ what, value: ratioOf(own, other), max, unit: ' times' }] : []
 }
 
-function printCell([own, other]: readonly Cost[]): string {
+function formatCell([own, other]: readonly Cost[]): string {
   if (own === undefined) return ''
   const seconds = own.seconds.toFixed(own.seconds < 0.1 ? 3 : 2)
   return other === undefined ? seconds : `${seconds} (${other.failure ? '< ' : ''}${ratioOf(own, other).toFixed(2)})`

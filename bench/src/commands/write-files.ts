@@ -51,12 +51,12 @@ export function writeFiles(folder: string, shape: Shape, dialect: Dialect): void
     teams: Array.from({ length: shape.teams }, (_, i) => grant(i)),
     zones: zoneLines,
   }
-  writeFile(folder, 'gslb/gslb.yaml', dialect.checkDefaults + printBlocks(blocks))
+  writeFile(folder, 'gslb/gslb.yaml', dialect.checkDefaults + formatBlocks(blocks))
   for (const { file, records } of zones.slice(0, zoneFiles)) writeFile(folder, `gslb/${file}`, records)
 
   const team = WORDS.slice(0, 5).map((word) => `t0-${word}`)
   const steered = `${ZONE}: { steer: { ${team.map((name) => `${name}.t0: ${name}`).join(', ')} } }`
-  writeFile(folder, 'team/team.yaml', printBlocks({ services: team.map(services.withSharedCheck), zones: [steered] }))
+  writeFile(folder, 'team/team.yaml', formatBlocks({ services: team.map(services.withSharedCheck), zones: [steered] }))
 
   const pairs = ['web', 'db', ...names].map(
     (name, i) => `${name} => { primary => ${addressOf(0, i)}, secondary => ${addressOf(1, i)} }`,
@@ -187,7 +187,7 @@ function recordsOf(zone: number, hosts: number, pick: Pick): string {
   ].join('\n')
 }
 
-function printBlocks(blocks: Readonly<Record<string, readonly string[]>>): string {
+function formatBlocks(blocks: Readonly<Record<string, readonly string[]>>): string {
   return Object.entries(blocks)
     .filter(([, lines]) => lines.length > 0)
     .map(([key, lines]) => `${key}:\n${lines.map((line) => `  ${line}\n`).join('')}`)

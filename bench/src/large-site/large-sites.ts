@@ -13,7 +13,7 @@ export const largeSites: Suite = async (bench) => {
   let flaw: string | undefined
   const run = async (title: string, size: Size, start: (size: Size) => Watcher, extras?: Extras): Promise<Figures> => {
     const figures = await measureWatcher(start(size), estate, size, extras)
-    rows.push([printSize(size), title, ...printFigures(figures)])
+    rows.push([formatSize(size), title, ...formatFigures(figures)])
     bench.say(rows.at(-1)!.join(' | '))
     flaw ??= flawOfWatcher(title, figures)
     return figures
@@ -34,7 +34,7 @@ export const largeSites: Suite = async (bench) => {
       const other = await windrose(OTHER_VERSION, size, extras, commandIn(bench.against!))
       for (const [figure, what, max] of maxima)
         goals.push({
-          what: `${what}, ${printSize(size)} / the other version`,
+          what: `${what}, ${formatSize(size)} / the other version`,
           value: own[figure] / other[figure],
           max,
           unit: '',
@@ -100,7 +100,7 @@ const COMPARISONS: readonly Comparison[] = [
   },
 ]
 
-function printSize(size: Size): string {
+function formatSize(size: Size): string {
   return `${countEndpoints(size).toLocaleString('en')} ${size.scheme}`
 }
 
@@ -125,7 +125,7 @@ connections, and serves the old ones. These are mean times until a service moves
 of it is down, and HAProxy when all is. A program that had left the healthy site has no time. The readers send the requests of ten
 dashboards and of Prometheus.`
 
-function printFigures({
+function formatFigures({
   start,
   startCpu,
   coreShare,
@@ -137,12 +137,12 @@ function printFigures({
   quietMegabytes,
   peakMegabytes,
 }: Figures): readonly string[] {
-  const print = (digits: number) => (value: number) => (Number.isNaN(value) ? '-' : value.toFixed(digits))
+  const format = (digits: number) => (value: number) => (Number.isNaN(value) ? '-' : value.toFixed(digits))
   return [
-    print(0)(start),
-    print(1)(startCpu),
-    ...[100 * coreShare, microseconds, 100 * dueShare].map(print(0)),
-    ...[silent, recovery, closed].map(print(1)),
-    ...[quietMegabytes, peakMegabytes].map(print(0)),
+    format(0)(start),
+    format(1)(startCpu),
+    ...[100 * coreShare, microseconds, 100 * dueShare].map(format(0)),
+    ...[silent, recovery, closed].map(format(1)),
+    ...[quietMegabytes, peakMegabytes].map(format(0)),
   ]
 }

@@ -1,4 +1,4 @@
-import { parseMessage, printName } from '@windrose/dns'
+import { formatName, parseMessage } from '@windrose/dns'
 import { isSpecialPurpose } from '@windrose/ip'
 import type { QuerySet } from './query-set.ts'
 import { RandomQueries } from './random-queries.ts'
@@ -25,7 +25,7 @@ test.each<[string, QuerySet, RegExp, number]>([
   queriesOf(set, 1, 200).forEach((query, i) => {
     if ('malformed' in query) throw new Error(query.malformed)
     expect(query.id).toBe(i)
-    const asked = printName(query.questions[0]!.qname)
+    const asked = formatName(query.questions[0]!.qname)
     expect(asked).toMatch(name)
     names.add(asked)
     const data = query.edns?.options[0]?.data ?? new Uint8Array(0)

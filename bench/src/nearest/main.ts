@@ -5,7 +5,7 @@ import { GeneratorProcess } from '../load/generator-process.ts'
 import { enterOwnNetwork } from '../network/own-network.ts'
 import { commandIn, versionsOf } from '../peers/windrose.ts'
 import { describeRun } from '../report/describe-run.ts'
-import { printGoals, printSection } from '../report/print-section.ts'
+import { formatGoals, formatSection } from '../report/print-section.ts'
 import type { Goal, Section } from '../report/section.ts'
 import type { Bench } from '../suites/bench.ts'
 import { extraDistance } from './extra-distance.ts'
@@ -72,7 +72,7 @@ async function main(args: readonly string[]): Promise<number> {
     for (const part of options.parts) {
       bench.say(`${new Date().toISOString().slice(11, 19)} ${part}`)
       for (const section of [await PARTS[part](bench, options)].flat()) {
-        console.log(printSection(section))
+        console.log(formatSection(section))
         goals.push(...section.goals)
       }
     }
@@ -80,7 +80,7 @@ async function main(args: readonly string[]): Promise<number> {
     bench.generator.stop()
     rmSync(bench.folder, { recursive: true, force: true })
   }
-  if (goals.length > 0) console.log(printGoals(goals))
+  if (goals.length > 0) console.log(formatGoals(goals))
   console.log(describeRun(['npm run bench -- --nearest', ...args].join(' '), []))
   return 0
 }

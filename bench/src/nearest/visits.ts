@@ -1,5 +1,5 @@
 import { composeMmdb } from '@windrose/geo'
-import { type Address, printAddress } from '@windrose/ip'
+import { type Address, formatAddress } from '@windrose/ip'
 import { SeededRandom } from '../load/seeded-random.ts'
 import { type Client, SITES } from './clients.ts'
 
@@ -24,7 +24,7 @@ export function simulateVisits(clients: readonly Client[], count: number, liars:
   for (let i = 0; i < count; i++) {
     const at = random() * total
     const { subnet, earlier } = clients[ends.findIndex((end) => end > at)]!
-    const network = printAddress(neighbour(subnet, seeded.below(16)))
+    const network = formatAddress(neighbour(subnet, seeded.below(16)))
     if (!lies.has(network)) lies.set(network, random() < liars)
     const lastMile = exponential(20)
     const slowest = Math.max(...Object.values(earlier))

@@ -1,23 +1,23 @@
 import type { Goal, Section } from './section.ts'
 
 /** Prints a section as Markdown that is also readable as plain text. Columns without any value are left out. */
-export function printSection({ title, text, columns, rows }: Section): string {
+export function formatSection({ title, text, columns, rows }: Section): string {
   const filled = (cells: readonly string[]): readonly string[] => cells.filter((_, i) => rows.some((row) => row[i]))
-  return `## ${title}\n\n${text.trim()}\n\n${printTable(filled(columns), rows.map(filled))}`
+  return `## ${title}\n\n${text.trim()}\n\n${formatTable(filled(columns), rows.map(filled))}`
 }
 
 /** Prints all goals with the measured values. */
-export function printGoals(goals: readonly Goal[]): string {
+export function formatGoals(goals: readonly Goal[]): string {
   const rows = goals.map(({ what, value, max, unit }) => [
     what,
     Number.isNaN(value) ? 'not measured' : `${round(value)}${unit}`,
     `${max}${unit}`,
     value <= max ? 'yes' : '**no**',
   ])
-  return printTable(['figure', 'measured', 'at most', 'reached'], rows)
+  return formatTable(['figure', 'measured', 'at most', 'reached'], rows)
 }
 
-function printTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
+function formatTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = columns.map((column, i) => Math.max(column.length, ...rows.map((row) => (row[i] ?? '').length)))
   const line = (cells: readonly string[]): string =>
     `| ${columns.map((_, i) => pad(cells[i] ?? '', widths[i]!, i > 0)).join(' | ')} |`

@@ -86,7 +86,7 @@ function measure(bench: Bench, peer: Peer, world: World): Promise<Megabytes> {
 
 /** windrose with a nearest service for each list of sites. With `originPort`, it probes the endpoints there. */
 function nearest(sites: readonly Site[], services: readonly (readonly Site[])[], originPort?: number): Peer {
-  const printService = (pools: readonly Site[], i: number): string => `  near${i}:
+  const formatService = (pools: readonly Site[], i: number): string => `  near${i}:
     policy: nearest
     answers: 2
     ttl: ${TTL_S}s
@@ -102,7 +102,7 @@ sites:
 ${sites.map(({ name, at }) => `  ${name}: { at: [${at.join(', ')}] }`).join('\n')}
 checks: { ${originPort === undefined ? '' : `web: { type: http, port: ${originPort} }`} }
 services:
-${services.map(printService).join('\n')}
+${services.map(formatService).join('\n')}
 zones:
   ${ZONE}: { records: zone, steer: { ${steer.join(', ')} } }
 `

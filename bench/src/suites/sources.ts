@@ -20,7 +20,7 @@ const COUNTED = 40
 export const sources: Suite = async (bench) => {
   const plain = await measure(bench, false)
   const checked = await measure(bench, true)
-  const row = (what: string, print: (figures: Figures) => string): string[] => [what, print(plain), print(checked)]
+  const row = (what: string, format: (figures: Figures) => string): string[] => [what, format(plain), format(checked)]
   const cost = ({ quiet, changing, ratio }: Cost): string =>
     `${quiet.toFixed(2)}, ${changing.toFixed(2)}, ${ratio.toFixed(2)}`
   const whole = (count: number): string => Math.round(count).toLocaleString('en')

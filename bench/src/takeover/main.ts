@@ -12,7 +12,7 @@ import type { LoadResult } from '../load/load.ts'
 import { SpeedWatch } from '../measure/speed-watch.ts'
 import { untilAnswering } from '../peers/peer.ts'
 import { serveCommand, writeWindroseFiles } from '../peers/windrose.ts'
-import { printGoals } from '../report/print-section.ts'
+import { formatGoals } from '../report/print-section.ts'
 import { STEERED } from '../suites/workloads.ts'
 import { WORLD, ZONE } from '../world/world.ts'
 import { askOverTcp, type TcpResult } from './tcp-clients.ts'
@@ -136,7 +136,7 @@ try {
     { what: 'slowest UDP answer, of that without takeovers', value: slowest(busy) / slowest(calm), max: 2, unit: 'x' },
     { what: 'slowest TCP answer, of that without takeovers', value: busy.slowest / calm.slowest, max: 2, unit: 'x' },
   ]
-  console.log(`\n${printGoals(goals)}`)
+  console.log(`\n${formatGoals(goals)}`)
 } finally {
   generator.stop()
   for (const line of readFileSync(join(folder, 'log'), 'utf8').split('\n')) {

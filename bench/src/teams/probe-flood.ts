@@ -7,7 +7,7 @@ import { median } from '../measure/statistics.ts'
 import { COMMAND, commandIn, withoutKeptConnections } from '../peers/windrose.ts'
 import type { Bench, Suite } from '../suites/bench.ts'
 import { ZONE } from '../world/world.ts'
-import { printSpread } from './teams.ts'
+import { formatSpread } from './teams.ts'
 
 const ROUNDS_MAX = 4
 const POOL = 1000
@@ -67,8 +67,8 @@ site. Each trial has a new server. The figures are medians of ${rounds} trials, 
     columns: ['load', 'probes made a second', 'failover, s', 'against no flood'],
     rows: rows.map((one) => [
       one.name,
-      printSpread(valuesOf(one, 'probesPerSecond'), 0),
-      printSpread(valuesOf(one, 'failoverSeconds'), 2),
+      formatSpread(valuesOf(one, 'probesPerSecond'), 0),
+      formatSpread(valuesOf(one, 'failoverSeconds'), 2),
       ratioOf(one).toFixed(2),
     ]),
     goals: [

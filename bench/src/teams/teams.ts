@@ -16,7 +16,7 @@ export const teams: Suite = async (bench) => {
     figure,
     median(own[key]).toFixed(2),
     other === undefined ? '' : median(other[key]).toFixed(2),
-    other === undefined || key === 'idle' ? '' : printSpread(ratiosOf(key), 2),
+    other === undefined || key === 'idle' ? '' : formatSpread(ratiosOf(key), 2),
   ]
   const among = `among ${SERVICES.toLocaleString('en')} services`
   const goal = (what: string, value: number, max: number): Goal => ({ what, value, max, unit: '' })
@@ -37,7 +37,7 @@ CPU is that of all threads, from the request until ${AFTER_MS / 1000} s after th
       ['at once: requests', `${TEAMS * rounds.length}`],
       ['at once: conflicts and other failures', `${total('failed')}`],
       ['at once: changes that a server does not answer', `${total('missing')}`],
-      ['at once: until the last is in force on all servers, s', printSpread(seconds, 1)],
+      ['at once: until the last is in force on all servers, s', formatSpread(seconds, 1)],
       cost('one service, CPU s', 'service'),
       cost('one TXT record, CPU s', 'record'),
       cost('one idle second, CPU s', 'idle'),
@@ -57,7 +57,7 @@ The other version has the same services in one file, and takes the same change a
 ratios are those within a round.`
 
 /** The median, with the range in brackets. */
-export function printSpread(values: readonly number[], digits: number): string {
+export function formatSpread(values: readonly number[], digits: number): string {
   const [middle, min, max] = [median(values), Math.min(...values), Math.max(...values)].map((n) => n.toFixed(digits))
   return `${middle} (${min} to ${max})`
 }

@@ -81,14 +81,14 @@ export function reportTrials(run: Run): Section {
     costs
       .filter((one) => one.title === title && one.trial.scene === scene && !spoiledSmall.has(one.trial))
       .map((one) => one.secondsLost)
-  const rows = (what: string, scenes: readonly Scene[], print: (title: string, scene: Scene) => string): string[][] =>
+  const rows = (what: string, scenes: readonly Scene[], format: (title: string, scene: Scene) => string): string[][] =>
     scenes.map((scene) => [
       `${what}: ${scene.title}`,
-      ...titles.map((title) => print(title, scene)),
+      ...titles.map((title) => format(title, scene)),
       String(trialsOf(scene).length),
-      print === printFailed ? printEstimate(ratioOf(scene), 2) : '',
+      format === formatFailed ? formatEstimate(ratioOf(scene), 2) : '',
     ])
-  const printFailed = (title: string, scene: Scene): string => printEstimate(estimate(failed(title, scene)), 2)
+  const formatFailed = (title: string, scene: Scene): string => formatEstimate(estimate(failed(title, scene)), 2)
   return {
     title: 'How many requests fail',
     text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. windrose has no tuning key,
@@ -100,32 +100,32 @@ Seconds lost are the share of the requests that fail, summed over ${WATCHED * se
 
 Over the ${PARTIAL.length} partial failures of a whole site, windrose compares with ${TUNED} as follows:
 
-* The ratios of failed requests have a geometric mean of ${printEstimate(overall, 2)}.
-* The worst ratio is ${printEstimate(worst, 2)}, at ${PARTIAL[ratios.indexOf(worst)]!.title}.
-* The site is left after ${printEstimate(leaving(OWN), 1)} s on average, against ${printEstimate(leaving(TUNED), 1)} s.
+* The ratios of failed requests have a geometric mean of ${formatEstimate(overall, 2)}.
+* The worst ratio is ${formatEstimate(worst, 2)}, at ${PARTIAL[ratios.indexOf(worst)]!.title}.
+* The site is left after ${formatEstimate(leaving(OWN), 1)} s on average, against ${formatEstimate(leaving(TUNED), 1)} s.
 
 Figures are means over the trials, ± one standard error. Needless moves are sums. A machine that was never left counts as ${seconds} s, and the number
 of such trials is in brackets. In this run, ${lost} queries got no address, and the users' process stalled for at most ${stallMs.toFixed(0)} ms.
 ${spoiled === 0 ? '' : `${spoiled} trials do not count, because a balancer had left the machine before its fault. `}The machine was ${(100 * busyShare).toFixed(0)} % busy.`,
     columns: ['figure', ...titles, 'trials', `${OWN} / \`down_thresh\` 3`],
     rows: [
-      ...rows('% of requests that fail', HARMFUL, printFailed),
+      ...rows('% of requests that fail', HARMFUL, formatFailed),
       ...SMALL.map((scene) => [
         `seconds lost with a small standby: ${scene.title}`,
-        ...titles.map((title) => printEstimate(estimate(secondsLost(title, scene)), 1)),
+        ...titles.map((title) => formatEstimate(estimate(secondsLost(title, scene)), 1)),
         String(secondsLost(OWN, scene).length),
-        printEstimate(ratioOfMeans(secondsLost(OWN, scene), secondsLost(TUNED, scene)), 2),
+        formatEstimate(ratioOfMeans(secondsLost(OWN, scene), secondsLost(TUNED, scene)), 2),
       ]),
       ...rows('seconds until first left', HARMFUL, (title, scene) => {
         const never = sum(stayed(title, scene))
-        return `${printEstimate(estimate(left(title, scene)), 1)}${never > 0 ? ` (${never})` : ''}`
+        return `${formatEstimate(estimate(left(title, scene)), 1)}${never > 0 ? ` (${never})` : ''}`
       }),
       ...rows('moves of the users', HARMFUL, (title, scene) => mean(moves(title, scene)).toFixed(1)),
       ...rows('needless moves', HARMLESS, (title, scene) => String(sum(needless(title, scene)))),
       ...rows('probes a minute from each place', STEADY, (title, scene) =>
-        printEstimate(estimate(probes(title, scene)), 1),
+        formatEstimate(estimate(probes(title, scene)), 1),
       ),
-      ['TTLs of the answers, s', ...titles.map((title) => (title === FIXED ? '' : printTtls(seenOf(title))))],
+      ['TTLs of the answers, s', ...titles.map((title) => (title === FIXED ? '' : formatTtls(seenOf(title))))],
     ],
     goals: [
       { what: `failed requests / ${TUNED}: geometric mean`, value: overall.value, max: 0.5, unit: '×' },
@@ -214,11 +214,11 @@ function estimate(values: readonly number[]): Estimate {
   return { value: mean(values), error: standardError(values) }
 }
 
-function printEstimate({ value, error }: Estimate, digits: number): string {
+function formatEstimate({ value, error }: Estimate, digits: number): string {
   return `${value.toFixed(digits)} ± ${error.toFixed(digits)}`
 }
 
-function printTtls(seen: readonly Seen[]): string {
+function formatTtls(seen: readonly Seen[]): string {
   const ttls = new Set(seen.flatMap(({ looks }) => looks.flatMap((answer) => answer?.ttl ?? [])))
   return ttls.size === 1 ? String(...ttls) : `${Math.min(...ttls)} to ${Math.max(...ttls)}`
 }

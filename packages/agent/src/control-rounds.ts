@@ -61,7 +61,7 @@ export class ControlRounds {
     const silent = answered === undefined ? this.#asked : this.#asked.slice(0, this.#asked.indexOf(answered))
     // First those that have answered before, because only they decide. Among these, first those that answered this time.
     const rank = (address: string) => (this.answered.has(address) ? 0 : 2) + (silent.includes(address) ? 1 : 0)
-    this.#control = [...this.#control].sort((one, other) => rank(one) - rank(other))
+    this.#control = [...this.#control].sort((a, b) => rank(a) - rank(b))
     return (
       answered !== undefined || !this.#control.some((address) => silent.includes(address) && this.answered.has(address))
     )

@@ -16,7 +16,7 @@ export {
 export type { AnsweringEvent } from './answering-event.ts'
 export { checkListen } from './check-listen.ts'
 export { connectionShares, descriptorLimit, descriptorsForProbes } from './descriptor-limit.ts'
-export { ListenError, printListenAddress } from './listen-error.ts'
+export { formatListenAddress, ListenError } from './listen-error.ts'
 export type { AnswerUpdate } from './relay/main-relay.ts'
 export { RELAYED_MAX, type RelayedUpdate } from './relay/relayed.ts'
 export { HeldSockets, setCloseOnExec } from './sockets/held-sockets.ts'

@@ -7,7 +7,7 @@ export class ListenError extends Error {
   readonly address: ListenAddress
 
   constructor(transport: 'udp' | 'tcp', address: ListenAddress, code: string) {
-    super(`cannot listen on ${transport} ${printListenAddress(address)}: ${explain(code, address)}`)
+    super(`cannot listen on ${transport} ${formatListenAddress(address)}: ${explain(code, address)}`)
     this.name = 'ListenError'
     this.code = code
     this.address = address
@@ -15,7 +15,7 @@ export class ListenError extends Error {
 }
 
 /** `127.0.0.1:53`, `[::1]:53`. */
-export function printListenAddress({ address, family, port }: ListenAddress): string {
+export function formatListenAddress({ address, family, port }: ListenAddress): string {
   return family === 6 ? `[${address}]:${port}` : `${address}:${port}`
 }
 

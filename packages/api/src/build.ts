@@ -5,6 +5,6 @@ export interface Build {
 }
 
 /** `1.2.3 (3f9c2a71b0de)` */
-export function printBuild({ version, commit }: Build): string {
+export function formatBuild({ version, commit }: Build): string {
   return commit === undefined ? version : `${version} (${commit})`
 }

@@ -5,7 +5,7 @@
  * follow from the rows.
  */
 
-export { type Build, printBuild } from './build.ts'
+export { type Build, formatBuild } from './build.ts'
 export { chooseDrains } from './choose-drains.ts'
 export {
   type ApiClient,

@@ -1,4 +1,4 @@
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
 import type { ExitCode } from '@windrose/terminal'
 import { Command } from 'commander'
@@ -10,7 +10,7 @@ export function createProgram(exit: (code: ExitCode) => void = () => undefined):
   // Verbs inherit the settings of the help.
   const program = new Command('windrose')
     .description('An authoritative DNS server that answers every client with the nearest healthy site.')
-    .version(printBuild(BUILD), '-V, --version', 'show the version and the commit')
+    .version(formatBuild(BUILD), '-V, --version', 'show the version and the commit')
     .configureHelp({ subcommandTerm: (verb) => verb.name() })
     .helpOption('-h, --help', 'show this help')
     .helpCommand(false)

@@ -1,17 +1,17 @@
 import { capture } from '../../terminal/src/testing/capture.ts'
 import { run } from './run.ts'
-import { printTime, printTimeHere, readMoment, readStart } from './times.ts'
+import { formatTime, formatTimeHere, readMoment, readStart } from './times.ts'
 
 const TIME = '2026-03-09T11:19:40.000Z'
 
 test('a time names its zone, and can be pasted into an option', () => {
-  expect(printTime(TIME)).toBe('2026-03-09 11:19:40 UTC')
-  expect(readMoment(printTime(TIME), new Date())).toBe(TIME)
+  expect(formatTime(TIME)).toBe('2026-03-09 11:19:40 UTC')
+  expect(readMoment(formatTime(TIME), new Date())).toBe(TIME)
 })
 
 test('the time of a drain is also shown in local time, unless that is UTC', () => {
-  expect(printTimeHere(TIME, 0)).toBe('2026-03-09 11:19:40 UTC')
-  expect(printTimeHere(TIME, -330)).toBe('2026-03-09 11:19:40 UTC (16:49 local time)')
+  expect(formatTimeHere(TIME, 0)).toBe('2026-03-09 11:19:40 UTC')
+  expect(formatTimeHere(TIME, -330)).toBe('2026-03-09 11:19:40 UTC (16:49 local time)')
 })
 
 const NOW = new Date(2026, 2, 1, 14, 10)

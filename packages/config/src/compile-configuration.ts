@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { isChallenge } from '@windrose/zone'
 import { compileChecks } from './checks/compile-checks.ts'
 import { implyHosts } from './checks/implied-hosts.ts'
@@ -12,7 +12,7 @@ import { compileNetworks } from './geo/compile-networks.ts'
 import { compileVantages, compileViews } from './geo/compile-views.ts'
 import { refuseBadAreas } from './geo/named-areas.ts'
 import { compileGuarantees } from './guarantees/compile-guarantees.ts'
-import { printFleetSettings } from './owners.ts'
+import { formatFleetSettings } from './owners.ts'
 import { compileControl } from './process/compile-control.ts'
 import { compileHealth } from './process/compile-health.ts'
 import { compileListen } from './process/compile-listen.ts'
@@ -98,7 +98,7 @@ export function compileConfiguration(
   warnOfOverruledAreas(compilation, rules, namedAreas)
   const configuration: Omit<Configuration, 'settings'> = {
     file,
-    revision: reader.revision(file, printFleetSettings(settings)),
+    revision: reader.revision(file, formatFleetSettings(settings)),
     files: reader.files(),
     listen,
     ...(proxyProtocol && { proxyProtocol }),
@@ -153,7 +153,7 @@ export function compileConfiguration(
 function summariseZone({ apex, records, steered, hasDnssec }: ConfiguredZone): ZoneSummary {
   const { length } = steered.filter((name) => !isChallenge(name))
   return {
-    apex: printName(apex),
+    apex: formatName(apex),
     records,
     steered: length,
     ...(hasDnssec && { hasDnssec }),

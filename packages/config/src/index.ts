@@ -34,10 +34,10 @@ export { factsOf } from './problems/problem-facts.ts'
 export { findServicesProblem, receivesService } from './process/compile-notify.ts'
 export {
   findLimitProblem,
+  formatTokens,
   type Grant,
   hasExpired,
   type KeptToken,
-  printTokens,
   readTokens,
 } from './process/control-tokens.ts'
 export {

@@ -113,7 +113,7 @@ export function machineDigests(settings: Settings): Readonly<Record<string, stri
  * What the hash of a revision covers, so that servers with equal answers have the same one: the fleet settings and the namespace,
  * but not how they are split into files.
  */
-export function printFleetSettings(settings: Settings): string {
+export function formatFleetSettings(settings: Settings): string {
   if (PRINTED.has(settings)) return PRINTED.get(settings)!
   const hashed = PATHS.filter((path) => path[1] === 'namespace' || (ownerOf(path) === 'fleet' && path[0] !== 'include'))
   PRINTED.set(

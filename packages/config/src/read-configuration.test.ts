@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { printProblem } from '@windrose/system/print-problem'
+import { formatProblem } from '@windrose/system/print-problem'
 import fc from 'fast-check'
 import { readConfiguration } from './read-configuration.ts'
 import { listProblems, readWritten, ZONE_FILE } from './testing/written-configuration.ts'
@@ -142,7 +142,7 @@ services: { a: { policy: failover, checks: [page], pools: { fra: [{ cname: cdn.e
 
   test('refuses a missing file, a folder and binary data, in one line', async () => {
     const missing = await readConfiguration('/nowhere/windrose.yaml')
-    expect(missing.problems.map((problem) => printProblem(problem))).toEqual([
+    expect(missing.problems.map((problem) => formatProblem(problem))).toEqual([
       '/nowhere/windrose.yaml:1:1: cannot read /nowhere/windrose.yaml: no such file',
     ])
     const folder = await readConfiguration(__dirname)
@@ -175,7 +175,7 @@ describe('any text', () => {
     const errors = problems.filter(({ severity }) => severity === 'error')
     expect(errors.length > 0).toBe(configuration === undefined)
     for (const problem of problems) {
-      expect(printProblem(problem)).not.toMatch(/undefined|\[object|invalid input|not understood/i)
+      expect(formatProblem(problem)).not.toMatch(/undefined|\[object|invalid input|not understood/i)
       expect(problem.position.line).toBeGreaterThanOrEqual(1)
       expect(problem.position.column).toBeGreaterThanOrEqual(1)
       if (problem.position.file === file) expect(problem.position.line).toBeLessThanOrEqual(text.split('\n').length)

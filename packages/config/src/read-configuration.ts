@@ -16,7 +16,7 @@ import {
   type Sandbox,
 } from './files/file-reader.ts'
 import { readNamedFiles } from './files/read-named-files.ts'
-import { machineDigests, machinePathsIn, printFleetSettings } from './owners.ts'
+import { formatFleetSettings, machineDigests, machinePathsIn } from './owners.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
 import { factsOf } from './problems/problem-facts.ts'
@@ -134,7 +134,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
   // The joined settings have the entries of teams, which `withTeamHashes` adds.
   const ownRevision = compiled.joined
-    ? reader.revision(read!.file, printFleetSettings(read!.settings))
+    ? reader.revision(read!.file, formatFleetSettings(read!.settings))
     : compiled.configuration.revision
   const hashes = {
     revision: admitted?.bare ? storedRevisionOf(read!, reader) : ownRevision,

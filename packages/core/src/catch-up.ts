@@ -1,7 +1,7 @@
 import { type Fleet, type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { awaitsFleet, type FleetHearing, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Readiness } from './readiness.ts'
 
@@ -61,7 +61,7 @@ export class CatchUp {
     const { clock, replication } = this.#core.fleet
     const { currentAt } = replication
     const ageMs = currentAt === undefined ? 0 : clock.timeMs() - currentAt
-    return ageMs < OLD_MS ? undefined : `the saved state is ${printSpan(ageMs)} old`
+    return ageMs < OLD_MS ? undefined : `the saved state is ${formatSpan(ageMs)} old`
   }
 
   /** Adds work that begins when the stores were read, such as serving or saving what they had. Works run in turn. */

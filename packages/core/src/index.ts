@@ -8,7 +8,7 @@
 export { ApiError } from './api-error.ts'
 export type { ServiceChoice } from './choose-services.ts'
 export { chooseServices, requireTeam } from './choose-services.ts'
-export { administersFleet, authorOf, printOwner } from './control/access/caller.ts'
+export { administersFleet, authorOf, formatOwner } from './control/access/caller.ts'
 export { followGrants } from './control/access/follow-grants.ts'
 export { tokenFile } from './control/access/grants.ts'
 export type { GuardRules } from './control/access/guard.ts'
@@ -43,7 +43,14 @@ export { noteBody } from './notes.ts'
 export { openBase, openCore } from './open-core.ts'
 export { openFleetState, STATE_FILE } from './open-fleet.ts'
 export { describeOverride, logCleared, logMade, printOverride } from './print-override.ts'
-export { flattenProblem, flattenWarning, printTime, printTimeOrNull, publicProblem, roundRate } from './print-values.ts'
+export {
+  flattenProblem,
+  flattenWarning,
+  formatTime,
+  formatTimeOrNull,
+  publicProblem,
+  roundRate,
+} from './print-values.ts'
 export { countedLoad } from './query-rates.ts'
 export type { Call, Caller } from './routes.ts'
 export { addRoute, throwIfCallerLeft, urlOf } from './routes.ts'

@@ -3,7 +3,7 @@ import { actionWords } from '@windrose/messages'
 import type { Override } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
-import { printTime, printTimeOrNull } from './print-values.ts'
+import { formatTime, formatTimeOrNull } from './print-values.ts'
 import type { Server } from './server.ts'
 
 /** An override as the API shows it. */
@@ -22,9 +22,9 @@ export function printOverride(override: Override): OverrideBody {
     reason,
     author,
     ...(team !== undefined && { team }),
-    createdAt: printTime(createdAt),
-    startsAt: printTime(startsAt),
-    expiresAt: printTimeOrNull(expiresAt),
+    createdAt: formatTime(createdAt),
+    startsAt: formatTime(startsAt),
+    expiresAt: formatTimeOrNull(expiresAt),
   }
 }
 

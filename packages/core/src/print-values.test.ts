@@ -1,7 +1,7 @@
-import { printTime } from './print-values.ts'
+import { formatTime } from './print-values.ts'
 
 test('a time that no Date can hold is printed as the nearest one', () => {
-  expect(printTime(1_000)).toBe('1970-01-01T00:00:01.000Z')
-  expect(printTime(8.64e15 + 1)).toBe('+275760-09-13T00:00:00.000Z')
-  expect(printTime(-1e300)).toBe('1970-01-01T00:00:00.000Z')
+  expect(formatTime(1_000)).toBe('1970-01-01T00:00:01.000Z')
+  expect(formatTime(8.64e15 + 1)).toBe('+275760-09-13T00:00:00.000Z')
+  expect(formatTime(-1e300)).toBe('1970-01-01T00:00:00.000Z')
 })

@@ -2,12 +2,12 @@ import type { ProblemBody } from '@windrose/api'
 import type { Problem } from '@windrose/text'
 
 /** Prints epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
-export function printTime(timeMs: number): string {
+export function formatTime(timeMs: number): string {
   return new Date(Math.max(0, Math.min(timeMs, 8.64e15))).toISOString()
 }
 
-export function printTimeOrNull(timeMs: number | undefined): string | null {
-  return timeMs === undefined ? null : printTime(timeMs)
+export function formatTimeOrNull(timeMs: number | undefined): string | null {
+  return timeMs === undefined ? null : formatTime(timeMs)
 }
 
 /** A problem with its position as plain fields. */

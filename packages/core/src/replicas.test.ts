@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
-import { printPublicKey } from '@windrose/system'
+import { formatPublicKey } from '@windrose/system'
 
 const KEYS = Object.fromEntries(['a', 'b'].map((name) => [name, generateKeyPairSync('ed25519')]))
 const DAY_S = 86_400
@@ -26,7 +26,7 @@ function start(name, key, members) {
     writeFileSync(join(folder, `${name}.${file}`), text, { mode: 0o600 })
     return join(folder, `${name}.${file}`)
   }
-  const listed = Object.entries(members ?? {}).map(([member, own]) => [member, [printPublicKey(KEYS[own].publicKey)]])
+  const listed = Object.entries(members ?? {}).map(([member, own]) => [member, [formatPublicKey(KEYS[own].publicKey)]])
   const health = {
     control: [],
     stores: ['redis://127.0.0.1:1'],

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { clock, statusHeadline } from '@windrose/messages'
-import { printRoughDuration } from '@windrose/text'
+import { formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { type Live, useLive } from './client/live.ts'
@@ -116,7 +116,7 @@ export function App(): JSX.Element {
       {status !== undefined && (
         <footer class="wide foot">
           <span>
-            Served by {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {printBuild(status)}, revision{' '}
+            Served by {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {formatBuild(status)}, revision{' '}
             {status.config.revision}
           </span>
           <span>All times are UTC</span>
@@ -138,7 +138,7 @@ function Lost({ ageMs, status }: Live): JSX.Element {
     <Answer
       isHurt={false}
       heading={`Status unknown: no connection to this server${since}.`}
-      lead={`No update for ${printRoughDuration(ageMs)}. DNS may still be working.${below}`}
+      lead={`No update for ${formatRoughDuration(ageMs)}. DNS may still be working.${below}`}
     >
       <div class="actions">
         {others.map(({ vantage, name, dashboard }) => (
@@ -153,9 +153,12 @@ function Lost({ ageMs, status }: Live): JSX.Element {
 }
 
 function LiveMark({ link, ageMs, status }: Live): JSX.Element {
-  const text = { loading: 'connecting', live: 'live', stale: `${printRoughDuration(ageMs)} old`, lost: 'disconnected' }[
-    link
-  ]
+  const text = {
+    loading: 'connecting',
+    live: 'live',
+    stale: `${formatRoughDuration(ageMs)} old`,
+    lost: 'disconnected',
+  }[link]
   return (
     <div class={`live ${link}`}>
       <i />

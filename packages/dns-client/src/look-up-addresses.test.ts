@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { composeMessage, parseMessage, printName, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
-import { printAddress, readPrefix } from '@windrose/ip'
+import { composeMessage, formatName, parseMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { formatAddress, readPrefix } from '@windrose/ip'
 import { realDnsClient } from './dns-client.ts'
 import { FrameReader, frameMessage, lookUpAddresses, Resolvers } from './index.ts'
 
@@ -41,7 +41,7 @@ async function serve(respond) {
 async function lookUp(servers, { client, timeoutMs = 60_000, signal } = {}) {
   const resolvers = new Resolvers(realDnsClient, await Promise.all(servers), { timeoutMs, signal })
   const { addresses, ttl } = await lookUpAddresses(resolvers, readName('www.example.'), Rtype.A, client)
-  return `${addresses.map((address) => printAddress(address))} ${ttl}`
+  return `${addresses.map((address) => formatAddress(address))} ${ttl}`
 }
 
 test('a truncated response is fetched over TCP, even if it ends in the middle of a record', async () => {
@@ -91,7 +91,7 @@ test('only the addresses at the end of a chain count, with its shortest TTL, als
     'www.example.': records('www.example. 20 IN CNAME cdn.example.', 'stray.example. 60 IN A 192.0.2.9'),
     'cdn.example.': records('edge.example. 60 IN A 192.0.2.2', 'cdn.example. 60 IN CNAME edge.example.'),
   }
-  const server = serve((query) => [reply(query, { answers: answers[printName(query.questions[0].qname)] })])
+  const server = serve((query) => [reply(query, { answers: answers[formatName(query.questions[0].qname)] })])
   expect(await lookUp([server])).toBe('192.0.2.2 20')
 })
 

@@ -1,4 +1,4 @@
-import { equalNames, type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { equalNames, formatName, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
 import { ResolverFailure, type Resolvers } from './resolvers.ts'
 
@@ -30,7 +30,7 @@ export async function lookUpAddresses(
     const known = chain.length
     for (let [cname] = recordsOf(Rtype.CNAME); cname !== undefined; [cname] = recordsOf(Rtype.CNAME)) {
       if (chain.push(cname) > CNAMES_MAX) {
-        throw new ResolverFailure(`${printName(name)} leads through more than ${CNAMES_MAX} CNAMEs`, 'SERVFAIL')
+        throw new ResolverFailure(`${formatName(name)} leads through more than ${CNAMES_MAX} CNAMEs`, 'SERVFAIL')
       }
       owner = cname.rdata
     }

@@ -1,4 +1,4 @@
-import { type Message, type Name, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
+import { formatName, type Message, type Name, nameKey, type Rr, Rtype } from '@windrose/dns'
 import { type AddressLookup, lookUpAddresses } from './look-up-addresses.ts'
 import { ResolverFailure, type Resolvers } from './resolvers.ts'
 
@@ -38,7 +38,7 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   )
   const hosts = new Map([...new Map(records.map(({ target }) => [nameKey(target), target]))].slice(0, targetsMax))
   if (first.size > targetsMax) {
-    throw new ResolverFailure(`${printName(name)} has ${first.size} targets: the limit is ${targetsMax}`, 'limit')
+    throw new ResolverFailure(`${formatName(name)} has ${first.size} targets: the limit is ${targetsMax}`, 'limit')
   }
   const given = addressesIn(additionals)
   const missing = [...hosts.values()].filter((host) => !FAMILIES.some((rtype) => given.has(keyOf(host, rtype))))
@@ -88,11 +88,11 @@ async function lookUpHosts(
   const questions = hosts.flatMap((host) => FAMILIES.map((rtype) => ({ host, rtype }))).values()
   let timeouts = 0
   async function lookUp(host: Name, rtype: (typeof FAMILIES)[number]): Promise<Addresses | ResolverFailure> {
-    if (timeouts >= TIMEOUTS_MAX) return new ResolverFailure(`target ${printName(host)}: not looked up`, 'silent')
+    if (timeouts >= TIMEOUTS_MAX) return new ResolverFailure(`target ${formatName(host)}: not looked up`, 'silent')
     return lookUpAddresses(resolvers, host, rtype).catch((error) => {
       if (!(error instanceof ResolverFailure)) throw error
       if (error.code === 'silent') timeouts++
-      return new ResolverFailure(`target ${printName(host)}: ${error.message}`, error.code)
+      return new ResolverFailure(`target ${formatName(host)}: ${error.message}`, error.code)
     })
   }
   async function work(): Promise<void> {

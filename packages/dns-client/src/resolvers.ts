@@ -1,4 +1,4 @@
-import { type Message, type Name, printName, printRcode, Rcode, Rtype } from '@windrose/dns'
+import { formatName, formatRcode, type Message, type Name, Rcode, Rtype } from '@windrose/dns'
 import type { Ask } from './ask-server.ts'
 import type { DnsClient } from './dns-client.ts'
 import { NoResponse, type ServerAddress } from './server-address.ts'
@@ -38,8 +38,8 @@ export class Resolvers {
         const question = { ...server, ...this.#options, qname, qtype, client, tcp, isRecursive: true, tries: 1 }
         const response = await askResolver(this.#dns, question)
         if (isAnswer(response)) return response
-        const code = printRcode(response.rcode === Rcode.NOERROR ? Rcode.REFUSED : response.rcode)
-        rejected = new ResolverFailure(`the resolver ${server.address} cannot resolve ${printName(qname)}`, code)
+        const code = formatRcode(response.rcode === Rcode.NOERROR ? Rcode.REFUSED : response.rcode)
+        rejected = new ResolverFailure(`the resolver ${server.address} cannot resolve ${formatName(qname)}`, code)
       } catch (error) {
         if (!(error instanceof NoResponse)) throw error
         if (error.cause !== undefined) unreachable = new ResolverFailure(error.message, 'unreachable')

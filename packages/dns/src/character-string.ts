@@ -29,7 +29,7 @@ export function readOctets(text: string): number[] | string {
 }
 
 /** Prints octets in quotes; octets other than printable ASCII become `\DDD`. */
-export function printQuoted(octets: Uint8Array): string {
+export function formatQuoted(octets: Uint8Array): string {
   let text = '"'
   for (const octet of octets) {
     if (octet < 0x20 || octet > 0x7e) text += `\\${octet.toString().padStart(3, '0')}`

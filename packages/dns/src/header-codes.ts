@@ -16,7 +16,7 @@ export const Rcode = {
 } as const
 
 /** The mnemonic of a response code, or `RCODE12` where there is none. */
-export function printRcode(rcode: number): string {
+export function formatRcode(rcode: number): string {
   for (const [mnemonic, value] of Object.entries(Rcode)) if (value === rcode) return mnemonic
   return `RCODE${rcode}`
 }

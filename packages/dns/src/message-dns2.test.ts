@@ -8,7 +8,7 @@ import type { Message } from './message.ts'
 import { type Name, ROOT } from './name.ts'
 import { readName } from './name-text.ts'
 import { parseMessage } from './parse-message.ts'
-import { printRr } from './print-rr.ts'
+import { formatRr } from './print-rr.ts'
 import type { Rr } from './rr.ts'
 import { Rtype } from './rtype.ts'
 
@@ -106,7 +106,7 @@ test('parses a message of dns2 with the same content', async () => {
     fc.property(message, (sample) => {
       const parsed = parseMessage(theirs(sample).toBuffer()) as Message
       const expected = ours(sample)
-      expect(parsed.answers.map(printRr)).toEqual(expected.answers.map(printRr))
+      expect(parsed.answers.map(formatRr)).toEqual(expected.answers.map(formatRr))
       expect({ ...parsed, answers: [] }).toEqual({ ...expected, answers: [] })
     }),
   )

@@ -1,11 +1,11 @@
 import { isWithin, labelCount, type Name, ROOT } from './name.ts'
-import { NOT_ASCII, NOT_ASCII_HINT, printName, readName } from './name-text.ts'
+import { formatName, NOT_ASCII, NOT_ASCII_HINT, readName } from './name-text.ts'
 
 /** What is legal in a name, and surely not meant. `text` was read as `name`. */
 export function findNameSlips(text: string, name: Name, origin: Name): { message: string; hint: string }[] {
   const slips: { message: string; hint: string }[] = []
   if (lacksFinalDot(text, origin)) {
-    slips.push({ message: `"${text}" is relative and becomes ${printName(name)}`, hint: MISSING_DOT_HINT })
+    slips.push({ message: `"${text}" is relative and becomes ${formatName(name)}`, hint: MISSING_DOT_HINT })
   }
   if (NOT_ASCII.test(text)) slips.push({ message: `"${text}" is not ASCII`, hint: NOT_ASCII_HINT })
   if (/[^\\]\.@$/.test(text)) {

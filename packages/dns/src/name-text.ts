@@ -70,7 +70,7 @@ export const NOT_ASCII_HINT = 'resolvers ask for the xn-- form of such a name'
  * Prints the name that starts at `start` in the octets: absolute, with escapes where a character would not be read back as
  * itself: `www.example.org.`.
  */
-export function printName(name: Uint8Array, start = 0): string {
+export function formatName(name: Uint8Array, start = 0): string {
   if (name[start] === 0) return '.'
   let text = ''
   for (let at = start; name[at]! > 0;) {

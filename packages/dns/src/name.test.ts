@@ -14,7 +14,7 @@ import {
   parentName,
   ROOT,
 } from './name.ts'
-import { printName, readName } from './name-text.ts'
+import { formatName, readName } from './name-text.ts'
 import { anyName, similarName } from './testing/dns.ts'
 
 const name = (text: string): Name => readName(text) as Name
@@ -68,9 +68,9 @@ describe('small operations', () => {
     expect(labelCount(ROOT)).toBe(0)
     expect(labelCount(name('a.b.c.'))).toBe(3)
     expect(labelsOf(name('ab.c.')).map((label) => [...label])).toEqual([[97, 98], [99]])
-    expect(printName(parentName(name('a.b.')))).toBe('b.')
+    expect(formatName(parentName(name('a.b.')))).toBe('b.')
     expect(parentName(ROOT)).toEqual(ROOT)
-    expect(printName(foldName(name('WwW.\\200[.')))).toBe('www.\\200[.')
+    expect(formatName(foldName(name('WwW.\\200[.')))).toBe('www.\\200[.')
     expect(nameKey(name('A.'))).toBe('\u0001a\u0000')
     expect([isWildcard(name('*.a.')), isWildcard(name('**.a.')), isWildcard(name('a.*.'))]).toEqual([
       true,
@@ -80,7 +80,7 @@ describe('small operations', () => {
   })
 
   test('names are joined up to 255 octets', () => {
-    expect(printName(concatNames(name('a.b.'), name('c.'))!)).toBe('a.b.c.')
+    expect(formatName(concatNames(name('a.b.'), name('c.'))!)).toBe('a.b.c.')
     expect(concatNames(ofLabels(63, 63), ofLabels(63, 61))).toHaveLength(255)
     expect(concatNames(ofLabels(63, 63), ofLabels(63, 62))).toBeUndefined()
   })
@@ -99,7 +99,7 @@ describe('readName', () => {
     ['\\000\\255.', '\\000\\255.'],
     ['\\a\\;.', 'a\\;.'],
     ['a$b(c).', 'a\\$b\\(c\\).'],
-  ])('%s is %s', (text, printed) => expect(printName(readName(text, origin) as Name)).toBe(printed))
+  ])('%s is %s', (text, printed) => expect(formatName(readName(text, origin) as Name)).toBe(printed))
 
   test.each([
     ['', 'the name is empty'],
@@ -124,15 +124,15 @@ describe('readName', () => {
 
   test('255 octets and 63 octets in a label are allowed', () => {
     const long = ofLabels(63, 63, 63, 61)
-    expect(readName(printName(long))).toEqual(long)
+    expect(readName(formatName(long))).toEqual(long)
   })
 
   test('printing and reading any name does not change it', async () => {
-    await fc.assert(fc.property(anyName, (any) => expect(readName(printName(any), origin)).toEqual(any)))
+    await fc.assert(fc.property(anyName, (any) => expect(readName(formatName(any), origin)).toEqual(any)))
   })
 
   test('a printed name has only ASCII and no blanks', async () => {
-    await fc.assert(fc.property(anyName, (any) => /^[!-~]+$/.test(printName(any))))
+    await fc.assert(fc.property(anyName, (any) => /^[!-~]+$/.test(formatName(any))))
   })
 
   test('any text gives a well-formed name or a problem', async () => {

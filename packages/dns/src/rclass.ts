@@ -2,7 +2,7 @@
 export const Rclass = { IN: 1, CH: 3, HS: 4, NONE: 254, ANY: 255 } as const
 
 /** The mnemonic of a class, or `CLASS123` where there is none (RFC 3597 section 5). */
-export function printRclass(rclass: number): string {
+export function formatRclass(rclass: number): string {
   for (const [mnemonic, value] of Object.entries(Rclass)) if (value === rclass) return mnemonic
   return `CLASS${rclass}`
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { isName } from './name.ts'
-import { printName } from './name-text.ts'
+import { formatName } from './name-text.ts'
 import { Reader } from './reader.ts'
 import { anyName } from './testing/dns.ts'
 
@@ -36,7 +36,7 @@ describe('Reader', () => {
     const octets = Uint8Array.of(9, 9, 1, 97, 0, 1, 98, 0xc0, 0, 5)
     const reader = new Reader(octets, 2)
     reader.position = 5
-    expect(printName(reader.name())).toBe('b.a.')
+    expect(formatName(reader.name())).toBe('b.a.')
     expect(reader.u8()).toBe(5)
   })
 
@@ -70,7 +70,7 @@ describe('Reader', () => {
 
   test('refuses every pointer in a name that must not be compressed', () => {
     const reader = new Reader(Uint8Array.of(1, 97, 0, 0xc0, 0))
-    expect(printName(reader.plainName())).toBe('a.')
+    expect(formatName(reader.plainName())).toBe('a.')
     reader.plainName()
     expect(reader.short).toBe(true)
   })

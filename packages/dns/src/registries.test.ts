@@ -1,10 +1,10 @@
-import { printRcode, Rcode } from './header-codes.ts'
-import { printRclass, Rclass, rclassOf } from './rclass.ts'
-import { isMetaRtype, printRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from './rtype.ts'
+import { formatRcode, Rcode } from './header-codes.ts'
+import { formatRclass, Rclass, rclassOf } from './rclass.ts'
+import { formatRtype, isMetaRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from './rtype.ts'
 
 test('every mnemonic of a type stands for one number, and every number for one mnemonic', () => {
   expect(new Set(Object.values(Rtype)).size).toBe(RTYPE_MNEMONICS.length)
-  for (const mnemonic of RTYPE_MNEMONICS) expect(printRtype(rtypeOf(mnemonic)!)).toBe(mnemonic)
+  for (const mnemonic of RTYPE_MNEMONICS) expect(formatRtype(rtypeOf(mnemonic)!)).toBe(mnemonic)
 })
 
 test.each([
@@ -19,9 +19,9 @@ test.each([
 ])('%s is type %s', (text, rtype) => expect(rtypeOf(text)).toBe(rtype))
 
 test('types without a mnemonic are printed by number', () => {
-  expect(printRtype(65400)).toBe('TYPE65400')
-  expect(printRclass(7)).toBe('CLASS7')
-  expect(printRcode(15)).toBe('RCODE15')
+  expect(formatRtype(65400)).toBe('TYPE65400')
+  expect(formatRclass(7)).toBe('CLASS7')
+  expect(formatRcode(15)).toBe('RCODE15')
 })
 
 test('classes and response codes have their mnemonics', () => {
@@ -31,7 +31,7 @@ test('classes and response codes have their mnemonics', () => {
     undefined,
     undefined,
   ])
-  expect([printRclass(Rclass.CH), printRcode(Rcode.BADVERS)]).toEqual(['CH', 'BADVERS'])
+  expect([formatRclass(Rclass.CH), formatRcode(Rcode.BADVERS)]).toEqual(['CH', 'BADVERS'])
 })
 
 test('distinguishes types for messages only from types for zones', () => {

@@ -100,7 +100,7 @@ export const Rtype = {
 } as const
 
 /** The mnemonic of a type, or `TYPE123` where there is none (RFC 3597 section 5). */
-export function printRtype(rtype: number): string {
+export function formatRtype(rtype: number): string {
   return MNEMONICS.get(rtype) ?? `TYPE${rtype}`
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { equalNames, type Name } from './name.ts'
-import { printName, readName } from './name-text.ts'
+import { formatName, readName } from './name-text.ts'
 import { Reader } from './reader.ts'
 import { anyName, similarName } from './testing/dns.ts'
 import { Writer } from './writer.ts'
@@ -106,7 +106,7 @@ describe('Writer', () => {
         const reader = new Reader(writer.octets, 3, writer.position)
         for (const name of kept) {
           const read = reader.name()
-          if (!equalNames(read, name)) throw new Error(`${printName(read)} is not ${printName(name)}`)
+          if (!equalNames(read, name)) throw new Error(`${formatName(read)} is not ${formatName(name)}`)
         }
         expect([reader.remaining, reader.short]).toEqual([0, false])
       }),

@@ -43,11 +43,11 @@ export function readTimes(lines: ReadonlyMap<string, string>): KeyTimes | { read
   return times
 }
 
-export function printTimes(times: KeyTimes): string {
-  return NAMES.flatMap((name) => (times[name] === undefined ? [] : [`${name}: ${printTime(times[name])}\n`])).join('')
+export function formatTimes(times: KeyTimes): string {
+  return NAMES.flatMap((name) => (times[name] === undefined ? [] : [`${name}: ${formatTime(times[name])}\n`])).join('')
 }
 
 /** `20261217120000`, in UTC. */
-function printTime(seconds: number): string {
+function formatTime(seconds: number): string {
   return new Date(seconds * 1000).toISOString().replace(/\.\d+Z$|\D/g, '')
 }

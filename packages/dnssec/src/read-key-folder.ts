@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { equalNames, type Name, printName } from '@windrose/dns'
+import { equalNames, formatName, type Name } from '@windrose/dns'
 import { decodeText, findExposure, findTextProblem, readRegularFile } from '@windrose/system'
 import { keyPrefix, readZoneKey, type ZoneKey, zoneOfKey } from './zone-key.ts'
 
@@ -28,7 +28,7 @@ export function readKeyFolder(folder: string, apex: Name): readonly ZoneKey[] | 
       if (exposure !== undefined) return exposure
       const key = readZoneKey(name, readKeyFile(join(folder, file)), readKeyFile(secret))
       if ('problem' in key || !equalNames(key.zone, apex)) {
-        const why = 'problem' in key ? key.problem : `it is a key of ${printName(key.zone)}`
+        const why = 'problem' in key ? key.problem : `it is a key of ${formatName(key.zone)}`
         return { problem: `the key ${join(folder, name)} cannot be used: ${why}`, hint: 'copy both of its files again' }
       }
       if (!keys.some(({ dnskey }) => Buffer.compare(dnskey, key.dnskey) === 0)) keys.push(key)

@@ -1,10 +1,10 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
 import {
   Algorithm,
+  formatName,
+  formatRdata,
   keyTag,
   type Name,
-  printName,
-  printRdata,
   ROOT,
   type Rr,
   Rtype,
@@ -12,7 +12,7 @@ import {
 } from '@windrose/dns'
 import { SIGNATURE_OCTETS_MAX } from '@windrose/nameserver'
 import { KEY_FORMS } from './key-forms.ts'
-import { type KeyTimes, printTimes, readTimes } from './key-times.ts'
+import { formatTimes, type KeyTimes, readTimes } from './key-times.ts'
 import { tryPair } from './sign-with-key.ts'
 
 /** A zone's key, read from its two files in BIND's format: `Kexample.org.+013+12345.key` and `.private`. */
@@ -93,7 +93,7 @@ function findDnskey(publicText: string): Rr | undefined {
 
 /** The start of the names of a zone's keys: `Kexample.org.+`. A slash is written as %2F, as by dnssec-keygen. */
 export function keyPrefix(zone: Name): string {
-  return `K${printName(zone).toLowerCase().replaceAll('/', '%2F')}+`
+  return `K${formatName(zone).toLowerCase().replaceAll('/', '%2F')}+`
 }
 
 /** The texts of a key's two files. */
@@ -101,16 +101,16 @@ export function printZoneKey({ zone, dnskey, algorithm, tag, isEntry, privateKey
   readonly publicText: string
   readonly privateText: string
 } {
-  const dates = printTimes(times)
+  const dates = formatTimes(times)
   const [mnemonic] = Object.entries(Algorithm).find(([, number]) => number === algorithm)!
   const jwk = privateKey.export({ format: 'jwk' })
   const secret = Object.entries(KEY_FORMS[algorithm]!.lines).map(
     ([line, field]) => `${line}: ${Buffer.from(jwk[field] as string, 'base64url').toString('base64')}\n`,
   )
-  const title = `This is a ${isEntry ? 'key' : 'zone'}-signing key, keyid ${tag}, for ${printName(zone)}`
+  const title = `This is a ${isEntry ? 'key' : 'zone'}-signing key, keyid ${tag}, for ${formatName(zone)}`
   const comments = `${title}\n${dates}`.replace(/^(?=.)/gm, '; ')
   return {
-    publicText: `${comments}${printName(zone)} IN DNSKEY ${printRdata(Rtype.DNSKEY, dnskey)}\n`,
+    publicText: `${comments}${formatName(zone)} IN DNSKEY ${formatRdata(Rtype.DNSKEY, dnskey)}\n`,
     privateText: `Private-key-format: v1.3\nAlgorithm: ${algorithm} (${mnemonic})\n${secret.join('')}${dates}`,
   }
 }

@@ -12,8 +12,8 @@ export {
   type AreaRule,
   type AreaTable,
   foldName,
+  formatMatcher,
   matcherKey,
-  printMatcher,
 } from './areas/area-table.ts'
 export { matchArea, matchRule, namesPrefixOf } from './areas/match-area.ts'
 export { nameAreas, namedAreas } from './areas/named-areas.ts'
@@ -41,11 +41,11 @@ export {
 export { Learner, type Lesson, NETWORKS_MAX } from './learnt/learn.ts'
 export {
   asnOf,
+  formatLearnt,
   groupRows,
   LEARNT_LIFE_MS,
   LEARNT_ROWS_MAX,
   type LearntMap,
-  printLearnt,
   readLearnt,
   VOTES_MIN,
 } from './learnt/learnt-map.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Prefix, printPrefix } from '@windrose/ip'
+import { formatPrefix, type Prefix } from '@windrose/ip'
 import { type AreaTable, matcherKey } from './areas/area-table.ts'
 import type { Coordinates } from './distance/great-circle.ts'
 import type { OrderSpec } from './distance/site-order.ts'
@@ -91,7 +91,7 @@ function rulesKey(rules: readonly MapRule[], now: number): string {
   for (const rule of rules) {
     const phase = rule.until === undefined ? '' : phaseOf(rule, now)
     hash.update(
-      `${printPrefix(rule.prefix)} ${rule.sites.join()} ${rule.at?.latitude} ${rule.at?.longitude} ${rule.view ?? 0} ${phase}\n`,
+      `${formatPrefix(rule.prefix)} ${rule.sites.join()} ${rule.at?.latitude} ${rule.at?.longitude} ${rule.view ?? 0} ${phase}\n`,
     )
   }
   const key = hash.digest('base64')

@@ -18,7 +18,7 @@ function run(rule: RiseFallRule, letters: string, { from = UNSEEN, wasSeenUp = t
 }
 
 /** `.` none, U up, D down, f failing. */
-const print = (states: readonly RiseFall[]) => states.map(({ state }) => '.UDf'[state]).join('')
+const format = (states: readonly RiseFall[]) => states.map(({ state }) => '.UDf'[state]).join('')
 const times = (letter: string, count: number) => letter.repeat(count)
 
 const plain: RiseFallRule = { rise: 2, fall: 3 }
@@ -37,11 +37,11 @@ describe('a witness', () => {
     ['with tolerance the tenth success clears them', lasting, `SF${times('S', 10)}`, `Uf${times('f', 9)}U`],
     ['with tolerance scattered failures take it down', lasting, `S${times('FS', 9)}F`, `U${times('ff', 9)}D`],
   ])('sees that %s', (_, rule, letters, states) => {
-    expect(print(run(rule, letters))).toBe(states)
+    expect(format(run(rule, letters))).toBe(states)
   })
 
   test('never reports an endpoint as down that it has never seen up', () => {
-    expect(print(run(plain, 'FFFFFFSFFF', { wasSeenUp: false }))).toBe('......UffD')
+    expect(format(run(plain, 'FFFFFFSFFF', { wasSeenUp: false }))).toBe('......UffD')
   })
 
   test('a reporter is in transition from the first contrary result until its verdict changes or the result is cleared', () => {
@@ -93,7 +93,7 @@ test('`tolerant: 1` is the same as the default', async () => {
   await fc.assert(
     fc.property(rules, letters, (rule, text) => {
       const { tolerant: _, ...without } = rule
-      expect(print(run({ ...without, tolerant: 1 }, text))).toBe(print(run(without, text)))
+      expect(format(run({ ...without, tolerant: 1 }, text))).toBe(format(run(without, text)))
     }),
   )
 })

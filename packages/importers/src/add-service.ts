@@ -1,4 +1,4 @@
-import { printDuration } from '@windrose/text'
+import { formatDuration } from '@windrose/text'
 import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
 import type { Areas, Draw, Plan, PlannedEndpoint, SiteSelection } from './plan.ts'
@@ -22,9 +22,9 @@ export function addService(draft: Draft, plan: Plan, request: ServiceRequest): s
 
 /** The TTL bounds in seconds for `ttl`, limited to one second and one week; undefined for the default. */
 export function ttlValue(max: number, min: number = max / 2): YamlValue | undefined {
-  const print = (seconds: number): string => printDuration(Math.min(Math.max(1, Math.trunc(seconds)), WEEK) * 1000)
-  if (print(min) !== print(max / 2)) return section({ max: print(max), min: print(Math.min(min, max)) })
-  return max === 30 ? undefined : print(max)
+  const format = (seconds: number): string => formatDuration(Math.min(Math.max(1, Math.trunc(seconds)), WEEK) * 1000)
+  if (format(min) !== format(max / 2)) return section({ max: format(max), min: format(Math.min(min, max)) })
+  return max === 30 ? undefined : format(max)
 }
 
 const WEEK = 7 * 86_400

@@ -1,4 +1,4 @@
-import { type Name, printName } from '@windrose/dns'
+import { formatName, type Name } from '@windrose/dns'
 import { minOf } from '@windrose/system'
 import { addService, ttlValue } from './add-service.ts'
 import { type Draft, Noted, type Origin, type Section } from './draft.ts'
@@ -50,7 +50,7 @@ export function answerWith({ draft, apex, steer, lines }: SteeredZone, { owner, 
 export function showClient({ draft, apex, steer }: SteeredZone, owner: Name, origin: Origin): void {
   steer.set(steeredName(owner, apex), new Noted('whoami', origin))
   const what = 'the service "whoami" answers A and AAAA with the address of the resolver, and TXT with all it knows'
-  draft.change(origin.position!, `${printName(owner).slice(0, -1)}: ${what}`)
+  draft.change(origin.position!, `${formatName(owner).slice(0, -1)}: ${what}`)
 }
 
 const TYPES: Readonly<Record<string, string>> = { ipv4: 'A', ipv6: 'AAAA', cname: 'CNAME' }

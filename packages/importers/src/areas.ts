@@ -20,10 +20,10 @@ export interface AreaCodes {
 /** Returns `continent:EU`, `country:DE` or `subdivision:US/CA`, for codes in any case; undefined if a code is invalid. */
 export function areaOf(codes: AreaCodes): string | undefined {
   const { continent = '', country = '', subdivision = '' } = codes
-  return printArea(continent.toUpperCase(), country.toUpperCase(), subdivision.toUpperCase())
+  return formatArea(continent.toUpperCase(), country.toUpperCase(), subdivision.toUpperCase())
 }
 
-function printArea(continent: string, country: string, subdivision: string): string | undefined {
+function formatArea(continent: string, country: string, subdivision: string): string | undefined {
   if (country === '') return Object.hasOwn(CONTINENTS, continent) ? `continent:${continent}` : undefined
   if (!/^[A-Z]{2}$/.test(country)) return undefined
   if (subdivision === '') return `country:${country}`

@@ -1,22 +1,22 @@
 /** Splits a string of a master file, without its quotes, that has more than 255 octets. A shorter one is returned as it is. */
 export function splitString(text: string): string {
   const octets = (text.match(/\\\d{3}|\\?[\s\S]/gu) ?? []).flatMap((one) =>
-    /^[\0-\x7f]+$/.test(one) ? one : [...Buffer.from(one.replace('\\', ''))].map(printOctet),
+    /^[\0-\x7f]+$/.test(one) ? one : [...Buffer.from(one.replace('\\', ''))].map(formatOctet),
   )
-  return octets.length <= STRING_MAX ? text : printStrings(octets)
+  return octets.length <= STRING_MAX ? text : formatStrings(octets)
 }
 
 /** Prints any text as quoted strings of a master file. */
 export function quoteStrings(text: string): string {
-  return printStrings([...Buffer.from(text)].map(printOctet))
+  return formatStrings([...Buffer.from(text)].map(formatOctet))
 }
 
-export function printOctet(octet: number): string {
+export function formatOctet(octet: number): string {
   if (octet < 0x20 || octet > 0x7e) return `\\${String(octet).padStart(3, '0')}`
   return String.fromCharCode(octet).replace(/["\\]/, '\\$&')
 }
 
-function printStrings(octets: readonly string[]): string {
+function formatStrings(octets: readonly string[]): string {
   const length = Math.max(1, Math.ceil(octets.length / STRING_MAX))
   return Array.from({ length }, (_, i) => `"${octets.slice(i * STRING_MAX, (i + 1) * STRING_MAX).join('')}"`).join(' ')
 }

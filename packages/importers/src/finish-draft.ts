@@ -2,14 +2,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { factsOf, readConfiguration } from '@windrose/config'
-import { nameKey, printName } from '@windrose/dns'
+import { formatName, nameKey } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
 import { quote } from './master-file.ts'
 import type { Piece } from './piece.ts'
-import { pathAt, printConfiguration } from './print-configuration.ts'
+import { formatConfiguration, pathAt } from './print-configuration.ts'
 import { findProviderService } from './providers/provider-services.ts'
 
 /** A file of the new configuration. Its path is relative to windrose.yaml. */
@@ -77,10 +77,10 @@ function reportFixedOrder(draft: Draft, { pieces }: ZoneFile): void {
   const sets = Map.groupBy(addresses, ({ owner, type }) => `${nameKey(owner)} ${type}`)
   const firsts = [...sets.values()].flatMap((set) => (set.length > 1 ? set[0]! : []))
   if (firsts.length === 0) return
-  const names = firsts.map(({ owner, type }) => `${printName(owner).slice(0, -1)} ${type}`)
+  const names = firsts.map(({ owner, type }) => `${formatName(owner).slice(0, -1)} ${type}`)
   const what = 'windrose answers these static addresses in a fixed order, and does not rotate them'
   const hint = 'if they should share the load, steer the name to a service with "policy: all"'
-  draft.toDo(firsts[0]!.position, `${printFirst(names, 20)}: ${what}`, hint)
+  draft.toDo(firsts[0]!.position, `${formatFirst(names, 20)}: ${what}`, hint)
 }
 
 /** Reports the records that lead to a service which their provider offers only with its DNS. */
@@ -92,7 +92,7 @@ function reportProviderServices(draft: Draft, { pieces }: ZoneFile): void {
       words.slice(words.findLastIndex((word) => word.toUpperCase() === record.type)).join(' '),
     )
     if (service !== undefined)
-      draft.toDo(position, `${printName(record.owner).slice(0, -1)}: ${service.what}`, service.hint)
+      draft.toDo(position, `${formatName(record.owner).slice(0, -1)}: ${service.what}`, service.hint)
   }
 }
 
@@ -114,7 +114,7 @@ interface PrintedFile {
 
 function printFiles(draft: Draft, from: string): Map<string, PrintedFile> {
   removeUnused(draft)
-  const text = printConfiguration(sectionsOf(draft), `Made by "windrose import" from ${from}.`)
+  const text = formatConfiguration(sectionsOf(draft), `Made by "windrose import" from ${from}.`)
   const files = new Map<string, PrintedFile>([['windrose.yaml', { text, lines: [] }]])
   for (const [path, zone] of draft.zoneFiles) files.set(path, printZone(draft, zone))
   for (const [name, script] of draft.scripts) files.set(`local/${name}`, { text: script, lines: [] })
@@ -146,7 +146,7 @@ function removeUnused({ sites, checks, services, zones, zoneFiles }: Draft): voi
  */
 function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): PrintedFile {
   const find = (type: string): Piece | undefined =>
-    pieces.find(({ record }) => record?.type === type && printName(record.owner).toLowerCase() === apex.toLowerCase())
+    pieces.find(({ record }) => record?.type === type && formatName(record.owner).toLowerCase() === apex.toLowerCase())
   const first = pieces.find((piece) => /^[^\s;]/m.test(piece.text))?.text ?? ''
   // No header if the file already begins with the same directive.
   let text = first.startsWith(header.split(' ')[0]!) && first.startsWith('$') ? '' : header
@@ -168,7 +168,7 @@ function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): 
   for (const piece of pieces) {
     const { record } = piece
     const isOrphan = record?.isIndented === true && record.owner !== owner
-    const line = isOrphan ? `${printName(record.owner)} ${piece.text.trimStart()}` : piece.text
+    const line = isOrphan ? `${formatName(record.owner)} ${piece.text.trimStart()}` : piece.text
     const own = `${piece.above ?? ''}${line}`
     // Removed records leave blank lines behind.
     const spaced = end.endsWith('\n\n\n') ? own.replace(/^\s*\n/, '') : own

@@ -1,7 +1,7 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs'
 import { decodeText, readRegularFile, reasonOf } from '@windrose/system'
 import type { Position } from '@windrose/text'
-import { printUnreadable, type Unreadable } from '@windrose/text'
+import { formatUnreadable, type Unreadable } from '@windrose/text'
 import type { Draft } from './draft.ts'
 
 export interface InputText {
@@ -23,7 +23,7 @@ export function readInput(
   if ('problem' in octets) return octets
   const text = format.decode(octets)
   const found = format.findUnreadable?.(text)
-  return found === undefined ? { text } : { problem: printUnreadable(found) }
+  return found === undefined ? { text } : { problem: formatUnreadable(found) }
 }
 
 const INPUT_OCTETS_MAX = 64 << 20

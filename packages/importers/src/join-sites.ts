@@ -1,4 +1,4 @@
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Draft, Noted, Section } from './draft.ts'
 import { freeName } from './names.ts'
 import { canSplit, listPools, renamePools, splitPool, type WrittenPool } from './written-pools.ts'
@@ -37,7 +37,7 @@ function reportMixedPools(draft: Draft): void {
     if (others.size === 0) continue
     draft.toDo(
       origin.position,
-      `service ${name}: its pool at "${pool.site}" has addresses of ${printFirst(
+      `service ${name}: its pool at "${pool.site}" has addresses of ${formatFirst(
         [...others].map((site) => `"${site}"`),
         5,
       )}: a pool at each site would change the answers`,

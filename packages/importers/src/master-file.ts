@@ -1,8 +1,8 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import { EntryReader, findUnreadableInMaster, type Name, printName, readName, type Word } from '@windrose/dns'
+import { EntryReader, findUnreadableInMaster, formatName, type Name, readName, type Word } from '@windrose/dns'
 import { decodeKeepingOctets } from '@windrose/system'
 import type { Position } from '@windrose/text'
-import { printOctet } from './character-strings.ts'
+import { formatOctet } from './character-strings.ts'
 import type { Draft } from './draft.ts'
 import { IncludedFiles } from './input-files.ts'
 import type { MasterRecord, Piece } from './piece.ts'
@@ -97,17 +97,17 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
       }
     } else if (/^\$ORIGIN$/i.test(first!.text)) {
       origin = (argument && nameOf(argument)) ?? origin
-      keep(`$ORIGIN ${printName(origin)}\n`, line)
+      keep(`$ORIGIN ${formatName(origin)}\n`, line)
     } else if (/^\$INCLUDE$/i.test(first!.text)) {
       const written = argument?.text.replace(/\\(.)/g, '$1') ?? ''
       const included = isAbsolute(written) ? written : join(dirname(path), written)
       const { ttl } = reading
       const inner = (more && nameOf(more)) ?? origin
-      keep(`$ORIGIN ${printName(inner)}\n`, line)
+      keep(`$ORIGIN ${formatName(inner)}\n`, line)
       readFile(reading, { path: included, origin: inner, from: position, last: owner })
       const isRestored = dialect.restoresTtl && ttl !== undefined
       if (isRestored) reading.ttl = ttl
-      keep(`$ORIGIN ${printName(origin)}\n${isRestored ? `$TTL ${ttl}\n` : ''}`, line)
+      keep(`$ORIGIN ${formatName(origin)}\n${isRestored ? `$TTL ${ttl}\n` : ''}`, line)
     } else if (argument !== undefined && /^\$TTL$/i.test(first!.text)) {
       reading.ttl = dialect.respell(argument, { type: '$TTL', position: -1, apex, fileOrigin })
       keep(reading.ttl === argument.text ? own : `$TTL ${reading.ttl}\n`, line)
@@ -145,12 +145,12 @@ function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'posi
   const type = words[typeAt]?.text.toUpperCase() ?? ''
   const rdata = words.slice(typeAt + 1)
   const isBare = dialect.joinsWords === true && /^(TXT|SPF)$/.test(type) && !rdata.some(({ quoted }) => quoted)
-  const print = (word: Word, i: number): string => {
+  const format = (word: Word, i: number): string => {
     const context = { type: i < headAt ? '' : type, position: i - typeAt - 1, apex, fileOrigin }
     const text = dialect.respell(withOctets(word), context)
     return word.quoted && !text.startsWith('"') ? `"${text}"` : text
   }
-  const respelt = (isBare && rdata.length > 1 ? [...words.slice(0, typeAt + 1), joinWords(rdata)] : words).map(print)
+  const respelt = (isBare && rdata.length > 1 ? [...words.slice(0, typeAt + 1), joinWords(rdata)] : words).map(format)
   // The record before this one may become a service, so its TTL is written out.
   const inherited = (ownTtl ?? reading.ttl) === undefined ? reading.lastTtl : undefined
   if (inherited !== undefined) respelt.splice(headAt, 0, inherited)
@@ -175,7 +175,7 @@ function joinWords(words: readonly Word[]): Word {
 /** A server answers with the octets of its file. The new file is UTF-8, so octets that are not must be escaped. */
 function withOctets(word: Word): Word {
   const text = word.text.replace(/\\[\0-\x7f]|\\?([\udc80-\udcff])/gu, (found, octet: string | undefined) =>
-    octet === undefined ? found : printOctet(octet.charCodeAt(0) - 0xdc00),
+    octet === undefined ? found : formatOctet(octet.charCodeAt(0) - 0xdc00),
   )
   return text === word.text ? word : { ...word, text }
 }

@@ -1,6 +1,6 @@
 import { asciiName } from '@windrose/config'
-import { equalNames, isWithin, labelCount, type Name, printName, readName } from '@windrose/dns'
-import { printAddress, readAddress } from '@windrose/ip'
+import { equalNames, formatName, isWithin, labelCount, type Name, readName } from '@windrose/dns'
+import { formatAddress, readAddress } from '@windrose/ip'
 
 const NAME_MAX = 63
 
@@ -23,21 +23,21 @@ export function freeName(wanted: string, isTaken: (name: string) => boolean): st
 /** The key of an owner in `steer`: `@`, relative to the zone, or absolute if it is outside. */
 export function steeredName(owner: Name, apex: Name): string {
   if (equalNames(owner, apex)) return '@'
-  const text = printName(owner)
+  const text = formatName(owner)
   if (!isWithin(owner, apex) || labelCount(apex) === 0) return text
-  return text.slice(0, text.length - printName(apex).length - 1)
+  return text.slice(0, text.length - formatName(apex).length - 1)
 }
 
 /** The name of the service for an owner: `www`, `any.app` for `*.app`, and the zone's name for its apex. */
 export function serviceName(owner: Name, apex: Name): string {
   const name = steeredName(owner, apex)
-  return name === '@' ? printName(apex).slice(0, -1) : name.replace(/^\*/, 'any')
+  return name === '@' ? formatName(apex).slice(0, -1) : name.replace(/^\*/, 'any')
 }
 
 /** Returns an address in standard form, or a domain name with its final dot; undefined for any other text. */
 export function readTarget(text: string): { readonly target: string; readonly as?: 'cname' } | undefined {
   const address = readAddress(text)
-  if (address !== undefined) return { target: printAddress(address) }
+  if (address !== undefined) return { target: formatAddress(address) }
   const name = text === '.' || !text.endsWith('.') ? { problem: '' } : readName(asciiName(text))
-  return 'problem' in name ? undefined : { target: printName(name), as: 'cname' }
+  return 'problem' in name ? undefined : { target: formatName(name), as: 'cname' }
 }

@@ -8,7 +8,7 @@ import { Noted, type Section, valueKey, type YamlValue } from './draft.ts'
  * Prints windrose.yaml. Values that are short and have no comments are printed on one line; long lists that repeat become YAML
  * aliases.
  */
-export function printConfiguration(root: Section, title: string): string {
+export function formatConfiguration(root: Section, title: string): string {
   const document = new Document({})
   const known = new Map<string, YAMLMap>()
 

@@ -46,7 +46,7 @@ export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: stri
     body_limit: body ? bodyLimit : undefined,
   })
   const times = (value: number): number => Math.min(Math.max(1, Math.trunc(value)), COUNT_MAX)
-  const print = (seconds: number): string =>
+  const format = (seconds: number): string =>
     Number.isInteger(seconds) ? `${seconds}s` : `${Math.round(seconds * 1000)}ms`
   const settings = section({
     type,
@@ -58,8 +58,8 @@ export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: stri
     command,
     expect: isHttp && expect.size > 0 ? expect : undefined,
     tls,
-    interval: print(interval),
-    timeout: print(timeout),
+    interval: format(interval),
+    timeout: format(timeout),
     rise: times(rise),
     fall: times(fall),
     tolerant: times(tolerant) === 1 ? undefined : times(tolerant),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { isIP } from 'node:net'
 import fc from 'fast-check'
-import { isWildcard, printAddress, readAddress } from './address.ts'
+import { formatAddress, isWildcard, readAddress } from './address.ts'
 
 describe('readAddress', () => {
   test.each([
@@ -45,7 +45,7 @@ describe('readAddress', () => {
   ])('%s is refused', (text) => expect(readAddress(text)).toBeUndefined())
 })
 
-describe('printAddress', () => {
+describe('formatAddress', () => {
   test.each([
     ['0:0:0:0:0:0:0:0', '::'],
     ['2001:DB8:0:0:1:0:0:1', '2001:db8::1:0:0:1'], // RFC 5952 section 4.2.3: the first of equal runs
@@ -54,7 +54,7 @@ describe('printAddress', () => {
     ['::ffff:c000:201', '::ffff:192.0.2.1'],
     ['::c000:201', '::c000:201'],
     ['10.0.0.255', '10.0.0.255'],
-  ])('%s is printed as %s', (text, printed) => expect(printAddress(readAddress(text)!)).toBe(printed))
+  ])('%s is printed as %s', (text, printed) => expect(formatAddress(readAddress(text)!)).toBe(printed))
 })
 
 test('only 0.0.0.0 and :: stand for all addresses of a machine', () => {
@@ -72,11 +72,13 @@ describe('any address', () => {
   )
 
   test('any address is read back as it was printed', async () => {
-    await fc.assert(fc.property(addresses, (address) => assert.deepEqual(readAddress(printAddress(address)), address)))
+    await fc.assert(fc.property(addresses, (address) => assert.deepEqual(readAddress(formatAddress(address)), address)))
   })
 
   test('any address is printed in a form that Node accepts for its family', async () => {
-    await fc.assert(fc.property(addresses, (address) => isIP(printAddress(address)) === (address.length === 4 ? 4 : 6)))
+    await fc.assert(
+      fc.property(addresses, (address) => isIP(formatAddress(address)) === (address.length === 4 ? 4 : 6)),
+    )
   })
 
   test('reads exactly the texts that Node accepts as addresses', async () => {

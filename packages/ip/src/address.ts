@@ -15,8 +15,8 @@ export function readAddress(text: string): Address | undefined {
  * Prints an address, IPv6 in the format of RFC 5952: lower case, no leading zeros, the first of the longest runs of two or more
  * zero groups as `::`, and IPv4-mapped addresses with a dotted quad.
  */
-export function printAddress(address: Uint8Array): string {
-  return address.length === 4 ? printIpv4(address, 0) : printIpv6(address)
+export function formatAddress(address: Uint8Array): string {
+  return address.length === 4 ? formatIpv4(address, 0) : formatIpv6(address)
 }
 
 /** Whether a printed address stands for all addresses of a machine: `0.0.0.0` or `::`. */
@@ -76,20 +76,20 @@ function readGroups(text: string, isEnd: boolean): number[] | undefined {
   return octets
 }
 
-function printIpv4(octets: Uint8Array, start: number): string {
+function formatIpv4(octets: Uint8Array, start: number): string {
   return `${octets[start]}.${octets[start + 1]}.${octets[start + 2]}.${octets[start + 3]}`
 }
 
-function printIpv6(address: Uint8Array): string {
-  if (isMapped(address)) return `::ffff:${printIpv4(address, 12)}`
+function formatIpv6(address: Uint8Array): string {
+  if (isMapped(address)) return `::ffff:${formatIpv4(address, 12)}`
   const groups: number[] = []
   for (let i = 0; i < 16; i += 2) groups.push((address[i]! << 8) | address[i + 1]!)
   const run = longestZeroRun(groups)
-  if (run.length < 2) return printGroups(groups)
-  return `${printGroups(groups.slice(0, run.start))}::${printGroups(groups.slice(run.start + run.length))}`
+  if (run.length < 2) return formatGroups(groups)
+  return `${formatGroups(groups.slice(0, run.start))}::${formatGroups(groups.slice(run.start + run.length))}`
 }
 
-function printGroups(groups: readonly number[]): string {
+function formatGroups(groups: readonly number[]): string {
   return groups.map((group) => group.toString(16)).join(':')
 }
 

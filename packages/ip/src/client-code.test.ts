@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { readAddress } from './address.ts'
-import { printClientCode, readClientCode } from './client-code.ts'
+import { formatClientCode, readClientCode } from './client-code.ts'
 import { maskAddress } from './prefix.ts'
 
 const AT = Date.parse('2026-03-09T11:12:16Z')
@@ -8,7 +8,7 @@ const client = (text: string, length: number) => ({ address: readAddress(text)!,
 
 test('a code contains the client and the time, in twelve characters for IPv4', () => {
   const coded = { at: AT + 999, prefix: client('81.2.69.160', 32), isResolver: false }
-  const code = printClientCode(coded)
+  const code = formatClientCode(coded)
   expect(code).toMatch(/^[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}$/)
   expect(readClientCode(code)).toEqual({ at: AT, prefix: client('81.2.69.0', 24), isResolver: false })
 })
@@ -30,7 +30,7 @@ test('a code is read in any spelling, and refused with one wrong character', asy
           prefix: { address: maskAddress(address, length), length },
           isResolver,
         }
-        const code = printClientCode(coded)
+        const code = formatClientCode(coded)
         expect(readClientCode(code.toLowerCase().replaceAll('-', ' '))).toEqual(coded)
         const letters = [...code.replaceAll('-', '')]
         const digits = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'

@@ -12,7 +12,7 @@ export interface CodedClient {
 }
 
 /** Prints a few letters and digits that a user can read out on the phone: `K7QM-2XW9-T4FA`. */
-export function printClientCode({ at, prefix, isResolver }: CodedClient): string {
+export function formatClientCode({ at, prefix, isResolver }: CodedClient): string {
   const { address, length } = prefix
   const isIpv6 = address.length === 16
   const octets = maskAddress(address, Math.min(length, isIpv6 ? 56 : 24)).subarray(0, isIpv6 ? 7 : 3)

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { printAddress, readAddress } from './address.ts'
+import { formatAddress, readAddress } from './address.ts'
 import { EMBEDDING_PREFIXES, embeddedIpv4 } from './embedded-ipv4.ts'
 import { containsAddress } from './prefix.ts'
 
@@ -11,7 +11,7 @@ test.each([
 ])('%s carries %s', (text, ipv4, bits) => {
   const out = new Uint8Array(4)
   expect(embeddedIpv4(readAddress(text)!, 0, out)).toBe(bits)
-  expect(printAddress(out)).toBe(ipv4)
+  expect(formatAddress(out)).toBe(ipv4)
 })
 
 test.each([

@@ -5,21 +5,21 @@
  * from the tree of `binary-trie.ts`.
  */
 
-export { type Address, isWildcard, printAddress, readAddress } from './address.ts'
+export { type Address, formatAddress, isWildcard, readAddress } from './address.ts'
 export { BinaryTrie, type TrieRoots } from './binary-trie.ts'
 export { buildPrefixTrie } from './build-prefix-trie.ts'
 export { buildSurroundings } from './build-surroundings.ts'
 export type { CodedClient } from './client-code.ts'
-export { printClientCode, readClientCode } from './client-code.ts'
+export { formatClientCode, readClientCode } from './client-code.ts'
 export { EMBEDDING_PREFIXES, embeddedIpv4 } from './embedded-ipv4.ts'
 export { findClass, findList, findScope } from './find-scope.ts'
-export { containsAddress, maskAddress, type Prefix, printPrefix, readPrefix } from './prefix.ts'
+export { containsAddress, formatPrefix, maskAddress, type Prefix, readPrefix } from './prefix.ts'
 export { buildPrefixList, isListed, type PrefixList } from './prefix-list.ts'
 export { findLeaf, firstEntry, leafLength, leafNumber, touchEntry } from './prefix-trie.ts'
 export type { SocketAddress } from './socket-address.ts'
 export {
+  formatSocketAddress,
   isLoopback,
-  printSocketAddress,
   readServerAddress,
   readSocketAddress,
   SERVER_EXAMPLE,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { readAddress } from './address.ts'
-import { containsAddress, maskAddress, printPrefix, readPrefix } from './prefix.ts'
+import { containsAddress, formatPrefix, maskAddress, readPrefix } from './prefix.ts'
 
 describe('readPrefix', () => {
   test.each([
@@ -16,7 +16,7 @@ describe('readPrefix', () => {
     ['2001:db8:8000::/33', '2001:db8:8000::/33', false],
   ])('%s is %s', (text, printed, hostBitsSet) => {
     const read = readPrefix(text)!
-    expect(printPrefix(read.prefix)).toBe(printed)
+    expect(formatPrefix(read.prefix)).toBe(printed)
     expect(read.hostBitsSet).toBe(hostBitsSet)
   })
 
@@ -62,7 +62,7 @@ describe('any prefix', () => {
     await fc.assert(
       fc.property(addressAndLength, ({ address, length }) => {
         const prefix = { address: maskAddress(address, length), length }
-        expect(readPrefix(printPrefix(prefix))).toEqual({ prefix, hostBitsSet: false })
+        expect(readPrefix(formatPrefix(prefix))).toEqual({ prefix, hostBitsSet: false })
       }),
     )
   })

@@ -1,4 +1,4 @@
-import { type Address, printAddress, readAddress } from './address.ts'
+import { type Address, formatAddress, readAddress } from './address.ts'
 
 /** The leading bits of an address. All bits of `address` beyond `length` are zero. */
 export interface Prefix {
@@ -27,8 +27,8 @@ export function readPrefix(text: string): { readonly prefix: Prefix; readonly ho
 }
 
 /** Prints a prefix as address, slash, length; also for host prefixes. */
-export function printPrefix(prefix: Prefix): string {
-  return `${printAddress(prefix.address)}/${prefix.length}`
+export function formatPrefix(prefix: Prefix): string {
+  return `${formatAddress(prefix.address)}/${prefix.length}`
 }
 
 /** A copy of the address with every bit beyond the first `length` cleared. */

@@ -1,4 +1,4 @@
-import { printSocketAddress, readSocketAddress } from './socket-address.ts'
+import { formatSocketAddress, readSocketAddress } from './socket-address.ts'
 
 describe('a socket address', () => {
   test.each([
@@ -8,7 +8,7 @@ describe('a socket address', () => {
     ['[2001:DB8:0::1]:65535', { address: '2001:db8::1', family: 6, port: 65535 }],
   ] as const)('%s is an address and a port', (text, socket) => {
     expect(readSocketAddress(text)).toEqual(socket)
-    expect(readSocketAddress(printSocketAddress(socket))).toEqual(socket)
+    expect(readSocketAddress(formatSocketAddress(socket))).toEqual(socket)
   })
 
   test.each([

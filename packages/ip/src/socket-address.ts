@@ -1,4 +1,4 @@
-import { printAddress, readAddress } from './address.ts'
+import { formatAddress, readAddress } from './address.ts'
 
 /** An address in canonical form and a port; port 0 stands for any free port. */
 export interface SocketAddress {
@@ -13,7 +13,7 @@ export function readSocketAddress(text: string): SocketAddress | { readonly prob
   if (parts === null || (parts[2]?.includes(':') ?? false)) {
     const bare = readAddress(text.replace(/^\[(.*)\]$/, '$1'))
     if (bare === undefined) return { problem: `"${text}" is not an address and a port`, hint: EXAMPLE }
-    if (bare.length === 4) return { problem: 'needs a port', hint: `write ${printAddress(bare)}:53` }
+    if (bare.length === 4) return { problem: 'needs a port', hint: `write ${formatAddress(bare)}:53` }
     return { problem: 'needs the address in brackets, then a port', hint: EXAMPLE }
   }
   const [, inBrackets, plain, portText = ''] = parts
@@ -24,13 +24,13 @@ export function readSocketAddress(text: string): SocketAddress | { readonly prob
   }
   const port = /^\d{1,5}$/.test(portText) ? Number(portText) : Number.NaN
   if (!(port <= 65_535)) return { problem: `"${portText}" is not a port`, hint: 'a number from 0 to 65535' }
-  return { address: printAddress(address), family, port }
+  return { address: formatAddress(address), family, port }
 }
 
 /** Reads the address of a name server or resolver; the default port is 53. Undefined if it is invalid. */
 export function readServerAddress(text: string): SocketAddress | undefined {
   const bare = readAddress(text)
-  if (bare !== undefined) return { address: printAddress(bare), family: bare.length === 4 ? 4 : 6, port: 53 }
+  if (bare !== undefined) return { address: formatAddress(bare), family: bare.length === 4 ? 4 : 6, port: 53 }
   const read = readSocketAddress(text)
   return 'problem' in read || read.port === 0 ? undefined : read
 }
@@ -38,7 +38,7 @@ export function readServerAddress(text: string): SocketAddress | undefined {
 export const SERVER_EXAMPLE = 'for example 192.0.2.53, 192.0.2.53:5353 or "[2001:db8::53]:53"'
 
 /** Prints an address and a port, IPv6 in brackets. */
-export function printSocketAddress({ address, family, port }: SocketAddress): string {
+export function formatSocketAddress({ address, family, port }: SocketAddress): string {
   return family === 6 ? `[${address}]:${port}` : `${address}:${port}`
 }
 

@@ -1,5 +1,5 @@
 import { readAddress } from './address.ts'
-import { printPrefix, readPrefix } from './prefix.ts'
+import { formatPrefix, readPrefix } from './prefix.ts'
 import { isSpecialPurpose, SPECIAL_PURPOSE } from './special-purpose.ts'
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
 ])('%s is special: %s', (text, expected) => expect(isSpecialPurpose(readAddress(text)!)).toBe(expected))
 
 test('every prefix of the table occurs once and has no host bits', () => {
-  const printed = SPECIAL_PURPOSE.map(printPrefix)
+  const printed = SPECIAL_PURPOSE.map(formatPrefix)
   expect(new Set(printed).size).toBe(printed.length)
   for (const text of printed) expect(readPrefix(text)!.hostBitsSet).toBe(false)
 })

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { printableText, printFirst } from '@windrose/text'
+import { formatFirst, printableText } from '@windrose/text'
 import type { WatchedKind } from './kinds.ts'
 import type { Manifest } from './manifest.ts'
 
@@ -56,7 +56,7 @@ export function readPublication(
   const problems = [
     ...(unknown.length === 0
       ? []
-      : [`unknown annotation ${printFirst(unknown.map(quote), 3)} ignored: expected one of ${KNOWN.join(', ')}`]),
+      : [`unknown annotation ${formatFirst(unknown.map(quote), 3)} ignored: expected one of ${KNOWN.join(', ')}`]),
     ...(idle.length === 0 ? [] : [`${idle.join(', ')} ignored on this ${kind}: ${advice}`]),
   ]
   if (problems.length === 0) return read

@@ -8,7 +8,7 @@ import {
   realDnsClient,
   resolverAddresses,
 } from '@windrose/dns-client'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { type Log, realClock } from '@windrose/system'
 import type { ResolvedName } from './plan-lists.ts'
 import type { ControllerTimes } from './times.ts'
@@ -27,7 +27,7 @@ export function resolveWith(servers: readonly string[]): NameLookup {
     })
     const found = await Promise.all([Rtype.A, Rtype.AAAA].map((type) => lookUpAddresses(resolvers, name, type)))
     return {
-      addresses: found.flatMap(({ addresses }) => addresses.map((octets) => printAddress(octets))),
+      addresses: found.flatMap(({ addresses }) => addresses.map((octets) => formatAddress(octets))),
       ttl: Math.min(...found.map(({ ttl }) => ttl)),
     }
   }

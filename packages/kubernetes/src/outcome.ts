@@ -1,4 +1,4 @@
-import { printableText, printFirst } from '@windrose/text'
+import { formatFirst, printableText } from '@windrose/text'
 import type { ObjectPlan } from './plan-lists.ts'
 
 /** What has become of an object: the content of its Event. */
@@ -33,11 +33,11 @@ export function outcomeOf(
     ...(state === 'withdrawn' ? [['Withdrawn', `no longer published at site ${site}`] as const] : []),
     ...[...refusals].map((text) => ['Refused', text] as const),
     ...(isPublished && unready.length > 0
-      ? [['NotReady', `no ready pod for ${printFirst(unready, NAMED)}`] as const]
+      ? [['NotReady', `no ready pod for ${formatFirst(unready, NAMED)}`] as const]
       : []),
     ...(lack === undefined ? [] : [[isPublished ? 'Published' : 'NoAddress', lack] as const]),
     ...(isPublished
-      ? [['Published', `${printFirst(names, NAMED)} published ${where}: ${printFirst(taken, NAMED)}`] as const]
+      ? [['Published', `${formatFirst(names, NAMED)} published ${where}: ${formatFirst(taken, NAMED)}`] as const]
       : []),
   ]
   return {

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 
 /**
  * The warning about sites, by their titles, that DNS has moved away from and that respond with errors (A4). Probes are never
@@ -7,7 +7,7 @@ import { printList } from '@windrose/text'
  */
 export function connectedClientsWords(titles: readonly string[]): string {
   const [verb, proxy] = titles.length === 1 ? ['responds', 'its proxy relays'] : ['respond', 'their proxies relay']
-  return `${printList(titles)} still ${verb} with errors, so connected clients stay there unless ${proxy} them: see docs/connected-clients.md.`
+  return `${formatList(titles)} still ${verb} with errors, so connected clients stay there unless ${proxy} them: see docs/connected-clients.md.`
 }
 
 /** The same for a whole status. Undefined if it has no such site. */

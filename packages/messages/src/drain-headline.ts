@@ -1,5 +1,5 @@
 import type { ClientsBody, DetourBody, PreviewBody } from '@windrose/api'
-import { printCount, printFraction, printList, printWholePercent } from '@windrose/text'
+import { formatCount, formatFraction, formatList, formatWholePercent } from '@windrose/text'
 import { titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
@@ -70,7 +70,7 @@ export function findOverfilled(loads: ClientsBody['loads']): Overfilled | undefi
 function describeMissing({ site, sites, missing = [] }: DrainOutlook): string[] {
   if (missing.length === 0) return []
   return [
-    `Do not shut ${titlesOf(sites)(site)} down: ${printList(missing)} ${missing.length === 1 ? 'has' : 'have'} not confirmed the drain.`,
+    `Do not shut ${titlesOf(sites)(site)} down: ${formatList(missing)} ${missing.length === 1 ? 'has' : 'have'} not confirmed the drain.`,
   ]
 }
 
@@ -85,7 +85,7 @@ function describeDetours(
   if (detours.length === 0) return []
   const titleOf = titlesOf(sites)
   const names = [...new Set(detours.map(({ service }) => service))]
-  const services = printList(names)
+  const services = formatList(names)
   const others = [...new Set(detours.flatMap((one) => one.sites))].map(titleOf)
   if (kind === 'stays') {
     const why = names.every((name) => preview.stranded.includes(name))
@@ -98,10 +98,10 @@ function describeDetours(
   }
   if (kind === 'no_address') {
     const families = [...new Set(detours.map(({ family }) => (family === 'ipv4' ? 'IPv4' : 'IPv6')))].sort()
-    return [`Some clients of ${services} lose their ${printList(families)} address.`]
+    return [`Some clients of ${services} lose their ${formatList(families)} address.`]
   }
-  const goes = `Clients of ${services} go to ${printList(others)}, which ${others.length === 1 ? 'is' : 'are'} ${kind}.`
-  return kind === 'drained' ? [goes, `Keep ${printList(others)} running, or end one of the drains.`] : [goes]
+  const goes = `Clients of ${services} go to ${formatList(others)}, which ${others.length === 1 ? 'is' : 'are'} ${kind}.`
+  return kind === 'drained' ? [goes, `Keep ${formatList(others)} running, or end one of the drains.`] : [goes]
 }
 
 function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasDetours: boolean): string[] {
@@ -120,7 +120,7 @@ function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasD
     return [state, moved === undefined ? 'The drain moves no traffic.' : `The drain sends ${moved}.`, ...keeps]
   const draining = `Draining ${percent < 100 ? `${percent} % of ` : ''}${name}`
   if (full !== undefined) {
-    const over = `${draining} would put ${titleOf(full.site)} ${printWholePercent(full.over)} over its limit.`
+    const over = `${draining} would put ${titleOf(full.site)} ${formatWholePercent(full.over)} over its limit.`
     return [over, ...(moved === undefined ? [] : [`A drain would send ${moved}.`]), ...keeps]
   }
   const heading = moved === undefined ? `${draining} moves no traffic.` : `${draining} sends ${moved}.`
@@ -134,14 +134,14 @@ const MOVING = 'New connections go elsewhere once cached answers expire. Connect
 function describeMoved(clients: ClientsBody, titleOf: (site: string) => string): string | undefined {
   const targetsOf = (some: readonly Pick<ClientsBody, 'moves' | 'weighted'>[]): string => {
     const moves = some.flatMap(({ moves, weighted }) => (weighted.moved > 0 ? weighted.moves : moves))
-    return printList([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
+    return formatList([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
   }
   const { service, weighted, moved } = clients
   const moving = (clients.services ?? []).filter((one) => one.weighted.moved > 0 || one.moves.length > 0)
   // The service on the map must not speak for the others at the site.
   if (moving.some((one) => one.service !== service))
-    return `clients of ${printCount(moving.length, 'service')} to ${targetsOf(moving)}`
+    return `clients of ${formatCount(moving.length, 'service')} to ${targetsOf(moving)}`
   if (weighted.moved === 0 && moved === 0) return undefined
   const [share, by] = weighted.moved > 0 ? [weighted.moved, weighted.by] : [moved, 'networks' as const]
-  return `${printFraction(share)} ${WEIGHT_WORDS[by]} to ${targetsOf([clients])}`
+  return `${formatFraction(share)} ${WEIGHT_WORDS[by]} to ${targetsOf([clients])}`
 }

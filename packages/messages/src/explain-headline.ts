@@ -1,5 +1,5 @@
 import type { AreaExplanationBody, DecisionBody, ExplainedDecisionBody, ExplanationBody } from '@windrose/api'
-import { parsePoolId, printFraction, printList } from '@windrose/text'
+import { formatFraction, formatList, parsePoolId } from '@windrose/text'
 import { clock } from './clock.ts'
 import { nameCountry } from './countries.ts'
 
@@ -28,7 +28,7 @@ export function explainHeadline(
     }
   const all = describeClient({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)
   if (most === undefined || others.length === 0) return all
-  const part = printFraction(most.share)
+  const part = formatFraction(most.share)
   return {
     ...all,
     heading: `${part[0]!.toUpperCase()}${part.slice(1)} client networks in ${area} get ${nameSites(most.sites, titleOf)}.`,
@@ -67,7 +67,7 @@ function findReason(decided: ExplainedDecisionBody, titleOf: TitleOf): string {
   if (decision.ground === 'drained') return `, which ${are(sites)} drained: no other site is healthy`
   const states = Map.groupBy(usualSites, (site) => stateOf(decided, site))
   const causes = [...states].flatMap(([state, some]) =>
-    state === '' ? [] : `${printList(some.map(titleOf))} ${are(some)} ${state}`,
+    state === '' ? [] : `${formatList(some.map(titleOf))} ${are(some)} ${state}`,
   )
   if (causes.length > 0) return `, because ${causes.join(' and ')}`
   const [nearest = ''] = clientClass?.sites ?? []
@@ -78,7 +78,7 @@ function findReason(decided: ExplainedDecisionBody, titleOf: TitleOf): string {
 }
 
 function nameSites(sites: readonly string[], titleOf: TitleOf): string {
-  return printList(sites.map(titleOf)) || 'no address'
+  return formatList(sites.map(titleOf)) || 'no address'
 }
 
 /** The decision at the end of the chain of CNAME records; undefined if no name in it is steered. */

@@ -1,5 +1,5 @@
 import type { IncidentBody, OverrideBody, SiteBody, StatusBody } from '@windrose/api'
-import { parseOverrideTarget, printCount, printFraction, printList, printNumber } from '@windrose/text'
+import { formatCount, formatFraction, formatList, formatNumber, parseOverrideTarget } from '@windrose/text'
 import { clock } from './clock.ts'
 import { errorsOf } from './incident-course.ts'
 import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
@@ -41,7 +41,7 @@ function judgeStatus(status: Summary): Headline {
   if (sites.length === 0) {
     return calm('There are no sites yet.', `Add them to ${status.config.file}, then run: windrose reload`)
   }
-  if (!status.ready) return calm('This server is starting.', `It is waiting for ${printList(status.waitingFor)}.`)
+  if (!status.ready) return calm('This server is starting.', `It is waiting for ${formatList(status.waitingFor)}.`)
   const ofKind = (kind: string): StatusBody['problems'] => problems.filter((problem) => problem.kind === kind)
   if (ofKind('cut_off').length > 0 && status.basis !== 'witnesses') {
     return hurt(
@@ -66,7 +66,7 @@ function judgeStatus(status: Summary): Headline {
   if (unhealthy.length > 0) {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
     const isAll = status.team === undefined && status.services.every(({ name }) => subjects.has(name))
-    const effect = `users${isAll ? '' : ` of ${printList([...subjects])}`} reach no healthy site`
+    const effect = `users${isAll ? '' : ` of ${formatList([...subjects])}`} reach no healthy site`
     const caused = new Set(incidents.flatMap((incident) => strandedBy(incident, status)).map(({ subject }) => subject))
     const isCaused = caused.size === subjects.size
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
@@ -82,7 +82,7 @@ function judgeStatus(status: Summary): Headline {
   const unconfirmed = ofKind('endpoints_unconfirmed')
   if (unconfirmed.length > 0 && (incidents.length === 0 || total.up === 0)) {
     const [cause] = causes
-    const places = printList(unconfirmed.map(({ subject }) => titleOf(subject)))
+    const places = formatList(unconfirmed.map(({ subject }) => titleOf(subject)))
     const heading =
       cause === undefined
         ? `Status unknown: endpoints at ${places} cannot be checked.`
@@ -93,7 +93,7 @@ function judgeStatus(status: Summary): Headline {
   const noted = new Set(failingNotes(status).map(({ service }) => service))
   const failing = ofKind('answers_failing').filter(({ subject }) => noted.has(subject))
   if (failing.length > 0) {
-    const effect = `users of ${printList(failing.map(({ subject }) => subject))} get failing answers`
+    const effect = `users of ${formatList(failing.map(({ subject }) => subject))} get failing answers`
     return afterOutage(status, effect, describeProblem(failing[0]!))
   }
   if (status.basis === 'nobody' || countAlive(total) + total.flapping === 0) {
@@ -103,21 +103,21 @@ function judgeStatus(status: Summary): Headline {
     )
   }
   if (neverUp.length > 0) {
-    const effect = `users of ${printList(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
+    const effect = `users of ${formatList(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
     return afterOutage(status, effect, 'DNS answers with all of them. Make sure that the health checks are right.')
   }
   const shares = [...ofKind('requests_failing')].sort((a, b) => (b.failedShare ?? 0) - (a.failedShare ?? 0))
   const unreliable = [...shares, ...ofKind('pool_unreliable')].filter(({ level }) => level === 'error')
   if (unreliable.length > 0) {
     const services = new Set(unreliable.map(({ subject, service = subject }) => service))
-    return afterOutage(status, `users of ${printList([...services])} may get errors`, describeProblem(unreliable[0]!))
+    return afterOutage(status, `users of ${formatList([...services])} may get errors`, describeProblem(unreliable[0]!))
   }
   const [lostZone] = ofKind('zone_not_refreshed').filter(({ level }) => level === 'error')
   if (lostZone !== undefined) {
     return afterOutage(status, `zone ${lostZone.subject} is missing or has expired`, describeProblem(lostZone))
   }
   const full = ofKind('site_full')
-  const overloaded = `${printList(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} over capacity`
+  const overloaded = `${formatList(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} over capacity`
   if (incidents.length > 0) {
     const { heading, lead } = incidentHeadline(status, full.length === 0 ? '' : `, and ${overloaded}`)
     return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${describeProblem(unconfirmed[0]!)}`)
@@ -149,9 +149,9 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
   const state =
     total.up === total.total
       ? (['There are no endpoints.', 'The only endpoint is up.', 'Both endpoints are up.'][total.total] ??
-        `All ${printCount(total.total, 'endpoint')} at ${printCount(used.length, 'site')} are up.`)
-      : `${printNumber(total.up)} of ${printCount(total.total, 'endpoint')} are up, ${printList(
-          others.flatMap(([word, count]) => (count === 0 ? [] : `${printNumber(count)} ${word}`)),
+        `All ${formatCount(total.total, 'endpoint')} at ${formatCount(used.length, 'site')} are up.`)
+      : `${formatNumber(total.up)} of ${formatCount(total.total, 'endpoint')} are up, ${formatList(
+          others.flatMap(([word, count]) => (count === 0 ? [] : `${formatNumber(count)} ${word}`)),
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const drained = drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))
@@ -170,7 +170,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
     return calm(`${who} reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
   }
   const open = problems.length + (config.lastError === undefined ? 0 : 1)
-  const attention = open === 0 ? '' : ` ${printCount(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
+  const attention = open === 0 ? '' : ` ${formatCount(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
   if (team !== undefined && total.total === 0) return calm(`Team ${team} has no endpoints.`, attention.trim())
   const who = `${isAnyDown ? 'New connections' : 'All users'}${team === undefined ? '' : ` of team ${team}`}`
   return {
@@ -224,7 +224,7 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   // The share is that of one service.
   const isOneOfMany = new Set(incidents.flatMap(ongoingServices).map(({ service }) => service)).size > 1
   const part =
-    move && ` (${printFraction(move.share)} ${WEIGHT_WORDS[move.by]}${isOneOfMany ? ` of ${move.service}` : ''})`
+    move && ` (${formatFraction(move.share)} ${WEIGHT_WORDS[move.by]}${isOneOfMany ? ` of ${move.service}` : ''})`
   return hurt(`${what}: new connections go to other sites${part ?? ''}${andFull}.`, lead)
 }
 
@@ -272,7 +272,7 @@ function describeSites(incidents: readonly IncidentBody[], status: Summary): str
   const clauses = named.map((group) => {
     const verb = group.length === 1 ? 'is' : 'are'
     const extent = isLost(group[0]!, status) ? `${verb} down` : extentWords(presentExtent(group[0]!), verb)
-    return `${printList(group.map(({ site }) => titleOf(site)))} ${extent}`
+    return `${formatList(group.map(({ site }) => titleOf(site)))} ${extent}`
   })
   const others = incidents.length - named.flat().length
   return [...clauses, ...(others === 0 ? [] : [`${others} more sites have failures`])].join('; ')
@@ -286,7 +286,7 @@ function describeMoves(incident: IncidentBody, titleOf: (site: string) => string
   const losers = ongoingServices(incident).filter(({ moved }) => moved !== null && moved.length > 0)
   const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
   const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
-  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${printList(targets)}. `
+  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${formatList(targets)}. `
 }
 
 function describeDrain(

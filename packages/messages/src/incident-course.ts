@@ -1,5 +1,5 @@
 import type { DestinationsBody, IncidentBody } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** A period in epoch milliseconds. Its end is infinite while none is known. */
@@ -32,7 +32,7 @@ export function movedShare(moved: readonly { readonly share: number }[]): number
 export function reroutedWords(service: string, { by, moved }: DestinationsBody): string {
   const [largest] = moved.toSorted((a, b) => b.share - a.share)
   if (largest === undefined) return `no ${WEIGHT_WORDS[by]} of ${service} rerouted`
-  const share = printPercent(movedShare(moved))
+  const share = formatPercent(movedShare(moved))
   const target = `${largest.to ?? 'nowhere'}${largest.isDown ? ', which is down too' : ''}`
   return `${share} of ${WEIGHT_WORDS[by]} of ${service} rerouted, mostly to ${target}`
 }

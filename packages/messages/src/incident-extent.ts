@@ -1,5 +1,5 @@
 import type { IncidentBody, SiteBody, StatusBody } from '@windrose/api'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 
 /** The services that an incident concerns at one time. Every text about a failed site takes its claim from here. */
 export interface Extent {
@@ -77,7 +77,7 @@ const VERBS = {
 export function extentWords(
   { down, partial, unreliable = new Set(), flapping = [] }: Extent,
   verb: keyof typeof VERBS = 'is',
-  list: (services: readonly string[]) => string = printList,
+  list: (services: readonly string[]) => string = formatList,
 ): string {
   const extent = {
     down,

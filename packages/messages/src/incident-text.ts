@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
+import { formatFirst, formatRoughDuration, formatWholePercent } from '@windrose/text'
 import { movedShare } from './incident-course.ts'
 import { extentWords, presentExtent } from './incident-extent.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
@@ -12,7 +12,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
   const { reason, firstFailureAt, upAt } = incident
   const site = `${titleOf(incident.site)}${incident.isContradicted ? ' (contradicted by the majority)' : ''}`
   if (upAt !== null) {
-    return `site ${site} ${incidentEnd(incident)}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+    return `site ${site} ${incidentEnd(incident)}, after ${formatRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
   const moves = ongoingServices(incident).flatMap((one) => {
     const move = moveOf(one)
@@ -20,7 +20,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
     const answered = move.moved.filter(({ to }) => to !== null)
     const refused = move.moved.filter(({ to }) => to === null)
     const part = (some: typeof answered): string =>
-      `${printWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
+      `${formatWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
     return [
       ...(answered.length === 0
         ? []
@@ -54,7 +54,7 @@ const ENDS = {
 } as const
 
 function listNames(services: readonly string[]): string {
-  return printFirst(services, NAMED)
+  return formatFirst(services, NAMED)
 }
 
 const NAMED = 5

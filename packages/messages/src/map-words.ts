@@ -1,5 +1,5 @@
 import type { ExplainedDecisionBody } from '@windrose/api'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 /** Splits a text, such as the attribution of a database, into its HTTPS links and the words between them. */
 export function splitLinks(text: string): readonly { readonly text: string; readonly isLink: boolean }[] {
   return text.split(/(https:\/\/[\w./-]*[\w/])/).map((part, index) => ({ text: part, isLink: index % 2 === 1 }))
@@ -9,7 +9,7 @@ type ClientClass = NonNullable<ExplainedDecisionBody['clientClass']>
 
 /** `10,012 km via Tokyo and Los Angeles` */
 export function routeText({ km, via }: NonNullable<ClientClass['routes']>[number]): string {
-  const hubs = printList(via, via.length)
+  const hubs = formatList(via, via.length)
   return `${km.toLocaleString('en-US')} km${hubs === '' ? '' : ` via ${hubs}`}`
 }
 

@@ -1,5 +1,5 @@
 import type { IncidentReportBody } from '@windrose/api'
-import { printCount, printList, printNumber } from '@windrose/text'
+import { formatCount, formatList, formatNumber } from '@windrose/text'
 import { failoverTime, type Lasted, lastedWords, timeBetween } from './bounds.ts'
 import { clock } from './clock.ts'
 
@@ -27,15 +27,15 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
 
 /** A count that is an estimate, with two significant digits. */
 export function roughCount(count: number): string {
-  return printNumber(Number(count.toPrecision(2)))
+  return formatNumber(Number(count.toPrecision(2)))
 }
 
 const NAMED = 3
 
 function nameServices(services: IncidentReportBody['services']): string {
   return services.length > NAMED
-    ? printCount(services.length, 'service')
-    : printList(services.map(({ service }) => service))
+    ? formatCount(services.length, 'service')
+    : formatList(services.map(({ service }) => service))
 }
 
 function longestFirst(a: Lasted, b: Lasted): number {
@@ -65,7 +65,7 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
       return `Clients of ${clients} had no healthy address for ${lastedWords(lasted)}${times}${still}.`
     })
   const more = groups.length - NAMED
-  return more > 0 ? [...lines, `${printCount(more, 'more group')} of clients had no healthy address.`] : lines
+  return more > 0 ? [...lines, `${formatCount(more, 'more group')} of clients had no healthy address.`] : lines
 }
 
 function rerouted({ services }: IncidentReportBody): readonly string[] {
@@ -113,6 +113,6 @@ function missingLoss({ services, servers, estimatedBy }: IncidentReportBody): re
 function missingRecords({ servers }: IncidentReportBody): readonly string[] {
   return Object.entries({ none: 'missing', partial: 'incomplete' }).flatMap(([kind, word]) => {
     const names = servers.flatMap(({ server, record }) => (record === kind ? server : []))
-    return names.length === 0 ? [] : `The counts and pages of ${printList(names, names.length)} are ${word}.`
+    return names.length === 0 ? [] : `The counts and pages of ${formatList(names, names.length)} are ${word}.`
   })
 }

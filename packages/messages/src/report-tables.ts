@@ -1,5 +1,5 @@
 import type { DestinationsBody, IncidentReportBody } from '@windrose/api'
-import { printCount, printFirst, printPercent } from '@windrose/text'
+import { formatCount, formatFirst, formatPercent } from '@windrose/text'
 import { estimateWords, secondsWords } from './availability-words.ts'
 import { boundsWords, failoverTime, lastedWords, timeBetween } from './bounds.ts'
 import { clock } from './clock.ts'
@@ -19,7 +19,7 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
   const { services, actions, pages, now } = report
   const day = Date.parse(report.downAt)
   const shortened = services.flatMap(({ service, periodsLeftOut }) =>
-    periodsLeftOut === 0 ? [] : `${printCount(periodsLeftOut, 'short period')} of ${service}`,
+    periodsLeftOut === 0 ? [] : `${formatCount(periodsLeftOut, 'short period')} of ${service}`,
   )
   return [
     ...unservedTable(report, day),
@@ -30,7 +30,7 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
       notes: [
         'Left answers: on the first and the last server. Failover: from the failure until caches had expired or the site was up again.',
         'Estimates (~): the answers that named the failed site, and the shares of the service that moved.',
-        ...(shortened.length === 0 ? [] : [`Not listed: ${printFirst(shortened, 5)}.`]),
+        ...(shortened.length === 0 ? [] : [`Not listed: ${formatFirst(shortened, 5)}.`]),
       ],
     },
     ...destinationsTable(report, day),
@@ -157,7 +157,7 @@ function movedWords(move: Pick<DestinationsBody, 'by' | 'moved'> | null): string
   if (move === null) return 'unknown'
   const shares = move.moved.map(
     ({ to, share, isDown }) =>
-      `${to ?? 'no address'}${isDown ? ' (down)' : ''} ${printPercent(share).replace(/^\d/, '~$&')}`,
+      `${to ?? 'no address'}${isDown ? ' (down)' : ''} ${formatPercent(share).replace(/^\d/, '~$&')}`,
   )
   if (shares.length > 0) return `${shares.join(', ')} of ${move.by}`
   // Clients that have sent no queries lately may have moved.

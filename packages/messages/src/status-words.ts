@@ -1,11 +1,11 @@
 import type { EndpointBody, OverrideBody, RolloutBody, SiteBody, StatusBody } from '@windrose/api'
-import { parsePoolId, printList, printNumber, printWholePercent } from '@windrose/text'
+import { formatList, formatNumber, formatWholePercent, parsePoolId } from '@windrose/text'
 import { isDown } from './incident-extent.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
 export function actionWords({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {
   if (drill === true) return 'drill'
-  return share === undefined ? action : `${printWholePercent(share)} ${action}`
+  return share === undefined ? action : `${formatWholePercent(share)} ${action}`
 }
 
 /** The target of an override without its kind: `fra` for `site:fra`. */
@@ -15,7 +15,7 @@ export function targetName(target: string): string {
 
 /** `drained`, or `drained for 25 % of its clients`. */
 export function drainedWords({ share }: Pick<OverrideBody, 'share'>): string {
-  return share === undefined ? 'drained' : `drained for ${printWholePercent(share)} of its clients`
+  return share === undefined ? 'drained' : `drained for ${formatWholePercent(share)} of its clients`
 }
 
 /** Returns a site's title for sentences. A site that is no longer configured has its name. */
@@ -41,7 +41,7 @@ export function countAlive({ up, passive = 0 }: Pick<SiteBody['endpoints'], 'up'
 
 /** `, 2 passive`, to follow a number of endpoints that are up. Empty if none is passive. */
 export function passiveWords({ passive = 0 }: Pick<SiteBody['endpoints'], 'passive'>): string {
-  return passive === 0 ? '' : `, ${printNumber(passive)} passive`
+  return passive === 0 ? '' : `, ${formatNumber(passive)} passive`
 }
 
 /** The endpoints of a site or service, counted by `shownVerdict`. */
@@ -64,7 +64,7 @@ export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): st
 
 /** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */
 export function listLosses(lost: readonly string[]): string {
-  return printList(lost, 8, 'or')
+  return formatList(lost, 8, 'or')
 }
 
 /** The losses that can still happen: a site that is lost cannot be lost again. */

@@ -1,16 +1,16 @@
 import type { TrafficBody, Weight } from '@windrose/api'
-import { printCount, printNumber } from '@windrose/text'
+import { formatCount, formatNumber } from '@windrose/text'
 
 /** Queries a second: `0.25`, `12.5`, `4,010`. */
 export function queryRate(rate: number): string {
-  return rate >= 100 ? printNumber(rate) : String(Number(rate.toPrecision(rate >= 10 ? 3 : 2)))
+  return rate >= 100 ? formatNumber(rate) : String(Number(rate.toPrecision(rate >= 10 ? 3 : 2)))
 }
 
 /** `1,204 queries in the last hour, on 3 servers` */
 export function trafficWords({ queries, span, servers }: TrafficBody): string {
   if (queries === 0) return `No queries in the last ${span}`
   const words = queries === 1 ? 'query' : 'queries'
-  return `${printNumber(queries)} ${words} in the last ${span}, on ${printCount(servers.length, 'server')}`
+  return `${formatNumber(queries)} ${words} in the last ${span}, on ${formatCount(servers.length, 'server')}`
 }
 
 /** Sentences on the queries that are missing. */

@@ -1,4 +1,4 @@
-import { Opcode, printName, Rclass, Rcode, ROOT, Rtype } from '@windrose/dns'
+import { formatName, Opcode, Rclass, Rcode, ROOT, Rtype } from '@windrose/dns'
 import { buildPrefixList, readPrefix } from '@windrose/ip'
 import { Counter } from './counters.ts'
 import { createGains } from './protection/gain-limit.ts'
@@ -19,7 +19,7 @@ function send(message, { isAccepted = true, hasRoom = true, from = '192.0.2.1' }
     ...ambientFrom(() => 0),
     protection: { gains: createGains(0), cookieSecret: new Uint8Array(16) },
     checkTsig: () => ({ isAccepted, octets: 0, sign: (answer) => answer }),
-    relay: { hasRoom, notify: (zone) => notified.push(printName(zone)) },
+    relay: { hasRoom, notify: (zone) => notified.push(formatName(zone)) },
   }
   const exchange = exchangeOf(composeQuery('example.org. SOA', { message, payload: 1232 }), { from })
   const length = respond(exchange, new Runtime(ambient, snapshot))

@@ -1,5 +1,5 @@
-import { composeMessage, type Message, printRr, type Rr } from '@windrose/dns'
-import { containsAddress, maskAddress, type Prefix, printAddress, readPrefix } from '@windrose/ip'
+import { composeMessage, formatRr, type Message, type Rr } from '@windrose/dns'
+import { containsAddress, formatAddress, maskAddress, type Prefix, readPrefix } from '@windrose/ip'
 import { createLookup, Found, lookup, openZones, QnameScan, scanQname } from '@windrose/zone'
 import fc from 'fast-check'
 import type { Answer } from './answer.ts'
@@ -115,7 +115,7 @@ describe('for any zones, services, clients and questions', () => {
           expect(message).toMatchObject({ rcode: answer.rcode, aa: answer.authoritative, tc: false })
           // The addresses of the steered hosts of MX and SRV records are in no zone.
           const additionals = message.additionals.filter(
-            (one) => !/^(a\.)?steered\.example\.org\. /i.test(printRr(one)),
+            (one) => !/^(a\.)?steered\.example\.org\. /i.test(formatRr(one)),
           )
           expect(sections({ ...message, additionals })).toEqual(
             [answer.answers, answer.authorities, [...answer.glue, ...answer.additionals]].map(folded),
@@ -154,7 +154,7 @@ function answersOf(fixture: Fixture, ecs: string): { bits: number; draws: string
     fixture.draws.splice(0, fixture.draws.length, quarter * 2 ** 30 + 12345)
     const message = fixture.ask('steered.example.org. A', { ecs, from: '192.0.2.53' })
     bits = scope(message)!
-    return [message.rcode, ...message.answers.map(printRr)].join(' ')
+    return [message.rcode, ...message.answers.map(formatRr)].join(' ')
   })
   return { bits, draws }
 }
@@ -170,7 +170,7 @@ function prefixOf(client: string, bits: number): Prefix {
 function neighbour({ address, length }: Prefix, noise: readonly number[]): string {
   const octets = Uint8Array.from(noise.slice(0, address.length))
   const first = maskAddress(octets, length)
-  return `${printAddress(octets.map((octet, i) => octet ^ first[i]! ^ address[i]!))}/${address.length * 8}`
+  return `${formatAddress(octets.map((octet, i) => octet ^ first[i]! ^ address[i]!))}/${address.length * 8}`
 }
 
 function hasEdns(parts: QueryParts): boolean {
@@ -188,7 +188,7 @@ function sections(message: Message): string[][] {
 
 /** As text in lower case, because a compressed name takes the case of the name that it points to. */
 function folded(records: readonly Rr[]): string[] {
-  return records.map((record) => printRr(record).toLowerCase())
+  return records.map((record) => formatRr(record).toLowerCase())
 }
 
 /** The answer of the zones to a query without steering and CNAMEs; undefined for other queries. */

@@ -46,11 +46,11 @@ export function movedTo(made: Override, target: OverrideTarget): Override {
 }
 
 function reasonFor(target: OverrideTarget): string {
-  return `the pool failed and has "failback: manual"; to use it again: windrose failback ${printHeldPool(target)}`
+  return `the pool failed and has "failback: manual"; to use it again: windrose failback ${formatHeldPool(target)}`
 }
 
 /** The pool that `windrose failback` takes. After a merge, a hold has only some of its endpoints. */
-export function printHeldPool(target: OverrideTarget): string {
+export function formatHeldPool(target: OverrideTarget): string {
   return target.kind === 'endpoint' ? formatPoolId(target) : formatOverrideTarget(target)
 }
 

@@ -4,7 +4,7 @@
  * Read `override.ts` first. `match.ts` finds the override that applies to an endpoint, and `target.ts` reads a target as it is typed.
  */
 
-export { drainAfterFall, isDrainAfterFall, movedTo, printHeldPool } from './drain-after-fall.ts'
+export { drainAfterFall, formatHeldPool, isDrainAfterFall, movedTo } from './drain-after-fall.ts'
 export type { AlertEnd, Challenge, Revocation } from './instructions.ts'
 export { compileTarget, differInShare, findUnmatched, matchesOverride, matchOverrides, rankOverrides } from './match.ts'
 export type { FiringAlert, Override, TeamOf } from './override.ts'

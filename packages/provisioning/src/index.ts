@@ -8,7 +8,7 @@
 
 export { createPrivateAuthority } from './folder/authority.ts'
 export { isFleetFolder, withFolderTokens } from './folder/derived/folder-tokens.ts'
-export { printTokenList, readTokenList, type TokenList, withoutToken } from './folder/derived/token-list.ts'
+export { formatTokenList, readTokenList, type TokenList, withoutToken } from './folder/derived/token-list.ts'
 export { FLEET_FOLDER, SHARED_FOLDER } from './folder/layout.ts'
 export { BASE_FILES, type FolderBase, isInGit, readBase, writeBase } from './folder/revision/folder-base.ts'
 export { layOut, textsOf } from './folder/revision/lay-out.ts'

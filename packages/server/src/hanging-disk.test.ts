@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printTokens } from '@windrose/config'
+import { formatTokens } from '@windrose/config'
 import { followGrants } from '@windrose/core'
 import { readSavedEndpoints } from '@windrose/sources'
 import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
@@ -36,7 +36,10 @@ test('while the disk hangs, verdicts, endpoints, drains and tokens work, and sta
   const diskClock = new TestClock()
   server = await openFixture(CONFIG, { clock, host: { disk: guardDisk(hangingDisk, diskClock) } })
   const { fleet, sources, directory } = server
-  writeFileSync(join(directory, 'tokens.yaml'), printTokens([{ name: 'amy', role: 'operate', sha256: hashToken('a') }]))
+  writeFileSync(
+    join(directory, 'tokens.yaml'),
+    formatTokens([{ name: 'amy', role: 'operate', sha256: hashToken('a') }]),
+  )
   server.writeConfig(`${CONFIG}control: { tokens: tokens.yaml }\n`)
   await server.reloader.reload('api')
   followGrants(() => 'own', server)

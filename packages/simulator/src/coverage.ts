@@ -34,10 +34,10 @@ export class Coverage {
     const line = (promise: string, figures: readonly (string | number)[], rest: string): string =>
       `${promise.padEnd(18)}${figures.map((one) => `${one}`.padStart(11)).join('')}  ${rest}`.trimEnd()
     const lines = [...this.#rows]
-      .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
+      .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
       .map(([promise, { all, duringFaults, exceptions }]) => {
-        const used = [...exceptions].sort(([, one], [, other]) => other - one).map(([id, count]) => `${id}: ${count}`)
-        return line(promise, [all.judged, all.excused, printShare(all), printShare(duringFaults)], used.join(', '))
+        const used = [...exceptions].sort(([, a], [, b]) => b - a).map(([id, count]) => `${id}: ${count}`)
+        return line(promise, [all.judged, all.excused, formatShare(all), formatShare(duringFaults)], used.join(', '))
       })
     return [line('promise', ['judged', 'excused', 'share', 'in faults'], 'exceptions'), ...lines].join('\n')
   }
@@ -47,6 +47,6 @@ function newCount(): Count {
   return { judged: 0, excused: 0 }
 }
 
-function printShare({ judged, excused }: Count): string {
+function formatShare({ judged, excused }: Count): string {
   return judged + excused === 0 ? '-' : `${Math.floor((100 * judged) / (judged + excused))} %`
 }

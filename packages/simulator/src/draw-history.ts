@@ -30,7 +30,7 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
     text: 'all is backed up',
     run: (world) => world.backUp(),
   })
-  history.steps.sort((one, other) => one.atMs - other.atMs)
+  history.steps.sort((a, b) => a.atMs - b.atMs)
   return history
 }
 

@@ -52,7 +52,7 @@ export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolea
   return { verdicts, probes }
 }
 
-export async function printFalseVerdicts(trial: LossyTrial): Promise<string> {
+export async function formatFalseVerdicts(trial: LossyTrial): Promise<string> {
   const without = await countFalseVerdicts(trial, false)
   const withKey = await countFalseVerdicts(trial, true)
   const world = `${100 * trial.loss} % of packets lost, ${3 * trial.endpoints} endpoints for ${trial.forMs / HOUR_MS} h`

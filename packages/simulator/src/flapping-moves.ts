@@ -38,7 +38,7 @@ export async function countMoves(seed: number, minutes: number): Promise<Readonl
   return moves
 }
 
-export async function printMoves(seed: number): Promise<string> {
+export async function formatMoves(seed: number): Promise<string> {
   const counts = [...(await countMoves(seed, 60))].map(([size, moves]) => `${moves} for a pool of ${size}`)
   return `seed ${seed}, moves between sites in an hour: ${counts.join(', ')}`
 }

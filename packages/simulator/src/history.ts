@@ -1,7 +1,7 @@
 import type { Draw } from './draw.ts'
 import type { Layout } from './layout.ts'
 import { baseSettings, type Settings } from './world/configuration.ts'
-import { type Fault, type FaultKind, printFault } from './world/faults.ts'
+import { type Fault, type FaultKind, formatFault } from './world/faults.ts'
 import type { World } from './world/world.ts'
 
 /** A fleet, all that happens to it, and its judges. They remember what they have seen, so a history is played only once. */
@@ -57,7 +57,7 @@ export function beginHistory(seed: number, layout: Layout, busyMs: number): Hist
 export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
   return {
     atMs,
-    text: `${printFault(fault)}, ${forMs === undefined ? 'for good' : `until ${printTime(atMs + forMs)}`}`,
+    text: `${formatFault(fault)}, ${forMs === undefined ? 'for good' : `until ${formatTime(atMs + forMs)}`}`,
     run: (world) => {
       const end = world.begin(fault)
       if (forMs !== undefined) world.timeline.after(forMs, end)
@@ -66,7 +66,7 @@ export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
 }
 
 /** A time on the timeline: `73.4s`. */
-export function printTime(ms: number): string {
+export function formatTime(ms: number): string {
   return `${(ms / 1000).toFixed(1)}s`
 }
 

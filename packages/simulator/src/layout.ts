@@ -66,7 +66,7 @@ export function drawLayout(draw: Draw): Layout {
   return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.25) })
 }
 
-export function printLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
+export function formatLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
   const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
   return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`
 }

@@ -1,16 +1,16 @@
 import { parseArgs } from 'node:util'
 import { Coverage } from './coverage.ts'
 import { drawHistory } from './draw-history.ts'
-import { LOSSY_TRIALS, printFalseVerdicts } from './false-verdicts.ts'
+import { formatFalseVerdicts, LOSSY_TRIALS } from './false-verdicts.ts'
 import { GRAY_FIGURES } from './figures/gray.ts'
-import { printMoves } from './flapping-moves.ts'
-import { type History, printTime } from './history.ts'
-import { printLayout } from './layout.ts'
+import { formatMoves } from './flapping-moves.ts'
+import { formatTime, type History } from './history.ts'
+import { formatLayout } from './layout.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
-import { printFailure, shrink, withSteps } from './shrink.ts'
-import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
-import { printFailoverTimes } from './subjects/blinks/failover-times.ts'
+import { formatFailure, shrink, withSteps } from './shrink.ts'
+import { formatTraffic, LARGE_FLEET, measureTraffic } from './store-traffic.ts'
+import { formatFailoverTimes } from './subjects/blinks/failover-times.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 import { TRIGGERS } from './triggers.ts'
 
@@ -160,7 +160,7 @@ async function search({
   shrinks,
   isTraced,
 }: Search): Promise<number> {
-  const trace = isTraced ? (at: number, text: string) => console.log(printTime(at).padStart(8), text) : undefined
+  const trace = isTraced ? (at: number, text: string) => console.log(formatTime(at).padStart(8), text) : undefined
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
   const coverage = new Coverage()
@@ -175,7 +175,7 @@ async function search({
       return set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed)
     }
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
-    trace?.(0, `FLEET ${printLayout(history.layout)}`)
+    trace?.(0, `FLEET ${formatLayout(history.layout)}`)
     const startedAt = performance.now()
     const { breach, playedMs } = await play(history, trace, coverage)
     const speed = speeds.get(history.layout.servers.length) ?? { playedMs: 0, realMs: 0 }
@@ -185,19 +185,19 @@ async function search({
     })
     if (breach === undefined) continue
     broken++
-    console.log(`seed ${seed} breaks ${breach.promise} at ${printTime(breach.at)}: ${breach.text}`)
+    console.log(`seed ${seed} breaks ${breach.promise} at ${formatTime(breach.at)}: ${breach.text}`)
     if (!shrinks) continue
     const failure = await shrink(draw, breach)
     const choice = Object.entries({ subjects, set, history: trigger })
       .map(([option, value]) => (value === undefined ? '' : ` --${option} ${value}`))
       .join('')
     const again = `--seed ${seed}${choice} --steps ${failure.kept.join() || ','}`
-    console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
+    console.log(`\n${formatFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }
   process.off('beforeExit', onStuck)
   console.log(coverage.print())
   console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)
-  for (const [servers, { playedMs, realMs }] of [...speeds].sort(([one], [other]) => one - other)) {
+  for (const [servers, { playedMs, realMs }] of [...speeds].sort(([a], [b]) => a - b)) {
     console.log(
       `${servers} servers: ${Math.round(playedMs / 60_000)} simulated minutes, ${Math.round(playedMs / realMs)} times as fast as real time`,
     )
@@ -212,9 +212,9 @@ try {
   console.error(`${(error as Error).message}\n\n${USAGE}`)
   process.exit(2)
 }
-if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
+if (asked.measuresTraffic) console.log(formatTraffic(await measureTraffic(LARGE_FLEET)))
 else if (asked.grayFigures !== undefined) await printGrayFigures(asked)
-else if (asked.countsMoves) console.log(await printMoves(asked.seed))
-else if (asked.timesFailovers) for await (const line of printFailoverTimes(asked.seed)) console.log(line)
-else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await printFalseVerdicts(trial))
+else if (asked.countsMoves) console.log(await formatMoves(asked.seed))
+else if (asked.timesFailovers) for await (const line of formatFailoverTimes(asked.seed)) console.log(line)
+else if (asked.isLossy) for (const trial of LOSSY_TRIALS) console.log(await formatFalseVerdicts(trial))
 else process.exitCode = (await search(asked)) > 0 ? 1 : 0

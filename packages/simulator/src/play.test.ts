@@ -2,7 +2,7 @@ import { drawHistory } from './draw-history.ts'
 import { beginHistory, faultStep } from './history.ts'
 import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
-import { printFailure, shrink } from './shrink.ts'
+import { formatFailure, shrink } from './shrink.ts'
 import { judgeHealth } from './subjects/health/health.ts'
 import { call, read } from './world/user.ts'
 
@@ -41,7 +41,7 @@ test('a failure is shrunk to the steps that it needs, and printed with its seed'
     return history
   }
   const failure = await shrink(draw, (await play(draw())).breach)
-  expect(printFailure(draw(), failure).split('\n')).toEqual([
+  expect(formatFailure(draw(), failure).split('\n')).toEqual([
     'seed 1 breaks X: ns1 at ams, ns2 at ord, store1 at ams, store2 at ord; entries are not signed',
     '    4.0s  ams has only dead endpoints, for good',
     '    6.0s  ord has only dead endpoints, until 19.0s',

@@ -1,5 +1,5 @@
-import { type History, printTime } from './history.ts'
-import { printLayout } from './layout.ts'
+import { formatTime, type History } from './history.ts'
+import { formatLayout } from './layout.ts'
 import { play } from './play.ts'
 import type { Breach } from './world/world.ts'
 
@@ -33,10 +33,10 @@ export async function shrink(draw: () => History, breach: Breach): Promise<Failu
 /** Without some steps, the promise may break a little later. */
 const LATER_MS = 15_000
 
-export function printFailure(history: History, { kept, breach }: Failure): string {
-  const line = (at: number, text: string): string => `${printTime(at).padStart(8)}  ${text}`
+export function formatFailure(history: History, { kept, breach }: Failure): string {
+  const line = (at: number, text: string): string => `${formatTime(at).padStart(8)}  ${text}`
   return [
-    `seed ${history.seed} breaks ${breach.promise}: ${printLayout(history.layout)}`,
+    `seed ${history.seed} breaks ${breach.promise}: ${formatLayout(history.layout)}`,
     ...withSteps(history, kept).steps.map(({ atMs, text }) => line(atMs, text)),
     line(breach.at, `${breach.promise}: ${breach.text}`),
   ].join('\n')

@@ -80,7 +80,7 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
 const SERVICES = 7
 const AT_ONCE = 50
 
-export function printTraffic({ servers, leases, renewalMs, octetsPerSecond, storeOctets }: Traffic): string {
+export function formatTraffic({ servers, leases, renewalMs, octetsPerSecond, storeOctets }: Traffic): string {
   const fleet = `${leases} leases renewed every ${renewalMs / 1000} s, ${servers} servers`
   return `${fleet}: a server reads at most ${Math.round(octetsPerSecond / 1000)} kB/s from a store, which holds ${(storeOctets / 1e6).toFixed(1)} MB`
 }

@@ -3,7 +3,7 @@ import { beginHistory, faultStep, WARM_MS } from './history.ts'
 import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { revisionOf } from './world/configuration.ts'
-import { ask, call, printAnswer, read } from './world/user.ts'
+import { ask, call, formatAnswer, read } from './world/user.ts'
 
 const AMS = '10.1.0.1'
 const ORD = '10.2.0.1'
@@ -63,7 +63,7 @@ async function watch(history, steps, fromMs = WARM_MS) {
       return
     }
     const answers = servers.flatMap((one) => ['db', 'web', 'listed'].flatMap((name) => ask(world, one, name) ?? []))
-    seen.last = [...new Set(answers.map(printAnswer))]
+    seen.last = [...new Set(answers.map(formatAnswer))]
     for (const answer of seen.last) seen.answers.add(answer)
     if (timeline.now < history.endMs) return
     seen.turned = [...calledUpAt, ...calledDown].flatMap(([id, at]) => (at >= fromMs ? id : []))

@@ -3,7 +3,7 @@ import { layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { revisionOf } from './world/configuration.ts'
 import { quota } from './world/origin-limits.ts'
-import { ask, call, printAnswer, read } from './world/user.ts'
+import { ask, call, formatAnswer, read } from './world/user.ts'
 
 const AMS = '10.1.0.1'
 const NEW = '10.1.0.2'
@@ -46,7 +46,7 @@ async function watch(history, ...steps) {
     if (world.timeline.now < WARM_MS) return
     for (const [i, server] of world.servers.entries()) {
       const answer = ask(world, server, 'web')
-      if (answer && seen.answers[i].at(-1) !== printAnswer(answer)) seen.answers[i].push(printAnswer(answer))
+      if (answer && seen.answers[i].at(-1) !== formatAnswer(answer)) seen.answers[i].push(formatAnswer(answer))
     }
     if (world.timeline.now < history.endMs) return
     seen.notices = world.outside.notices.map(({ body }) => body)

@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import type { Table } from '@windrose/fleet'
 import { createSignatures, piecesOf, type Signing, type Snapshot } from '@windrose/nameserver'
 import { FEW, type Service } from '@windrose/steering'
@@ -38,7 +38,7 @@ export function buildSnapshot(
 }
 
 function listAwaited({ zones, transfers }: Compiled['configuration']): Pick<Snapshot, 'awaited'> {
-  const awaited = transfers.filter(({ apex }) => !zones.some((zone) => zone.apex === printName(apex)))
+  const awaited = transfers.filter(({ apex }) => !zones.some((zone) => zone.apex === formatName(apex)))
   return awaited.length === 0 ? {} : { awaited: awaited.map(({ apex }) => apex) }
 }
 

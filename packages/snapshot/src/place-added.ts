@@ -65,7 +65,7 @@ export class AddedPlacer {
       const placement = placementOf(this.#configuration, one)
       this.#placements.set(one, placement)
       if (placement.isOutside)
-        this.#unprobed.set(one, { service: one.service, message: printIgnored(placement, placement.problem!) })
+        this.#unprobed.set(one, { service: one.service, message: formatIgnored(placement, placement.problem!) })
       claims.set(placement.key, [...claimsOf(placement.key), placement])
     }
     const changes = new Map<string, CompiledEndpoint | undefined>()
@@ -83,7 +83,7 @@ export class AddedPlacer {
     const sorted = rivals.toSorted(bySeniority)
     const chosen = chosenOf(sorted)
     const refused = sorted.flatMap(({ id, added, problem = id === chosen!.id ? '' : `it is ${chosen!.id}` }) =>
-      problem === '' ? [] : [printIgnored({ id, added }, problem)],
+      problem === '' ? [] : [formatIgnored({ id, added }, problem)],
     )
     if (sorted.length === 0) this.#claims.delete(key)
     else this.#claims.set(key, sorted)
@@ -122,7 +122,7 @@ interface Placement {
   readonly isOutside: boolean
 }
 
-function printIgnored({ id, added }: Pick<Placement, 'id' | 'added'>, problem: string): string {
+function formatIgnored({ id, added }: Pick<Placement, 'id' | 'added'>, problem: string): string {
   return `endpoint ${id} of source ${added.source} ignored: ${problem}`
 }
 

@@ -1,5 +1,5 @@
 import type { Problem } from '@windrose/text'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 
 /** Why the server cannot start, in one line. */
 export class StartRefused extends Error {
@@ -23,5 +23,5 @@ export class ConfigurationRefused extends Error {
 /** `the configuration has 2 errors`. */
 export function countErrors(problems: readonly Problem[]): string {
   const errors = problems.filter((problem) => problem.severity === 'error').length
-  return `the configuration has ${printPlainCount(errors, 'error')}`
+  return `the configuration has ${formatPlainCount(errors, 'error')}`
 }

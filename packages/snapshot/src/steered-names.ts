@@ -1,4 +1,4 @@
-import { nameLength, printName } from '@windrose/dns'
+import { formatName, nameLength } from '@windrose/dns'
 import { ACME_SERVICE } from '@windrose/nameserver'
 import {
   findName,
@@ -70,7 +70,7 @@ export function findMovedNames(
 }
 
 function nameAt(image: ZoneImage, node: number): string {
-  return printName(image.octets, nodeOwner(image, node))
+  return formatName(image.octets, nodeOwner(image, node))
 }
 
 /** The index of each name's service, by the name in lower case. The names of challenges have none. */

@@ -1,6 +1,6 @@
 import { type Configuration, isInNetworks, type Team, teamOfService } from '@windrose/config'
 import type { CheckRule, ProbeTarget } from '@windrose/health'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { ExpandedAlias } from './alias/expand-alias.ts'
 import { type CompiledEndpoint, withRule } from './compiled-endpoint.ts'
@@ -54,7 +54,7 @@ export function confineAlias(
 ): { readonly addresses: AliasAddresses | undefined; readonly outside: readonly string[] } {
   const team = boundAliases(configuration).get(endpoint.index)?.team
   if (team === undefined || addresses === undefined) return { addresses, outside: [] }
-  const problemOf = (address: Uint8Array): string | undefined => findOutsideNetworks(team, printAddress(address))
+  const problemOf = (address: Uint8Array): string | undefined => findOutsideNetworks(team, formatAddress(address))
   const inside = (some: readonly Uint8Array[]): Uint8Array[] => some.filter((one) => problemOf(one) === undefined)
   return {
     addresses: { ...addresses, ipv4: inside(addresses.ipv4), ipv6: inside(addresses.ipv6) },

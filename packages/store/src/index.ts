@@ -26,5 +26,5 @@ export {
   mergeSets,
   tidySet,
 } from './sets/growing-set.ts'
-export { idOfNumber, printRange, readRanges } from './sets/id-ranges.ts'
+export { formatRange, idOfNumber, readRanges } from './sets/id-ranges.ts'
 export { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from './store.ts'

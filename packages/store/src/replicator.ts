@@ -2,9 +2,9 @@ import type { KeyObject } from 'node:crypto'
 import {
   type EntryWriter,
   type FleetKeys,
+  formatPublicKey,
   isReplicas,
   memberOf,
-  printPublicKey,
   readWriterKey,
   SILENCE_MS,
   Throttle,
@@ -252,7 +252,7 @@ export class Replicator {
     const own = sign?.()
     const trusted = trust?.()
     const listed = trusted?.get(memberOf(trusted, this.#key) ?? this.#key)
-    const isTrusted = own && listed?.some((key) => printPublicKey(key) === printPublicKey(own))
+    const isTrusted = own && listed?.some((key) => formatPublicKey(key) === formatPublicKey(own))
     if (trusted === undefined || isTrusted) return
     const message = `others ignore ${this.#key}: its signing key is not among the fleet's keys`
     this.#report({ event: 'own_key_not_trusted', key: this.#key, message })

@@ -11,7 +11,7 @@ import type { Problem } from '@windrose/text'
  *
  * A warning has the word before its message. `color` is for terminals.
  */
-export function printProblem(problem: Problem, options: { readonly color?: boolean } = {}): string {
+export function formatProblem(problem: Problem, options: { readonly color?: boolean } = {}): string {
   const paint: Paint = (style, text) =>
     options.color === true ? styleText(style, text, { validateStream: false }) : text
   const { file, line, column } = problem.position
@@ -30,8 +30,8 @@ export function printProblem(problem: Problem, options: { readonly color?: boole
 }
 
 /** Several problems, one after the other. */
-export function printProblems(problems: readonly Problem[], options: { readonly color?: boolean } = {}): string {
-  return problems.map((problem) => printProblem(problem, options)).join('\n')
+export function formatProblems(problems: readonly Problem[], options: { readonly color?: boolean } = {}): string {
+  return problems.map((problem) => formatProblem(problem, options)).join('\n')
 }
 
 type Paint = (style: 'bold' | 'red' | 'yellow' | 'cyan', text: string) => string

@@ -3,7 +3,7 @@ import { pipeline, type Readable } from 'node:stream'
 import { TextDecoder } from 'node:util'
 import { createGunzip } from 'node:zlib'
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
-import { findUndecoded, findUnreadable, lineComments, printUnreadable, type Unreadable } from '@windrose/text'
+import { findUndecoded, findUnreadable, formatUnreadable, lineComments, type Unreadable } from '@windrose/text'
 import { decodeText } from './decode-text.ts'
 import { type ReadProblem, readOpenFile } from './read-regular-file.ts'
 
@@ -28,7 +28,7 @@ export function secretOf(text: string): string {
 /** Why a file of keys, certificates or settings cannot be read as it is written, with the place. Undefined if it can. */
 export function findTextProblem(text: string): string | undefined {
   const found = findUnreadable(text, (all) => withoutUsualComments(withoutPemComments(all)))
-  return found && printUnreadable(found)
+  return found && formatUnreadable(found)
 }
 
 const withoutUsualComments = lineComments(/(?<!\S)(?:#|;|\/\/)/)
@@ -74,7 +74,7 @@ function decodeFile(path: string, octets: Uint8Array | ReadProblem): string {
 }
 
 function refuse(path: string, found: Unreadable | undefined): void {
-  if (found !== undefined) throw Object.assign(new Error(printUnreadable(found)), { path })
+  if (found !== undefined) throw Object.assign(new Error(formatUnreadable(found)), { path })
 }
 
 /**

@@ -134,7 +134,7 @@ function readDay(text: string): Day | string {
   if (named >= 0) return named === 0 ? [c, a, b] : [c, b, a]
   // Whoever writes dots puts the day first.
   if (text.includes('.') || a > 12 || a === b) return [c, b, a]
-  return b > 12 ? [c, a, b] : `day and month are ambiguous: write ${printDay([c, b, a])} or ${printDay([c, a, b])}`
+  return b > 12 ? [c, a, b] : `day and month are ambiguous: write ${formatDay([c, b, a])} or ${formatDay([c, a, b])}`
 }
 
 const MONTHS = 'january february march april may june july august september october november december'.split(' ')
@@ -143,7 +143,7 @@ function monthOf(word: string): number {
   return word.length < 3 ? 0 : MONTHS.findIndex((month) => month.startsWith(word)) + 1
 }
 
-function printDay(day: Day): string {
+function formatDay(day: Day): string {
   return day.map((number) => String(number).padStart(2, '0')).join('-')
 }
 
@@ -167,9 +167,9 @@ function toTime([year, month, day]: Day, clock: Clock, zone: Zone): number | str
   const fitting = offsets.filter((offset) => zone(timeAt(offset)) === offset)
   if (fitting.length === 1) return timeAt(fitting[0]!)
   const what = fitting.length === 0 ? 'is skipped' : 'occurs twice'
-  return `because of daylight saving, this time ${what}: write its zone as ${offsets.map(printOffset).join(' or ')}`
+  return `because of daylight saving, this time ${what}: write its zone as ${offsets.map(formatOffset).join(' or ')}`
 }
 
-function printOffset(minutes: number): string {
+function formatOffset(minutes: number): string {
   return `${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * MINUTE_MS).toISOString().slice(11, 16)}`
 }

@@ -1,5 +1,5 @@
 import { styleText } from 'node:util'
-import { printAge } from '@windrose/text'
+import { formatAge } from '@windrose/text'
 import { aboveProgress, endProgress } from './progress/progress.ts'
 import { surroundings } from './surroundings.ts'
 
@@ -101,7 +101,7 @@ function width(text: string): number {
 
 /** The time between two times of the API: `12 s`, `5 min`, `3 h`, `9 d`. */
 export function age(since: string, now: string): string {
-  return printAge(Date.parse(now) - Date.parse(since))
+  return formatAge(Date.parse(now) - Date.parse(since))
 }
 
 /** A table with right-aligned numbers in all columns except the first, and those after the column `last`. */

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
+import { formatAge, formatDuration, formatRoughDuration, formatSpan, readDuration } from './durations.ts'
 
 describe('a duration', () => {
   test.each([
@@ -26,7 +26,7 @@ describe('a duration', () => {
   test('printing and reading a duration does not change it', async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1e14 }), (durationMs) => {
-        expect(readDuration(printDuration(durationMs))).toBe(durationMs)
+        expect(readDuration(formatDuration(durationMs))).toBe(durationMs)
       }),
     )
   })
@@ -40,7 +40,7 @@ test.each([
   [7_200_000, '2 h'],
   [172_800_000, '2 d'],
 ])('a span of %i ms is printed as %s', (ms, text) => {
-  expect(printSpan(ms)).toBe(text)
+  expect(formatSpan(ms)).toBe(text)
 })
 
 test.each([
@@ -50,7 +50,7 @@ test.each([
   [170_000, '2 min'],
   [172_799_000, '47 h'],
 ])('an age of %i ms is printed as %s', (ms, text) => {
-  expect(printAge(ms)).toBe(text)
+  expect(formatAge(ms)).toBe(text)
 })
 
 test.each([
@@ -60,5 +60,5 @@ test.each([
   [5_400_000, '2 h'],
   [172_800_000, '2 days'],
 ])('a duration of %i ms is printed roughly as %s', (ms, text) => {
-  expect(printRoughDuration(ms)).toBe(text)
+  expect(formatRoughDuration(ms)).toBe(text)
 })

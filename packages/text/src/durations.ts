@@ -16,7 +16,7 @@ export function readDuration(text: string): number | undefined {
 }
 
 /** The shortest notation of a duration. */
-export function printDuration(durationMs: number): string {
+export function formatDuration(durationMs: number): string {
   let rest = durationMs
   let text = ''
   UNIT_MS.forEach((unitMs, i) => {
@@ -31,7 +31,7 @@ const UNITS = ['d', 'h', 'm', 's', 'ms'] as const
 const UNIT_MS = [86_400_000, 3_600_000, 60_000, 1_000, 1] as const
 
 /** `40 s`, `7 min`, `3 h`, `2 days`: rounded, for a sentence. A negative duration is `0 s`. */
-export function printRoughDuration(durationMs: number): string {
+export function formatRoughDuration(durationMs: number): string {
   const seconds = Math.max(0, Math.round(durationMs / 1000))
   if (seconds < 90) return `${seconds} s`
   const minutes = Math.round(seconds / 60)
@@ -41,13 +41,13 @@ export function printRoughDuration(durationMs: number): string {
 }
 
 /** `72 s`, `3 min`, `5 h`, `2 d`: rounded, in the largest unit that gives at least 2. */
-export function printSpan(durationMs: number): string {
+export function formatSpan(durationMs: number): string {
   const [unit, unitMs] = spanUnitOf(durationMs)
   return `${Math.round(durationMs / unitMs)} ${unit}`
 }
 
-/** Like `printSpan`, but only completed minutes, hours and days count. A negative age is `0 s`. */
-export function printAge(ageMs: number): string {
+/** Like `formatSpan`, but only completed minutes, hours and days count. A negative age is `0 s`. */
+export function formatAge(ageMs: number): string {
   const [unit, unitMs] = spanUnitOf(ageMs)
   return `${Math.floor((Math.max(0, Math.round(ageMs / 1000)) * 1000) / unitMs)} ${unit}`
 }

@@ -6,7 +6,14 @@
  */
 
 export { type DecimalMark, isFillerLine, readCellNumber } from './cells.ts'
-export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
+export {
+  DURATION_PATTERN,
+  formatAge,
+  formatDuration,
+  formatRoughDuration,
+  formatSpan,
+  readDuration,
+} from './durations.ts'
 export { compileGlob, isGlob, matchGlob } from './glob.ts'
 export type { EndpointId, PoolId } from './ids.ts'
 export {
@@ -21,8 +28,8 @@ export {
   poolOfId,
   serviceOfId,
 } from './ids.ts'
-export { printFirst, printList, printMore } from './lists.ts'
-export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
+export { formatFirst, formatList, formatMore } from './lists.ts'
+export { formatCount, formatLargeNumber, formatNumber, formatPlainCount } from './numbers.ts'
 export type { OverrideTarget } from './overrides.ts'
 export {
   formatOverrideTarget,
@@ -37,12 +44,12 @@ export {
 export { printableText } from './printable-text.ts'
 export type { Position, Problem } from './problem.ts'
 export {
-  printAlignedPercent,
-  printFraction,
-  printPercent,
-  printPrecisePercent,
-  printWholePercent,
+  formatAlignedPercent,
+  formatFraction,
+  formatPercent,
+  formatPrecisePercent,
+  formatWholePercent,
   readPercent,
 } from './shares.ts'
 export { suggestName } from './suggest-name.ts'
-export { findUndecoded, findUnreadable, lineComments, printUnreadable, type Unreadable } from './unreadable.ts'
+export { findUndecoded, findUnreadable, formatUnreadable, lineComments, type Unreadable } from './unreadable.ts'

@@ -1,4 +1,4 @@
-import { printFirst, printList } from './lists.ts'
+import { formatFirst, formatList } from './lists.ts'
 
 test.each([
   ['', '', ''],
@@ -6,9 +6,9 @@ test.each([
   ['abc', 'a, b and c', 'a, b, c'],
   ['abcd', 'a, b and 2 more', 'a, b, c and 1 more'],
 ])('with room for three, the items %p are listed as %p, and the first of them as %p', (items, list, first) => {
-  expect([printList([...items], 3), printFirst([...items], 3)]).toEqual([list, first])
+  expect([formatList([...items], 3), formatFirst([...items], 3)]).toEqual([list, first])
 })
 
 test('a list can have another conjunction', () => {
-  expect(printList(['a', 'b', 'c'], 3, 'or')).toBe('a, b or c')
+  expect(formatList(['a', 'b', 'c'], 3, 'or')).toBe('a, b or c')
 })

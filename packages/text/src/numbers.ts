@@ -1,14 +1,14 @@
 /** `4,096`, rounded to a whole number. It avoids `toLocaleString`, whose first call loads the tables of ICU. */
-export function printNumber(number: number): string {
+export function formatNumber(number: number): string {
   return String(Math.round(number)).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
 /** `0.25`, `14,408,155`, `32.9 billion`: limited to useful digits. */
-export function printLargeNumber(number: number): string {
+export function formatLargeNumber(number: number): string {
   if (number >= 1e12) return `${(number / 1e12).toFixed(1)} trillion`
   if (number >= 1e9) return `${(number / 1e9).toFixed(1)} billion`
-  if (number >= 1e8) return `${printNumber(number / 1e6)} million`
-  if (number >= 10) return printNumber(number)
+  if (number >= 1e8) return `${formatNumber(number / 1e6)} million`
+  if (number >= 10) return formatNumber(number)
   withFractions ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 2 })
   return withFractions.format(number)
 }
@@ -17,12 +17,12 @@ export function printLargeNumber(number: number): string {
 let withFractions: Intl.NumberFormat | undefined
 
 /** `1 endpoint`, `6,000 endpoints`. `noun` is a singular whose plural ends in an added s. */
-export function printCount(count: number, noun: string): string {
-  return `${printNumber(count)} ${inflect(noun, count)}`
+export function formatCount(count: number, noun: string): string {
+  return `${formatNumber(count)} ${inflect(noun, count)}`
 }
 
-/** Like `printCount`, without separators of thousands: `6000 errors`. */
-export function printPlainCount(count: number, noun: string): string {
+/** Like `formatCount`, without separators of thousands: `6000 errors`. */
+export function formatPlainCount(count: number, noun: string): string {
   return `${count} ${inflect(noun, count)}`
 }
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import {
-  printAlignedPercent,
-  printFraction,
-  printPercent,
-  printPrecisePercent,
-  printWholePercent,
+  formatAlignedPercent,
+  formatFraction,
+  formatPercent,
+  formatPrecisePercent,
+  formatWholePercent,
   readPercent,
 } from './shares.ts'
 
@@ -26,6 +26,6 @@ test.each([
   [0.9999, '> 99.9 %', '>99.9 %', '100 %', '100 %', 'all'],
   [1, '100 %', '100 %', '100 %', '100 %', 'all'],
 ])('a share of %d is printed as %p, aligned %p, whole %p, precise %p and in words %p', (share, ...texts) => {
-  const printers = [printPercent, printAlignedPercent, printWholePercent, printPrecisePercent, printFraction]
-  expect(printers.map((print) => print(share))).toEqual(texts)
+  const printers = [formatPercent, formatAlignedPercent, formatWholePercent, formatPrecisePercent, formatFraction]
+  expect(printers.map((format) => format(share))).toEqual(texts)
 })

@@ -1,14 +1,14 @@
 /** Shares, which are numbers from 0 to 1, as percentages and as fractions. */
 
 /** `25.3 %`, `25 %`. Rounding never turns a small share into 0 %, or a nearly complete one into 100 %. */
-export function printPercent(share: number): string {
+export function formatPercent(share: number): string {
   if (share > 0 && share < 0.001) return '< 0.1 %'
   if (share < 1 && share > 0.999) return '> 99.9 %'
   return `${(share * 100).toFixed(1).replace('.0', '')} %`
 }
 
-/** Like `printPercent`, for a column: `25.0 %` keeps its decimal, and `<0.1 %` is no wider. */
-export function printAlignedPercent(share: number): string {
+/** Like `formatPercent`, for a column: `25.0 %` keeps its decimal, and `<0.1 %` is no wider. */
+export function formatAlignedPercent(share: number): string {
   if (share === 0) return '0 %'
   if (share < 0.0005) return '<0.1 %'
   if (share > 0.9995 && share < 1 - 1e-9) return '>99.9 %'
@@ -17,20 +17,20 @@ export function printAlignedPercent(share: number): string {
 }
 
 /** `25 %`, rounded to a whole percentage. */
-export function printWholePercent(share: number): string {
+export function formatWholePercent(share: number): string {
   return `${Math.round(share * 100)} %`
 }
 
 /** `25 %`, `0.123 %`: with so many significant digits, however small the share is. */
-export function printPrecisePercent(share: number, digits = 3): string {
+export function formatPrecisePercent(share: number, digits = 3): string {
   return `${Number((share * 100).toPrecision(digits))} %`
 }
 
 /** The words before a noun: `all`, `a quarter of`. If no common fraction is close, `37 % of`. */
-export function printFraction(share: number): string {
+export function formatFraction(share: number): string {
   if (share >= 0.995) return 'all'
   const [, words] = FRACTIONS.find(([fraction]) => Math.abs(share - fraction) < 0.02) ?? []
-  return words ?? `${share < 0.01 ? 'less than 1 %' : printWholePercent(share)} of`
+  return words ?? `${share < 0.01 ? 'less than 1 %' : formatWholePercent(share)} of`
 }
 
 const FRACTIONS = [

@@ -1,4 +1,4 @@
-import { findUndecoded, findUnreadable, lineComments, printUnreadable } from './unreadable.ts'
+import { findUndecoded, findUnreadable, formatUnreadable, lineComments } from './unreadable.ts'
 
 const withoutComments = lineComments(/;/)
 
@@ -10,7 +10,7 @@ test.each([
   ['a 5"\u2009b', 'line 1, column 5: a typographic space (U+2009): replace it'],
   ['a\u200b', 'line 1, column 2: an invisible character (U+200B): delete it'],
 ])('%j is unreadable, with the place and the cause', (text, message) => {
-  expect(printUnreadable(findUnreadable(text, withoutComments)!)).toContain(message)
+  expect(formatUnreadable(findUnreadable(text, withoutComments)!)).toContain(message)
 })
 
 test.each(['Büro €', 'a ; \ufffd\u00a0', '"a\\"\u00a0b"'])('%j is readable', (text) => {

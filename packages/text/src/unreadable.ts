@@ -30,7 +30,7 @@ export function findUndecoded(text: string): Unreadable | undefined {
 }
 
 /** For a message that has no position of its own. It quotes nothing of the file, which may hold a secret. */
-export function printUnreadable({ line, column, message, hint }: Unreadable): string {
+export function formatUnreadable({ line, column, message, hint }: Unreadable): string {
   return `line ${line}, column ${column}: ${message}: ${hint}`
 }
 

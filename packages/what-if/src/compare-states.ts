@@ -18,7 +18,7 @@ import {
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import type { Problem } from '@windrose/text'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Referrers } from './orphans.ts'
 import type { Side } from './side.ts'
 import { newTargets } from './trials/try-checks.ts'
@@ -204,7 +204,7 @@ function forcedBy({ assumed, drains }: TriedChanges, { configuration, snapshot }
 
 /** Returns a note about endpoints or services, if there are any. */
 function noteOn(ids: readonly string[], what: string): string[] {
-  return ids.length === 0 ? [] : [`${printFirst(ids, IDS_SHOWN)}: ${what}`]
+  return ids.length === 0 ? [] : [`${formatFirst(ids, IDS_SHOWN)}: ${what}`]
 }
 
 const IDS_SHOWN = 5

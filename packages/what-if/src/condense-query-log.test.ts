@@ -1,5 +1,5 @@
-import { printName } from '@windrose/dns'
-import { printPrefix } from '@windrose/ip'
+import { formatName } from '@windrose/dns'
+import { formatPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { condenseQueryLog } from './condense-query-log.ts'
 import { readQueryLog } from './read-query-log.ts'
@@ -26,7 +26,7 @@ const FORMATS = {
 function countsOf(text) {
   const counts = {}
   for (const { qname, qtype, client, count } of readQueryLog(text).queries) {
-    const key = `${printName(qname)} ${qtype} ${printPrefix(client)}`
+    const key = `${formatName(qname)} ${qtype} ${formatPrefix(client)}`
     counts[key] = (counts[key] ?? 0) + count
   }
   return counts

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { printName, printRtype } from '@windrose/dns'
-import { printAddress, printPrefix } from '@windrose/ip'
+import { formatName, formatRtype } from '@windrose/dns'
+import { formatAddress, formatPrefix } from '@windrose/ip'
 import { type BadLines, QueryLogReader, type RecordedQuery } from './read-query-log.ts'
 
 /** A log in which equal queries stand once, with their count. */
@@ -45,22 +45,22 @@ export async function condenseQueryLog(
     }
   }
   const lines = [...groups].flatMap(([key, { line, count }], i) => {
-    const print = (share: number, timeMs?: number): string =>
+    const format = (share: number, timeMs?: number): string =>
       `{${key},"line":${line},"count":${count * oneIn * share}${timeMs === undefined ? '' : `,"time":${timeMs / 1000}`}}\n`
     // Two queries carry the beginning and the end, from which rates are computed.
-    if (span.first > span.last) return print(1)
-    if (groups.size === 1) return [print(0.5, span.first), print(0.5, span.last)]
-    return print(1, i === 0 ? span.first : span.last)
+    if (span.first > span.last) return format(1)
+    if (groups.size === 1) return [format(0.5, span.first), format(0.5, span.last)]
+    return format(1, i === 0 ? span.first : span.last)
   })
   return { text: lines.join(''), oneIn, bad: reader.bad, badLeftOut: reader.badLeftOut }
 }
 
 function keyOf({ qname, qtype, client, resolver }: RecordedQuery): string {
   const fields = {
-    name: printName(qname),
-    type: printRtype(qtype),
-    client: client && printPrefix(client),
-    resolver: printAddress(resolver),
+    name: formatName(qname),
+    type: formatRtype(qtype),
+    client: client && formatPrefix(client),
+    resolver: formatAddress(resolver),
   }
   return JSON.stringify(fields).slice(1, -1)
 }

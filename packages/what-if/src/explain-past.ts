@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { basename } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import type { FileContents } from '@windrose/config'
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { asServedIn } from '@windrose/migrations'
 import {
   buildSnapshot,
@@ -124,7 +124,7 @@ function notKept(
   // An alias without addresses counts as down, so it matters even if it is not in the answer.
   const aliases = configuration.endpoints.flatMap(({ endpoint: { isAlias, target }, servedBy }) =>
     isAlias === true && services.some(({ index }) => servedBy.includes(index))
-      ? outsideNames(zones, configuration.services, target).map((name) => printName(name).replace(/\.$/, ''))
+      ? outsideNames(zones, configuration.services, target).map((name) => formatName(name).replace(/\.$/, ''))
       : [],
   )
   const flapping = configuration.endpoints.filter(

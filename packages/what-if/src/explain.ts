@@ -11,29 +11,29 @@ import type {
 import type { Configuration, GeoConfiguration } from '@windrose/config'
 import {
   EdnsOption,
+  formatName,
+  formatRcode,
+  formatRr,
+  formatRtype,
   type Message,
   type Name,
   parseClientSubnet,
-  printName,
-  printRcode,
-  printRr,
-  printRtype,
   Rtype,
 } from '@windrose/dns'
 import {
   type AreaTable,
   type Database,
   explainOrder,
+  formatMatcher,
   type Located,
   locate,
   matchArea,
   matchRule,
   namesPrefixOf,
   openDatabase,
-  printMatcher,
   unwrapAddress,
 } from '@windrose/geo'
-import { type Address, isSpecialPurpose, type Prefix, printAddress, printPrefix } from '@windrose/ip'
+import { type Address, formatAddress, formatPrefix, isSpecialPurpose, type Prefix } from '@windrose/ip'
 import {
   type ClientPick,
   type ExplainedDecision,
@@ -90,18 +90,18 @@ export function explainQuestion(
   const databases = state.geography.databases.flatMap(({ file }) => readers.reader(file) ?? [])
   return {
     question: {
-      name: printName(qname),
-      type: printRtype(qtype),
-      ...(client === undefined ? {} : { client: printPrefix(client) }),
-      resolver: printAddress(resolver),
+      name: formatName(qname),
+      type: formatRtype(qtype),
+      ...(client === undefined ? {} : { client: formatPrefix(client) }),
+      resolver: formatAddress(resolver),
     },
     place: findPlace(client?.address ?? resolver, databases),
     response: {
-      rcode: printRcode(response.rcode),
+      rcode: formatRcode(response.rcode),
       flags: FLAGS.filter((flag) => response[flag]),
-      answers: response.answers.map(printRr),
-      authorities: response.authorities.map(printRr),
-      additionals: response.additionals.map(printRr),
+      answers: response.answers.map(formatRr),
+      authorities: response.authorities.map(formatRr),
+      additionals: response.additionals.map(formatRr),
       scope: scopeOf(response),
     },
     names: names.map((name) =>
@@ -149,7 +149,7 @@ function findPlace(address: Address, databases: readonly Database[]): PlaceBody 
   const network = found.find(({ place }) => place.asn !== undefined)?.place
   const parts = { ...known, asn: network?.asn, organisation: network?.organisation, ...coordinates }
   return {
-    address: printAddress(address),
+    address: formatAddress(address),
     prefix: placing.prefix,
     database: placing.database,
     ...(from === 'nothing' ? {} : { from }),
@@ -170,9 +170,9 @@ interface ExplainedWith extends Pick<ExplainedState, 'remarksOn' | 'snapshot'>, 
 function explainedName(name: ExplainedName, question: ClientQuestion, known: ExplainedWith): ExplainedNameBody {
   const { owner, kind, zone, service, decision, hints } = name
   return {
-    owner: printName(owner),
+    owner: formatName(owner),
     kind,
-    ...(zone === undefined ? {} : { zone: printName(zone) }),
+    ...(zone === undefined ? {} : { zone: formatName(zone) }),
     ...(service === undefined || decision === undefined
       ? {}
       : explainedDecision(
@@ -184,7 +184,7 @@ function explainedName(name: ExplainedName, question: ClientQuestion, known: Exp
       ? {}
       : {
           hints: hints.map((hint) => ({
-            target: printName(hint.target),
+            target: formatName(hint.target),
             family: hint.family,
             ...explainedDecision(hint, question, known),
           })),
@@ -244,7 +244,7 @@ function explainClass(
       rule === undefined
         ? null
         : {
-            prefix: printPrefix(rule.prefix),
+            prefix: formatPrefix(rule.prefix),
             comment: rule.comment,
             ...(rule.until === undefined ? {} : { until: new Date(rule.until).toISOString() }),
           },
@@ -266,7 +266,7 @@ function explainClass(
 
 function printPick({ client, bucket, variant }: ClientPick, { variants, buckets }: Decision): PickBody {
   const endpoints = wholeAnswer(variants[variant]!).map(({ id }) => id)
-  return { client: printPrefix(client), bucket, buckets: buckets!.length, variant, endpoints }
+  return { client: formatPrefix(client), bucket, buckets: buckets!.length, variant, endpoints }
 }
 
 /** Lists whole answers, unless that takes more than LISTED_MAX ids: their number is the square of a pool's size. */
@@ -319,7 +319,7 @@ function explainAreas(
     const area = step.areas[number]?.label ?? 'default'
     if (matched === undefined) return { service: name, area: number === 0 ? 'default' : area, by: null }
     if (matched.rule.area !== number) return { service: name, area, by: null }
-    return { service: name, area: printMatcher(matched.rule.of), by: matched.database ?? null }
+    return { service: name, area: formatMatcher(matched.rule.of), by: matched.database ?? null }
   })
 }
 

@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/overrides'
-import { formatOverrideTarget, printFirst } from '@windrose/text'
+import { formatFirst, formatOverrideTarget } from '@windrose/text'
 
 /** A line for each override that has a target after a change of the configuration which it did not have before. */
 export function noteMovedOverrides(before: readonly Override[], after: readonly Override[]): readonly string[] {
@@ -9,8 +9,8 @@ export function noteMovedOverrides(before: readonly Override[], after: readonly 
     const to = targetsOf(shown)
     const had = new Set(from)
     if (to.every((target) => had.has(target))) return []
-    const was = printFirst(from, TARGETS_MAX)
-    const is = printFirst(to, TARGETS_MAX)
+    const was = formatFirst(from, TARGETS_MAX)
+    const is = formatFirst(to, TARGETS_MAX)
     return `override ${id} (${shown[0]!.action} ${was}) follows its addresses, and applies to ${is}`
   })
   const more = notes.length - NOTES_MAX

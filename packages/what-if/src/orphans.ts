@@ -3,7 +3,7 @@ import { type Configuration, findOtherTeam, type Grant, teamsIn, templateOf } fr
 import { findUnmatched, type Override } from '@windrose/overrides'
 import { type AddedEndpoint, findOpenPool, indexServices } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { formatOverrideTarget, isGlob, listedId, type OverrideTarget, printFirst } from '@windrose/text'
+import { formatFirst, formatOverrideTarget, isGlob, listedId, type OverrideTarget } from '@windrose/text'
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {
@@ -65,8 +65,8 @@ function findLack(
   configured: ReadonlySet<string>,
 ): string | undefined {
   if ('service' in target && lacks(configuration, 'service', target.service))
-    return printLack('service', target.service)
-  if ('site' in target && lacks(configuration, 'site', target.site)) return printLack('site', target.site)
+    return formatLack('service', target.service)
+  if ('site' in target && lacks(configuration, 'site', target.site)) return formatLack('site', target.site)
   if (target.kind === 'team')
     return configuration.teams?.some(({ name }) => name === target.team)
       ? undefined
@@ -97,7 +97,7 @@ function ofLists(configuration: Configuration, lists: Referrers['lists']): reado
       const found = findOpenPool(configuration, service, site)
       const problem = 'problem' in found ? found.problem : undefined
       const isSiteGone = problem !== undefined && lacks(configuration, 'site', site)
-      return { lack: isSiteGone ? printLack('site', site) : problem, sources: [] }
+      return { lack: isSiteGone ? formatLack('site', site) : problem, sources: [] }
     })
     const problem = pool.lack ?? findOtherTeam(configuration, service, team)
     if (problem === undefined) continue
@@ -106,7 +106,7 @@ function ofLists(configuration: Configuration, lists: Referrers['lists']): reado
   }
   return [...pools].flatMap(([name, { problem, sources }]): Orphan | [] => {
     if (problem === undefined) return []
-    const whose = `${sources.length === 1 ? 'source' : 'sources'} ${printFirst(sources.sort(), SHOWN_MAX)}`
+    const whose = `${sources.length === 1 ? 'source' : 'sources'} ${formatFirst(sources.sort(), SHOWN_MAX)}`
     const message = `the endpoints of ${whose} in ${name} are ignored: ${problem}`
     return { kind: 'list', name, message, publicMessage: message }
   })
@@ -142,7 +142,7 @@ function lacks(configuration: Configuration, kind: NameKind, name: string): bool
   return !configuration[`${kind}s`]?.some((one) => one.name === name)
 }
 
-function printLack(kind: NameKind, name: string): string {
+function formatLack(kind: NameKind, name: string): string {
   return `there is no ${kind} "${name}"`
 }
 

@@ -1,5 +1,5 @@
-import { printName, printRtype } from '@windrose/dns'
-import { printAddress, printPrefix } from '@windrose/ip'
+import { formatName, formatRtype } from '@windrose/dns'
+import { formatAddress, formatPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { readQueryLog } from './read-query-log.ts'
 
@@ -10,10 +10,10 @@ function read(text: string): string[] {
     ...queries.map(({ line, qname, qtype, client, resolver, timeMs, count }) =>
       [
         line,
-        printName(qname),
-        printRtype(qtype),
-        client === undefined ? '-' : printPrefix(client),
-        printAddress(resolver),
+        formatName(qname),
+        formatRtype(qtype),
+        client === undefined ? '-' : formatPrefix(client),
+        formatAddress(resolver),
         timeMs ?? '-',
         count,
       ].join(' '),
@@ -80,7 +80,7 @@ test.each([
 test('any name and type that a server logs is read', async () => {
   await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(65_535), (label, qtype) => {
-      const line = { name: printName(Uint8Array.of(label.length, ...label, 0)), type: printRtype(qtype) }
+      const line = { name: formatName(Uint8Array.of(label.length, ...label, 0)), type: formatRtype(qtype) }
       expect(readQueryLog(JSON.stringify(line))).toMatchObject({ queries: [{ qtype }], bad: [] })
     }),
   )

@@ -1,7 +1,7 @@
-import { isWithin, type Name, nameKey, printName } from '@windrose/dns'
+import { formatName, isWithin, type Name, nameKey } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { zoneRecords } from './build/edit-zone.ts'
-import { printPosition, refuse, sortProblems, warn } from './checks/zone-problem.ts'
+import { formatPosition, refuse, sortProblems, warn } from './checks/zone-problem.ts'
 import { nodeCut } from './image/image.ts'
 import { findNode } from './lookup/find-node.ts'
 import { findName } from './lookup/lookup.ts'
@@ -25,7 +25,7 @@ export function checkZones(zones: readonly Zone[]): Problem[] {
       if (zone === i) continue
       problems.push(
         refuse(position, {
-          message: `the steered name ${printName(owner)} belongs to the zone ${printName(zones[zone]!.apex)}, which is served here too`,
+          message: `the steered name ${formatName(owner)} belongs to the zone ${formatName(zones[zone]!.apex)}, which is served here too`,
           hint: 'steer it in that zone',
         }),
       )
@@ -40,8 +40,8 @@ function checkDelegated(child: Zone, parent: Zone): Problem[] {
   if (parent.isSigned) {
     return [
       refuse(child.soaPosition, {
-        message: `the zone ${printName(child.apex)} is inside ${printName(parent.apex)}, which is signed and denies that it exists`,
-        hint: `add NS records for ${printName(child.apex)} to ${printPosition(parent.soaPosition)}`,
+        message: `the zone ${formatName(child.apex)} is inside ${formatName(parent.apex)}, which is signed and denies that it exists`,
+        hint: `add NS records for ${formatName(child.apex)} to ${formatPosition(parent.soaPosition)}`,
       }),
     ]
   }
@@ -50,8 +50,8 @@ function checkDelegated(child: Zone, parent: Zone): Problem[] {
   const lost = shadowed === 0 ? '' : `; ${shadowed} of its records are at or below that name and never answered`
   return [
     warn(child.soaPosition, {
-      message: `the zone ${printName(child.apex)} is inside ${printName(parent.apex)}, which does not delegate it${lost}`,
-      hint: `add NS records for ${printName(child.apex)} to ${printPosition(parent.soaPosition)}`,
+      message: `the zone ${formatName(child.apex)} is inside ${formatName(parent.apex)}, which does not delegate it${lost}`,
+      hint: `add NS records for ${formatName(child.apex)} to ${formatPosition(parent.soaPosition)}`,
     }),
   ]
 }

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { claim, LAB, lab, MACHINES, on, until } from './lab.mjs'
-import { printApplication, printIngressController } from './manifests.mjs'
+import { formatApplication, formatIngressController } from './manifests.mjs'
 import { NOTICES } from './world.mjs'
 
 export const NETWORKS = { fra: '192.0.2', iad: '198.51.100', sin: '203.0.113' }
@@ -26,8 +26,8 @@ export const kubectl = (site, command) => run(`kubectl --context ${site} ${comma
 export async function startCluster(site) {
   const n = MACHINES[site]
   console.log(await lab('kubernetes', n))
-  writeFileSync(join(LAB, `${site}.json`), printIngressController(ingressOf(site)))
-  writeFileSync(join(LAB, 'shop.json'), printApplication('shop'))
+  writeFileSync(join(LAB, `${site}.json`), formatIngressController(ingressOf(site)))
+  writeFileSync(join(LAB, 'shop.json'), formatApplication('shop'))
   await run(`flock ~ sh -ec 'kubectl config set-credentials admin --token secret
     kubectl config set-cluster ${site} --server https://10.${n}.0.2:6443 --certificate-authority $LAB/${n}/api.crt
     kubectl config set-context ${site} --cluster ${site} --user admin'`)

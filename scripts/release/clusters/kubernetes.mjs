@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { claimQuiet, dig, ingressOf, kubectl, Queries, run, startCluster, untilCalm } from './clusters.mjs'
 import { claim, LAB, lab, MACHINES, on, Page, until } from './lab.mjs'
-import { printApplication } from './manifests.mjs'
+import { formatApplication } from './manifests.mjs'
 import { CONTROL, NOTICES, RECEIVER } from './world.mjs'
 
 const ZONE = 'gslb.example.com'
@@ -94,7 +94,7 @@ async function changeServers(page) {
 }
 
 async function changeApplications() {
-  writeFileSync(join(LAB, 'blog.json'), printApplication('blog', { 'windrose/hostname': `blog.${ZONE}` }))
+  writeFileSync(join(LAB, 'blog.json'), formatApplication('blog', { 'windrose/hostname': `blog.${ZONE}` }))
   for (const site of BOTH) await kubectl(site, 'apply -f $LAB/blog.json')
   await until(() => dig('iad', `blog.${ZONE}`, '+subnet=81.2.69.0/24'), only(FRA))
   await queries.loseNone('rolling an application', FRA, async () => {

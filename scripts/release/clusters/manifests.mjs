@@ -5,7 +5,7 @@
  * Traefik with its default settings, in which an application without pods gets 404.
  * @param {string} address Of its load balancer.
  */
-export function printIngressController(address) {
+export function formatIngressController(address) {
   const args = [
     ...['--global.checknewversion=false', '--global.sendanonymoususage=false'],
     ...['--entrypoints.https.address=:8443', '--entrypoints.https.http.tls=true'],
@@ -14,7 +14,7 @@ export function printIngressController(address) {
   // Without a request, it would miss its probes while other pods start.
   const resources = { requests: { cpu: '250m' } }
   const container = { image: 'docker.io/library/traefik:3', command: ['traefik', ...args], resources }
-  return printList([
+  return formatList([
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'traefik' } },
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
@@ -33,13 +33,13 @@ export function printIngressController(address) {
  * @param {string} name
  * @param {Record<string, string>} [annotations]
  */
-export function printApplication(name, annotations = {}) {
+export function formatApplication(name, annotations = {}) {
   const container = {
     image: 'busybox:1.37',
     command: ['busybox', 'httpd', '-f', '-p', '8080', '-h', '/home'],
   }
   const backend = { service: { name, port: { number: 80 } } }
-  return printList([
+  return formatList([
     deploymentOf(name, container, 8080),
     serviceOf(name, 80, 8080),
     {
@@ -73,6 +73,6 @@ function serviceOf(name, port, targetPort, more = {}) {
 }
 
 /** @param {readonly object[]} items */
-function printList(items) {
+function formatList(items) {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items })
 }

@@ -146,13 +146,13 @@ function compare(history, request, { preview, clients, text, before }, after, ov
       return [...new Set(kinds)].map((kind) => ({ service, family, kind }))
     }),
   )
-  const print = ({ service, family, kind }) => `${service} ${family} ${kind}`
+  const format = ({ service, family, kind }) => `${service} ${family} ${kind}`
   const now = preview.detours.filter(({ from }) => from === undefined)
   for (const one of found) {
     SEEN[one.kind]++
     claim(
-      now.some((told) => print(told) === print(one)),
-      `the preview lacks ${print(one)}`,
+      now.some((told) => format(told) === format(one)),
+      `the preview lacks ${format(one)}`,
     )
   }
   // The database has no client at some places that the server tells apart, but every client can stay.

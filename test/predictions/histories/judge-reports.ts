@@ -57,7 +57,7 @@ function claim(isTrue, what, told) {
   assert.ok(isTrue, `${what}: ${JSON.stringify(told)}`)
 }
 
-const print = (at) => new Date(at).toISOString()
+const format = (at) => new Date(at).toISOString()
 
 /** A time has a date only if that is not today's. */
 function readClock(text, { now }) {
@@ -103,10 +103,10 @@ function judgeErrors(watch, incident, status, ended) {
   for (const sample of watch.between(Date.parse(firstFailureAt), now - VERDICT_MS)) {
     const { at } = sample
     const outage = watch.outageAt(site, at, VERDICT_MS)
-    if (outage === undefined) claim(!isIn(at, 0), `the bar of errors covers ${print(at)}, when ${site} worked`, row)
+    if (outage === undefined) claim(!isIn(at, 0), `the bar of errors covers ${format(at)}, when ${site} worked`, row)
     // The bar begins with the first failed probe, and the probes can miss a short outage.
     else if (at - outage.fromMs > VERDICT_MS && services.some(({ service }) => watch.fails(sample, service, site)))
-      claim(isIn(at, EXACT_MS), `the bar of errors at ${site} lacks ${print(at)}`, row)
+      claim(isIn(at, EXACT_MS), `the bar of errors at ${site} lacks ${format(at)}`, row)
   }
   if (!row.verdict.startsWith('Ongoing')) ended.set(id, { at: now, end: row.bars.at(-1)?.to ?? 0 })
   else if (ended.has(id) && ended.get(id).at - ended.get(id).end > 2 * VERDICT_MS) {
@@ -185,7 +185,7 @@ function judgeDestinations(watch, { site, now }, { service, destinations, outage
       const got = [...watch.destinations(sample, service, site)].filter((one) => one !== site)
       if (got.length > 0) SEEN.destinations++
       const lacking = got.filter((one) => !told.includes(one))
-      claim(lacking.length === 0, `clients of ${service}/${site} got ${lacking} at ${print(sample.at)}`, destinations)
+      claim(lacking.length === 0, `clients of ${service}/${site} got ${lacking} at ${format(sample.at)}`, destinations)
     }
   }
 }

@@ -1,5 +1,5 @@
 import { composeMessage, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { Draw } from '@windrose/simulator/draw'
 import { addressOf, neighbourOf } from '../client-answers.ts'
 import { withFleet } from '../simulated-fleet.ts'
@@ -181,7 +181,7 @@ class History {
           ? neighbourOf(`${addressOf(prefix)}/56`, i)
           : prefix.replace('0.0/16', `${i}.0/24`)
         const { answers } = parseMessage(dns.weigh(0, () => dns.respond(query, readAddress(addressOf(network)))))
-        const sites = [...new Set(answers.map(({ rdata }) => siteOf(printAddress(rdata))))]
+        const sites = [...new Set(answers.map(({ rdata }) => siteOf(formatAddress(rdata))))]
         return { country, network, sites, ttl: answers[0]?.ttl }
       }),
     )

@@ -2,9 +2,9 @@ import {
   canonicalRdata,
   composeMessage,
   equalNames,
+  formatRcode,
   type Message,
   parseMessage,
-  printRcode,
   queryMessage,
   ROOT,
   readMasterFile,
@@ -34,7 +34,7 @@ export function checkResponse(octets: Buffer, check: DnsCheck, id: number): DnsR
   if ('malformed' in response) return { kind: 'bad', reason: 'not a DNS response' }
   if (response.id !== id) return { kind: 'unrelated' }
   if (!response.qr) return { kind: 'bad', reason: 'not a DNS response' }
-  const rcode = printRcode(response.rcode)
+  const rcode = formatRcode(response.rcode)
   if (!check.expectRcodes.includes(rcode))
     return { kind: 'bad', reason: `${rcode}, expected ${check.expectRcodes.join(' or ')}` }
   if (!asksFor(response, check)) return { kind: 'bad', reason: 'the response does not match the query' }

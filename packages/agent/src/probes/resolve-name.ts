@@ -6,7 +6,7 @@ import {
   realDnsClient,
   resolverAddresses,
 } from '@windrose/dns-client'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { Attempt } from './attempt.ts'
 
 /** Finds one address of a host name. Stops when the attempt ends. Never rejects. */
@@ -68,7 +68,7 @@ async function findAddress(name: Name, resolvers: Resolvers): Promise<string | R
   for (const qtype of [Rtype.A, Rtype.AAAA]) {
     try {
       const { addresses, exists } = await lookUpAddresses(resolvers, name, qtype)
-      if (addresses[0] !== undefined) return printAddress(addresses[0])
+      if (addresses[0] !== undefined) return formatAddress(addresses[0])
       codes.add(exists ? 'NODATA' : 'NXDOMAIN')
     } catch (error) {
       codes.add((error as ResolverFailure).code)

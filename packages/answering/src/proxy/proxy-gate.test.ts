@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { frameMessage } from '@windrose/dns-client'
-import { buildPrefixList, printAddress, readPrefix } from '@windrose/ip'
+import { buildPrefixList, formatAddress, readPrefix } from '@windrose/ip'
 import { COUNTER_CELLS, Counter, type Exchange } from '@windrose/nameserver'
 import { TcpConnections } from '../tcp/tcp-connections.ts'
 import { proxyHeader } from '../testing/proxy-headers.ts'
@@ -19,7 +19,7 @@ let sockets: Socket[]
 
 /** The response is the client's address as text. */
 function nameClient({ source, out }: Exchange): number {
-  return new TextEncoder().encodeInto(printAddress(source.subarray(0, 4)), out).written
+  return new TextEncoder().encodeInto(formatAddress(source.subarray(0, 4)), out).written
 }
 
 async function open(maxConnections = 10, idleTimeoutMs = 600_000): Promise<void> {

@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { Exchange, viewOf } from '@windrose/nameserver'
 import fc from 'fast-check'
 import { LOCAL_HEADER, proxyHeader, rawHeader } from '../testing/proxy-headers.ts'
@@ -12,7 +12,7 @@ function read(octets: Uint8Array, isTcp = false) {
   exchange.takeTransport(isTcp)
   const size = readProxyHeader(viewOf(octets), octets.length, exchange)
   const { source, family, tcp, isConnected } = exchange
-  return { size, client: printAddress(source.subarray(0, family === 4 ? 4 : 16)), tcp, isConnected }
+  return { size, client: formatAddress(source.subarray(0, family === 4 ? 4 : 16)), tcp, isConnected }
 }
 
 const PROXY = { client: '127.0.0.1', tcp: false, isConnected: false }
@@ -41,7 +41,7 @@ test('finds the client and the end of any valid header, and takes each part of i
         const isConnected = over === 'tcp'
         assert.deepEqual(read(Buffer.concat([header, rest]), isTcp), {
           size: header.length,
-          client: printAddress(client),
+          client: formatAddress(client),
           tcp: isTcp && isConnected,
           isConnected,
         })

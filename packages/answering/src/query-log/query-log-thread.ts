@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { AppendFile } from './append-file.ts'
-import { printLoggedQuery } from './print-logged-query.ts'
+import { formatLoggedQuery } from './print-logged-query.ts'
 import { QueryRing, SLOTS } from './query-ring.ts'
 
 /** Start data of the thread: one ring per answering thread. */
@@ -45,7 +45,7 @@ function takeLines(ring: QueryRing): string[] {
   for (let taken = 0; taken < SLOTS; taken++) {
     const query = ring.take()
     if (query === undefined) break
-    const line = printLoggedQuery(query)
+    const line = formatLoggedQuery(query)
     if (line === undefined) ring.lose(1)
     else lines.push(`${line}\n`)
   }

@@ -1,7 +1,7 @@
 import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, Fixture, type QueryParts } from '../../../nameserver/src/testing/fixture.ts'
 import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
-import { printLoggedQuery } from './print-logged-query.ts'
+import { formatLoggedQuery } from './print-logged-query.ts'
 import { QueryRecorder } from './query-recorder.ts'
 import { QueryRing, RING_OCTETS } from './query-ring.ts'
 
@@ -36,7 +36,7 @@ function recorder(oneIn: number): { ring: QueryRing; ask: (question: string, par
 function lineOf(question: string, parts?: QueryParts): object {
   const { ring, ask } = recorder(1)
   ask(question, parts)
-  const { time, took_us, ...line } = JSON.parse(printLoggedQuery(ring.take()!)!)
+  const { time, took_us, ...line } = JSON.parse(formatLoggedQuery(ring.take()!)!)
   expect(Math.abs(Date.parse(time) - Date.now())).toBeLessThan(60_000)
   expect(took_us).toBeGreaterThanOrEqual(0)
   expect(ring.take()).toBeUndefined()
@@ -129,10 +129,10 @@ test('when the log thread is late, the newest queries are dropped and counted, a
   const { ring, ask } = recorder(1)
   for (let i = 0; i < 1030; i++) ask(`n${i}.example.org. A`)
   expect(ring.lost).toBe(6)
-  for (let i = 0; i < 1024; i++) expect(printLoggedQuery(ring.take()!)).toContain(`"n${i}.example.org."`)
+  for (let i = 0; i < 1024; i++) expect(formatLoggedQuery(ring.take()!)).toContain(`"n${i}.example.org."`)
   expect(ring.take()).toBeUndefined()
   ask('later.example.org. A')
-  expect(printLoggedQuery(ring.take()!)).toContain('later')
+  expect(formatLoggedQuery(ring.take()!)).toContain('later')
 })
 
 test('a reload that logs more queries takes effect at once', () => {

@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { AF_INET, AF_INET6 } from './linux.ts'
 
 /** struct sockaddr_in6, the larger of the two. */
@@ -20,6 +20,6 @@ export function composeSockaddr(address: Uint8Array, port: number, out: Uint8Arr
 export function readSockaddr(octets: Uint8Array): { address: string; family: 4 | 6; port: number } | undefined {
   const family = octets[0] === AF_INET ? 4 : octets[0] === AF_INET6 ? 6 : undefined
   if (family === undefined) return undefined
-  const address = printAddress(family === 4 ? octets.slice(4, 8) : octets.slice(8, 24))
+  const address = formatAddress(family === 4 ? octets.slice(4, 8) : octets.slice(8, 24))
   return { address, family, port: (octets[2]! << 8) | octets[3]! }
 }

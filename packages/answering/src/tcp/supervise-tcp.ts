@@ -1,4 +1,4 @@
-import { ListenError, printListenAddress } from '../listen-error.ts'
+import { formatListenAddress, ListenError } from '../listen-error.ts'
 import type { ThreadSupervisor } from '../supervisor/thread-supervisor.ts'
 import type { ListenAddress, TcpLimits } from '../threads/thread-data.ts'
 import type { TcpSockets } from './tcp-sockets.ts'
@@ -25,7 +25,7 @@ export function superviseTcp(
     sockets.keep(outcome.addresses)
     own.warmUp = false
     // There may be several inherited sockets for one address.
-    const places = outcome.addresses.map(({ fd: _, ...place }) => [printListenAddress(place), place] as const)
+    const places = outcome.addresses.map(({ fd: _, ...place }) => [formatListenAddress(place), place] as const)
     return [...new Map(places).values()]
   }
 }

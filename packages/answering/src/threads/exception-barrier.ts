@@ -1,5 +1,5 @@
-import { HEADER_OCTETS, printName, printRtype } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
+import { formatName, formatRtype, HEADER_OCTETS } from '@windrose/dns'
+import { formatAddress } from '@windrose/ip'
 import { Counter, type Exchange, type Runtime, readQuery, respondAfterException } from '@windrose/nameserver'
 import type { ThreadEvent } from '../answering-event.ts'
 import type { BeginTransfer } from '../tcp/tcp-connection.ts'
@@ -56,12 +56,12 @@ export class ExceptionBarrier {
     const now = performance.now()
     if (now < this.#quietUntil) return
     this.#quietUntil = now + QUIET_MS
-    const subject = exchange === undefined ? 'a batch of queries' : printQuery(exchange)
+    const subject = exchange === undefined ? 'a batch of queries' : formatQuery(exchange)
     const reason = error instanceof Error ? error.stack : error
     this.#log({
       kind: 'answer_failed',
       message: `internal error (a bug in windrose) while answering ${subject}: ${reason}`,
-      ...(exchange && { packet: printPacket(exchange) }),
+      ...(exchange && { packet: formatPacket(exchange) }),
     })
   }
 
@@ -85,23 +85,23 @@ const QUIET_MS = 10_000
 const LOGGED_OCTETS_MAX = 1024
 
 /** The query in the words of dig. The packet alone may not be enough: a response that was begun in place has overwritten its OPT. */
-function printQuery({ packet, packetView, query, source, family, tcp }: Exchange): string {
+function formatQuery({ packet, packetView, query, source, family, tcp }: Exchange): string {
   const end = HEADER_OCTETS + query.qname.length
   const subnet = query.subnetAddress.subarray(0, query.subnetFamily === 2 ? 16 : 4)
   const words = [
     query.questionLength === 0
       ? 'a packet'
-      : `${printName(packet.subarray(HEADER_OCTETS, end))} ${printRtype(packetView.getUint16(end))}`,
+      : `${formatName(packet.subarray(HEADER_OCTETS, end))} ${formatRtype(packetView.getUint16(end))}`,
     tcp && '+tcp',
     query.edns && `+bufsize=${query.payloadSize}`,
     query.dnssecOk && '+dnssec',
     query.cookieLength > 0 && '+cookie',
-    query.subnetLength > 0 && `+subnet=${printAddress(subnet)}/${query.subnetSource}`,
-    `from ${printAddress(source.subarray(0, family === 4 ? 4 : 16))}`,
+    query.subnetLength > 0 && `+subnet=${formatAddress(subnet)}/${query.subnetSource}`,
+    `from ${formatAddress(source.subarray(0, family === 4 ? 4 : 16))}`,
   ]
   return words.filter(Boolean).join(' ')
 }
 
-function printPacket({ packet, length }: Exchange): string {
+function formatPacket({ packet, length }: Exchange): string {
   return Buffer.from(packet.subarray(0, Math.min(length, LOGGED_OCTETS_MAX))).toString('hex')
 }

@@ -1,4 +1,4 @@
-import { printName, printRcode, printRtype } from '@windrose/dns'
+import { formatName, formatRcode, formatRtype } from '@windrose/dns'
 import { Counter, type Snapshot, TYPE_CELLS } from '@windrose/nameserver'
 import { APEX, nodeName, openZones } from '@windrose/zone'
 import type { Layout } from '../supervisor/thread-cells.ts'
@@ -19,7 +19,7 @@ export const QUESTION_LAYOUT: Layout<Asked> = {
 export function nameQuestions(snapshot: Asked, questions: Float64Array, counters: Float64Array): CountedQuestions {
   const { services, zones } = snapshot
   const apexes = apexesOf(zones)
-  const rcodes = sumBy(counters.subarray(Counter.rcodes, Counter.rcodes + 16), printRcode)
+  const rcodes = sumBy(counters.subarray(Counter.rcodes, Counter.rcodes + 16), formatRcode)
   if (counters[Counter.badvers]! > 0) rcodes.set('BADVERS', counters[Counter.badvers]!)
   if (counters[Counter.badcookie]! > 0) rcodes.set('BADCOOKIE', counters[Counter.badcookie]!)
   return {
@@ -40,7 +40,7 @@ function sumBy(cells: Float64Array, name: (cell: number) => string): Map<string,
 
 /** Types without a name are all `other`. */
 function nameType(rtype: number): string {
-  const name = printRtype(rtype)
+  const name = formatRtype(rtype)
   return name.startsWith('TYPE') ? 'other' : name
 }
 
@@ -48,7 +48,7 @@ const apexes = new WeakMap<Asked['zones'], readonly string[]>()
 
 function apexesOf(zones: Asked['zones']): readonly string[] {
   const names =
-    apexes.get(zones) ?? Array.from(openZones(zones), (image) => printName(nodeName(image, APEX)).toLowerCase())
+    apexes.get(zones) ?? Array.from(openZones(zones), (image) => formatName(nodeName(image, APEX)).toLowerCase())
   apexes.set(zones, names)
   return names
 }

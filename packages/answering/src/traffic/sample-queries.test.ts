@@ -1,4 +1,4 @@
-import { printName, readName } from '@windrose/dns'
+import { formatName, readName } from '@windrose/dns'
 import { Exchange, SILENCE } from '@windrose/nameserver'
 import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from './sample-queries.ts'
@@ -32,7 +32,7 @@ test('draws every query of light traffic, with its name, resolver and client sub
   withSubnet.query.subnetAddress.set([198, 51, 100])
   for (const exchange of [withSubnet, exchangeOf('www.example.')]) answer(exchange)
   const resolver = Uint8Array.of(192, 0, 2, 1)
-  expect(samples.take(0).map((one) => ({ ...one, qname: printName(one.qname) }))).toMatchObject([
+  expect(samples.take(0).map((one) => ({ ...one, qname: formatName(one.qname) }))).toMatchObject([
     { weight: 1, qname: longest, resolver, subnet: Uint8Array.of(198, 51, 100, 0) },
     { weight: 1, qname: 'www.example.', resolver, subnet: undefined },
   ])
@@ -49,7 +49,7 @@ test('estimates heavy traffic with a rhythm from few samples, and draws every qu
   const all = seconds.flat()
   expect(all.length).toBeLessThan(200 * SAMPLES_WANTED)
   expect(weightOf(all) / 800_000).toBeCloseTo(1, 1)
-  expect(weightOf(all.filter(({ qname }) => printName(qname) === 'rare.')) / 200_000).toBeCloseTo(1, 1)
+  expect(weightOf(all.filter(({ qname }) => formatName(qname) === 'rare.')) / 200_000).toBeCloseTo(1, 1)
   samples.take(0)
   answer(rare)
   expect(samples.take(0)).toMatchObject([{ weight: 1 }])

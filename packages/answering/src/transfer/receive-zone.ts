@@ -3,11 +3,11 @@ import { connect, type Socket } from 'node:net'
 import {
   composeMessage,
   equalNames,
+  formatRcode,
+  formatRr,
   isNewer,
   type Name,
   parseMessage,
-  printRcode,
-  printRr,
   queryMessage,
   type Rr,
   Rtype,
@@ -101,7 +101,7 @@ async function ask(
     if ('malformed' in parsed) throw new Error(`malformed answer: ${parsed.malformed}`)
     if (parsed.id !== id || !parsed.qr) throw new Error('the response does not match the query')
     const flaw = session?.check(message)
-    if (parsed.rcode !== 0) throw new Error(flaw ?? `the primary answered ${printRcode(parsed.rcode)}`)
+    if (parsed.rcode !== 0) throw new Error(flaw ?? `the primary answered ${formatRcode(parsed.rcode)}`)
     if (flaw !== undefined) throw new Error(flaw)
     const [first] = parsed.answers
     const last = parsed.answers.at(-1)
@@ -111,7 +111,7 @@ async function ask(
     const isWhole = qtype === Rtype.SOA || (last !== undefined && last !== (soa ?? first) && isSoaOf(last, apex))
     soa ??= first!
     const records = isWhole && qtype !== Rtype.SOA ? parsed.answers.slice(0, -1) : parsed.answers
-    for (const record of records) text.push(Buffer.from(`${printRr(record)}\n`, 'latin1'))
+    for (const record of records) text.push(Buffer.from(`${formatRr(record)}\n`, 'latin1'))
     if (!isWhole) continue
     if (session?.isComplete === false) throw new Error('the last message is not signed')
     return { soa, text: Buffer.concat(text).toString('latin1') }

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto'
-import { composeMessage, type Name, Opcode, parseMessage, printRcode, queryMessage, Rcode, Rtype } from '@windrose/dns'
+import { composeMessage, formatRcode, type Name, Opcode, parseMessage, queryMessage, Rcode, Rtype } from '@windrose/dns'
 import { exchangeUdp, type NoResponse, type ServerAddress } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
@@ -33,7 +33,7 @@ export function sendNotify(
     read: (answer) => {
       const parsed = parseMessage(answer)
       if ('malformed' in parsed || parsed.id !== id || !parsed.qr || parsed.opcode !== Opcode.NOTIFY) return undefined
-      return { failure: parsed.rcode === Rcode.NOERROR ? session?.check(answer) : printRcode(parsed.rcode) }
+      return { failure: parsed.rcode === Rcode.NOERROR ? session?.check(answer) : formatRcode(parsed.rcode) }
     },
     waitsMs: WAITS_MS,
     from,

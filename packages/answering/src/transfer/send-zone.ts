@@ -1,17 +1,17 @@
 import {
   composeMessage,
   equalNames,
+  formatName,
   HEADER_OCTETS,
   isNewer,
   type Message,
   parseMessage,
-  printName,
   type Question,
   type Rr,
   Rtype,
   readSoa,
 } from '@windrose/dns'
-import { isListed, printAddress } from '@windrose/ip'
+import { formatAddress, isListed } from '@windrose/ip'
 import {
   findSiteKey,
   isSameKey,
@@ -23,7 +23,7 @@ import {
 } from '@windrose/nameserver'
 import { recordsAt, rrsetRecords, zoneSoa } from '@windrose/zone'
 import { copyRecords } from './copy-records.ts'
-import { type OpenedQuery, openQuery, printTsigError, type TsigSession } from './tsig.ts'
+import { formatTsigError, type OpenedQuery, openQuery, type TsigSession } from './tsig.ts'
 
 /** The data for answering zone transfers. */
 export interface TransferOptions {
@@ -72,7 +72,7 @@ export function sendZone(
   if (copy === undefined) return sendOwnRecords(query, message, options)
   const opened = openQuery(query, copy.key === undefined ? keys : [copy.key], now)
   const soa = soaOf(copy.image)
-  const subject = `${printName(soa.owner)} to ${printAddress(client.source.slice(0, client.family === 4 ? 4 : 16))}`
+  const subject = `${formatName(soa.owner)} to ${formatAddress(client.source.slice(0, client.family === 4 ? 4 : 16))}`
   const refusal = refusalOf(copy, client, opened)
   if (refusal !== undefined) {
     const own = sendOwnRecords(query, message, options, copy.key)
@@ -121,7 +121,7 @@ function* joined<Item>(...parts: readonly Iterable<Item>[]): Generator<Item, und
 function refusalOf({ allow, key }: ZoneCopy, { source, family }: ClientAddress, opened: OpenedQuery | undefined) {
   if (allow !== undefined && !isListed(allow, source, family)) return '"allow" does not list this address'
   if (opened === undefined) return key && 'the query is not signed'
-  return opened.error === 0 ? undefined : printTsigError(opened.error)
+  return opened.error === 0 ? undefined : formatTsigError(opened.error)
 }
 
 /** Looks only at the question and allocates nothing, because this is called for every query over TCP. */

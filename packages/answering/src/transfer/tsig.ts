@@ -45,7 +45,7 @@ export class TsigSession {
       // At most 99 messages may be unsigned in a row (RFC 8945 5.3.1).
       return this.#unsigned.length > 99 ? 'signatures are missing' : undefined
     }
-    if (tsig.error !== 0) return `the other side refused the key: ${printTsigError(tsig.error)}`
+    if (tsig.error !== 0) return `the other side refused the key: ${formatTsigError(tsig.error)}`
     if (!equalNames(tsig.name, this.#key.name)) return 'the answer is signed with another key'
     if (this.verify(message, tsig) !== 0) return 'the signature is wrong'
     const seconds = this.lateness(tsig)
@@ -250,6 +250,6 @@ const ERRORS: ReadonlyMap<number, string> = new Map([
   [Rcode.FORMERR, 'FORMERR, the signature has an invalid length'],
 ])
 
-export function printTsigError(error: number): string {
+export function formatTsigError(error: number): string {
   return ERRORS.get(error) ?? `error ${error}`
 }

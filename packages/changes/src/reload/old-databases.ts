@@ -1,4 +1,4 @@
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import { type FoundNote, THIS_SERVER } from '@windrose/fleet'
 import type { DatabaseSummary } from '@windrose/snapshot'
 
@@ -6,7 +6,7 @@ import type { DatabaseSummary } from '@windrose/snapshot'
 export function noteOldDatabases(databases: readonly DatabaseSummary[], nowMs: number): readonly FoundNote[] {
   return databases.flatMap(({ file, type, builtAt }) => {
     if (type === 'geofeed' || nowMs - builtAt <= YEAR_MS) return []
-    const message = `geo database ${file} was built on ${printTime(builtAt).slice(0, 10)}, over a year ago: replace it, or run "windrose geo update"`
+    const message = `geo database ${file} was built on ${formatTime(builtAt).slice(0, 10)}, over a year ago: replace it, or run "windrose geo update"`
     return { subject: file, about: THIS_SERVER, message }
   })
 }

@@ -1,6 +1,6 @@
 import type { ProblemBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
-import { ApiError, authorOf, flattenProblem, flattenWarning, printTime } from '@windrose/core'
+import { ApiError, authorOf, flattenProblem, flattenWarning, formatTime } from '@windrose/core'
 import { judgeChains, refuseBrokenChain } from '@windrose/monitoring'
 import { type Compiled, findChainRisks } from '@windrose/snapshot'
 import { watchFiles } from '@windrose/system'
@@ -46,7 +46,7 @@ export function startReload(server: Server, referrers: () => Referrers): void {
       revision,
       changed: outcome.changed,
       machineSettings: outcome.machineSettings,
-      loadedAt: printTime(loadedAt),
+      loadedAt: formatTime(loadedAt),
       restartNeeded,
       warnings: [...outcome.warnings.map(flattenWarning), ...remarks],
     }

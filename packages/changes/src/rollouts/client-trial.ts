@@ -1,6 +1,6 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
-import { type ClientGroup, findLosers, findTotalLoss, keyOf, listClients, printClients } from './served-clients.ts'
+import { type ClientGroup, findLosers, findTotalLoss, formatClients, keyOf, listClients } from './served-clients.ts'
 
 /** The names that are steered now. `service` is an index. */
 export type SteeredNames = () => Iterable<{ readonly name: string; readonly service: number }>
@@ -57,7 +57,7 @@ export class ClientTrial {
         const rows = rowsOf(group).filter((row) => results[row] === 'failing')
         // If they were served under the revision and nothing fails, a source has taken their endpoints away.
         if (rows.length === 0 && !pair.neverServed.includes(keyOf(group))) continue
-        const text = `${pair.name} has no healthy endpoint left${printClients(group, clients)}`
+        const text = `${pair.name} has no healthy endpoint left${formatClients(group, clients)}`
         if (hopeless.includes(keyOf(group))) losses.set(text, { text, rows: rows.concat(losses.get(text)?.rows ?? []) })
         else isWaiting = true
       }

@@ -1,5 +1,5 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import {
@@ -14,7 +14,7 @@ import {
 } from './ledger.ts'
 import { teamHeadsOf } from './owners.ts'
 import type { RolloutPeer } from './rollout-peers.ts'
-import { printLoss } from './step-rollouts.ts'
+import { formatLoss } from './step-rollouts.ts'
 
 /** The body of `GET /api/v1/rollouts`. `all` are all servers, this one too. */
 export function describeRollouts(
@@ -36,7 +36,7 @@ export function describeRollouts(
   })
   const head = headOf(ledger)
   return {
-    now: printTime(timeMs),
+    now: formatTime(timeMs),
     ...(unavailable !== undefined && { unavailable }),
     head: head?.id ?? null,
     ...(head?.heads && { heads: { platform: headIdOf(head, undefined) ?? null, teams: teamHeadsOf(head) } }),
@@ -78,8 +78,8 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
     ...(ownContent !== undefined && { ownContent }),
     ...(previous !== undefined && { previous }),
     ...(dismissedBy !== undefined && ending !== undefined && { dismissedBy }),
-    startedAt: printTime(at),
-    ...(endedAt !== undefined && { endedAt: printTime(endedAt) }),
+    startedAt: formatTime(at),
+    ...(endedAt !== undefined && { endedAt: formatTime(endedAt) }),
     phase: phaseOf(ledger, rollout),
     ...(ending !== undefined && { aborted: { by: ending.by, why: ending.why } }),
     servers: [...states].map(([server, state]) => ({ server, state })),
@@ -93,7 +93,7 @@ function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
   if (phase !== 'lost') return undefined
   if (rollout.dropped?.lostTo !== undefined) return rollout.dropped
   const winner = (rollout.doneAt === undefined ? runningOf(ledger) : undefined) ?? headOf(ledger)!
-  return { by: winner.first, why: printLoss(winner), at: Math.max(winner.at, rollout.at) }
+  return { by: winner.first, why: formatLoss(winner), at: Math.max(winner.at, rollout.at) }
 }
 
 /** The problem of each rollout that was applied and is not in force. */

@@ -15,7 +15,7 @@ export interface PackedRevision {
 export const PACKED_OCTETS_MAX: number = 4 * 1024 * 1024
 const UNPACKED_OCTETS_MAX = 64 * 1024 * 1024
 
-function printRevision({ files, filesFormat, teams }: RevisionFiles): string {
+function formatRevision({ files, filesFormat, teams }: RevisionFiles): string {
   return JSON.stringify({ files, filesFormat, teams }, (_, value) =>
     typeof value === 'object' ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
   )
@@ -28,7 +28,7 @@ export function hashOf(revision: RevisionFiles): string {
   const hash =
     hashes.get(revision) ??
     createHash('sha256')
-      .update(printRevision({ ...revision, filesFormat: undefined }))
+      .update(formatRevision({ ...revision, filesFormat: undefined }))
       .digest('hex')
   hashes.set(revision, hash)
   return hash
@@ -36,7 +36,7 @@ export function hashOf(revision: RevisionFiles): string {
 
 /** Compresses a revision, outside the main thread. */
 export async function compressRevision({ gzip }: Compression, revision: RevisionFiles): Promise<PackedRevision> {
-  return { hash: hashOf(revision), revision, gzipped: await gzip(printRevision(revision)) }
+  return { hash: hashOf(revision), revision, gzipped: await gzip(formatRevision(revision)) }
 }
 
 /** Undefined unless the octets are a valid revision with this hash. */

@@ -92,7 +92,7 @@ export class RevisionFollower {
       if (!isDue || !(wasGood || this.#problem !== undefined) || !RevisionTrial.canBegin(fleet)) return
     }
     if (running.content !== null && (await this.#obtain(running.content)) === undefined) {
-      this.#problem = printLack(running)
+      this.#problem = formatLack(running)
       return
     }
     const isRollback = running.kind === 'rollback'
@@ -148,13 +148,13 @@ export class RevisionFollower {
     const { fleet } = this.#server
     if (this.serving === content) return undefined
     const packed = content === null ? undefined : await this.#obtain(content)
-    if (content !== null && packed === undefined) return printLack(rollout)
+    if (content !== null && packed === undefined) return formatLack(rollout)
     const id = rollout?.id ?? ''
     for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
     if (!this.#refusals.has(id)) {
       const outcome = await this.#switchTo(ledger, rollout, packed)
       if (outcome.reloaded) return undefined
-      this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
+      this.#refusals.set(id, { why: formatRefusal(outcome), at: fleet.clock.now() })
     }
     return `refuses ${content === null ? 'its local configuration' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`
   }
@@ -185,11 +185,11 @@ export class RevisionFollower {
   }
 }
 
-function printLack(rollout: Rollout | undefined): string {
+function formatLack(rollout: Rollout | undefined): string {
   return `lacks the revision of ${rollout === undefined ? 'its start' : `rollout ${rollout.id}`}: no server offers it`
 }
 
-function printRefusal({ failure: { message, problems } }: ReloadOutcome & { reloaded: false }): string {
+function formatRefusal({ failure: { message, problems } }: ReloadOutcome & { reloaded: false }): string {
   const first = problems.find(({ severity }) => severity === 'error')
   return printableText(first === undefined ? message : `${message}: ${first.message}`, WHY_MAX)
 }

@@ -67,7 +67,7 @@ export function keyOf({ dependants: { area, pools }, family }: ClientGroup): str
 }
 
 /** Such as ` for country:DE over IPv6`. It leaves out what does not set the group apart from those that are served. */
-export function printClients({ dependants, family }: ClientGroup, all: readonly ClientGroup[]): string {
+export function formatClients({ dependants, family }: ClientGroup, all: readonly ClientGroup[]): string {
   const served = all.filter(({ isServed }) => isServed)
   const area = dependants.area === undefined || served.length === 0 ? '' : ` for ${dependants.area}`
   return served.some((one) => one.dependants === dependants) ? `${area} over ${family.replace('ip', 'IP')}` : area

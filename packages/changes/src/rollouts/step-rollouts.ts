@@ -1,5 +1,5 @@
 import { maxOf, minOf, SILENCE_MS } from '@windrose/system'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import {
   doneRollouts,
   headOf,
@@ -40,13 +40,13 @@ export function stepRollouts(ledger: RolloutLedger, view: RolloutView): RolloutL
     if (rollout === running) return advance(rollout, view)
     // Without this fact the loser would begin when the winner is aborted, after its author has seen that it lost.
     const winner = running ?? headOf(ledger)!
-    return { ...rollout, dropped: { by: view.self, why: printLoss(winner), at: view.timeMs, lostTo: winner.id } }
+    return { ...rollout, dropped: { by: view.self, why: formatLoss(winner), at: view.timeMs, lostTo: winner.id } }
   })
   return changed.length === 0 ? ledger : mergeLedgers(ledger, changed)
 }
 
 /** Why a rollout has lost. */
-export function printLoss(winner: Rollout): string {
+export function formatLoss(winner: Rollout): string {
   return `rollout ${winner.id} of ${winner.author} has won`
 }
 
@@ -63,7 +63,7 @@ function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: 
   }
   const deadlineMs = rollout.team === undefined ? ROLLOUT_DEADLINE_MS : TEAM_DEADLINE_MS
   if (knownMs < deadlineMs) return { ...rollout, agreed }
-  const why = `no result from ${awaited.slice(0, 5).join(', ')} within ${printSpan(deadlineMs)}`
+  const why = `no result from ${awaited.slice(0, 5).join(', ')} within ${formatSpan(deadlineMs)}`
   return { ...rollout, dropped: ending(why) }
 }
 

@@ -1,12 +1,12 @@
 import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import type { Compiled } from '@windrose/snapshot'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 
 /** One problem for each team that has entries which are not served. */
 export function findOverruled({ configuration: { teams = [] } }: Compiled): readonly FoundProblem[] {
   return teams.flatMap(({ name, leftOut }): FoundProblem[] => {
     if (leftOut.length === 0) return []
-    const entries = printFirst(
+    const entries = formatFirst(
       leftOut.map(({ entry }) => entry),
       3,
     )

@@ -12,7 +12,7 @@ import {
 import type { Host } from '@windrose/core'
 import { ApiError } from '@windrose/core'
 import type { Problem } from '@windrose/text'
-import { printNumber } from '@windrose/text'
+import { formatNumber } from '@windrose/text'
 import { compressRevision, PACKED_OCTETS_MAX } from '../rollouts/revision-cache.ts'
 
 /** The texts of a request, if they are within the team's limits. Throws an ApiError. */
@@ -29,7 +29,7 @@ export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamT
   if (octets <= max) return read.files
   throw new ApiError(
     413,
-    `the files have ${printNumber(octets)} bytes: a team of this fleet may have ${printNumber(max)}`,
+    `the files have ${formatNumber(octets)} bytes: a team of this fleet may have ${formatNumber(max)}`,
   )
 }
 
@@ -47,7 +47,7 @@ export async function refuseBulky(
   if (length > max)
     throw new ApiError(
       413,
-      `the files have ${printNumber(length)} bytes when compressed: a team of this fleet may have ${printNumber(max)}`,
+      `the files have ${formatNumber(length)} bytes when compressed: a team of this fleet may have ${formatNumber(max)}`,
     )
 }
 

@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { filesOfTeam, type RevisionFiles, revisionIn, type TeamTexts } from '@windrose/config'
 import type { Call, Server } from '@windrose/core'
 import { ApiError, authorOf, flattenProblem, flattenWarning, requireTeam } from '@windrose/core'
-import { printPrefix } from '@windrose/ip'
+import { formatPrefix } from '@windrose/ip'
 import { rolloutOutcome } from '@windrose/messages'
 import type { Compiled } from '@windrose/snapshot'
 import { ownRollouts } from '../rollouts/owners.ts'
@@ -115,7 +115,7 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     teams: (served.current.compiled.configuration.teams ?? []).map(
       ({ name, names, networks, services, isOverruled, leftOut }) => ({
         ...{ name, names, services, leftOut },
-        networks: networks.map((prefix) => printPrefix(prefix)),
+        networks: networks.map((prefix) => formatPrefix(prefix)),
         overruled: isOverruled,
       }),
     ),

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import type { Call, Server } from '@windrose/core'
-import { ApiError, authorOf, orThrow, printTime, whoAsks } from '@windrose/core'
+import { ApiError, authorOf, formatTime, orThrow, whoAsks } from '@windrose/core'
 import { type Name, ROOT, readName } from '@windrose/dns'
 import type { History, Traffic } from '@windrose/history'
 import { recallState, recentQueries, servicesBySize } from '@windrose/history'
@@ -43,7 +43,7 @@ export function startWhatIf(server: Server, { history, traffic, added, referrers
     const at = asked.at ?? asked.code?.at
     if (at !== undefined) {
       const { from, to } = history.week
-      if (at < from || at > to) throw new ApiError(400, `the history goes from ${printTime(from)} to now`)
+      if (at < from || at > to) throw new ApiError(400, `the history goes from ${formatTime(from)} to now`)
       const past = await recallState(server, history, at, call.signal)
       return orThrow(await run({ kind: 'past', past, question }, call))
     }

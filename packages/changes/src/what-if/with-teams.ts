@@ -1,7 +1,7 @@
 import { filesOfTeam, type RevisionFiles, readTeamFileName } from '@windrose/config'
 import { ApiError } from '@windrose/core'
 import type { CompileRefusal } from '@windrose/snapshot'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 
 /** The platform's files with the files that teams have in another revision. Throws an ApiError if a team to overrule has none. */
 export function withTeamsOf(
@@ -25,5 +25,5 @@ export function adviseOverruling({ refusal, problems }: CompileRefusal): string 
   const teams = [...new Set(errors.flatMap(({ position }) => readTeamFileName(position.file)?.team ?? []))]
   if (teams.length === 0) return refusal
   const options = teams.map((team) => `--overrule ${team}`).join(' ')
-  return `${refusal}: the files of team ${printList(teams)} no longer fit. Ask for new ones, or add ${options}`
+  return `${refusal}: the files of team ${formatList(teams)} no longer fit. Ask for new ones, or add ${options}`
 }

@@ -11,7 +11,7 @@ import {
   readTextFile,
   reportProblems,
 } from '@windrose/terminal'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { compareMachine } from '../config/compare-machine.ts'
@@ -93,5 +93,5 @@ function pack(file: string): PackedFolder {
   const packed = packFolder(file)
   if (!('problems' in packed)) return packed
   reportProblems(packed.problems)
-  throw new CommandFailure(`not applied: ${printCount(packed.problems.length, 'error')}`)
+  throw new CommandFailure(`not applied: ${formatCount(packed.problems.length, 'error')}`)
 }

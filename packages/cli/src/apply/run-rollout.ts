@@ -12,7 +12,7 @@ import {
   progress,
   userName,
 } from '@windrose/terminal'
-import { printCount, printFirst, printList } from '@windrose/text'
+import { formatCount, formatFirst, formatList } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import { TURN_MS } from '../client/waits.ts'
@@ -67,7 +67,7 @@ export function admitPlan(
   const broken = plan?.chains.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? zone : [])) ?? []
   if (broken.length > 0 && !allowBrokenChain) {
     const remedy = 'change the DS record first, as the plan says, or add --allow-broken-chain'
-    throw new CommandFailure(`nothing has changed: the chain of trust of ${printList(broken)} would break; ${remedy}`)
+    throw new CommandFailure(`nothing has changed: the chain of trust of ${formatList(broken)} would break; ${remedy}`)
   }
   return {
     ...(plan && { plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }),
@@ -83,7 +83,7 @@ export function refuseFailingChecks(
   { allowFailingChecks = false }: { readonly allowFailingChecks?: boolean },
 ): void {
   if (failingChecks === 0 || allowFailingChecks) return
-  const failed = `${printCount(failingChecks, 'probe')} of new or changed checks failed`
+  const failed = `${formatCount(failingChecks, 'probe')} of new or changed checks failed`
   throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
 }
 
@@ -127,7 +127,7 @@ export function runRollout<Key extends StartKey>(
       if (rollout.phase === 'done') onDone?.({ ...rollout, content: rollout.ownContent ?? rollout.content })
       if (rollout.kind === 'apply' && rollout.phase === 'aborted' && rollout.id !== ends) printNote(NO_ROLLBACK)
       if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers, notes })
-      else print(`rollout ${rollout.id}: ${printOutcome(rollout, fleet)}`)
+      else print(`rollout ${rollout.id}: ${formatOutcome(rollout, fleet)}`)
       const isBack = rollout.id === ends && isTakenBack(rollout, fleet)
       if (rollout.phase === 'done') refuseBehind(fleet)
       return rollout.phase === 'done' || isBack ? ExitCode.done : ExitCode.refused
@@ -195,7 +195,7 @@ const STATES: Partial<Record<RolloutBody['servers'][number]['state'], string>> =
 function printAgreement({ servers, unreached }: RolloutBody): void {
   if (unreached !== undefined) {
     const remedy = 'open the firewall, or change "vantages" in the check'
-    printNote(`warning: no majority of the named vantages has reached ${printFirst(unreached, 3)}; ${remedy}`)
+    printNote(`warning: no majority of the named vantages has reached ${formatFirst(unreached, 3)}; ${remedy}`)
     return
   }
   for (const { server, state } of servers) if (state === 'agrees') printNote(`  ${server}: serves it, checks agree`)
@@ -206,7 +206,7 @@ function isTakenBack({ phase }: RolloutBody, { servers }: RolloutsBody): boolean
 }
 
 /** "Undone" promises the earlier answers, on every server. */
-function printOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
+function formatOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
   if (rollout.aborted === undefined || rollout.phase !== 'aborted' || isTakenBack(rollout, fleet))
     return rolloutOutcome(rollout)
   return `aborted, and not all servers are back yet; ${rollout.aborted.by} reports: ${rollout.aborted.why}`
@@ -226,7 +226,7 @@ function refuseBehind(fleet: RolloutsBody): void {
   const behind = listDiffering(fleet).flatMap(({ server, state }) => (state === 'behind' ? server : []))
   if (behind.length > 0)
     throw new CommandFailure(
-      `the revision is in force, but not at the running ${printList(behind)}: see "windrose status"`,
+      `the revision is in force, but not at the running ${formatList(behind)}: see "windrose status"`,
     )
 }
 

@@ -3,22 +3,22 @@ import { type Configuration, type ConfiguredZone, readConfiguration } from '@win
 import {
   equalNames,
   type FileRr,
+  formatName,
   isWildcard,
   isWithin,
   keyTag,
   type Name,
   nameInRdata,
-  printName,
   type Rr,
   Rtype,
   readName,
 } from '@windrose/dns'
 import { askServer, realDnsClient, resolverAddresses, type ServerAddress } from '@windrose/dns-client'
-import { printAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
+import { formatAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/monitoring'
 import { realClock } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress } from '@windrose/terminal'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import { buildZone, linkZones } from '@windrose/zone'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
@@ -53,7 +53,7 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
     const warnings = findings.length - errors
     const fine = file === undefined ? 'the parent and the name servers agree' : 'delegated as configured'
     print(
-      `${text}: ${findings.length === 0 ? fine : `${printPlainCount(errors, 'error')}, ${printPlainCount(warnings, 'warning')}`}`,
+      `${text}: ${findings.length === 0 ? fine : `${formatPlainCount(errors, 'error')}, ${formatPlainCount(warnings, 'warning')}`}`,
     )
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused
@@ -105,11 +105,11 @@ export async function checkServed(apex: Name, surroundings: Surroundings): Promi
   const [message, hint] =
     servers.length === 0
       ? [
-          `the parent has no name server with an address for ${printName(apex)}`,
+          `the parent has no name server with an address for ${formatName(apex)}`,
           'add NS and glue records there; "windrose check FILE --live ZONE" prints them',
         ]
       : [
-          `no name server answers for ${printName(apex)}: ${failures.join('; ')}`,
+          `no name server answers for ${formatName(apex)}: ${failures.join('; ')}`,
           'serve the zone there, and open port 53',
         ]
   return { servers, findings: [{ level: 'error', message, hint }] }
@@ -135,7 +135,7 @@ function describeZone(
   const siteOf = new Map(
     services[name.service]!.pools.flatMap(({ site, endpoints }) =>
       endpoints.flatMap(({ kind, target }) =>
-        kind === 'name' ? [] : [[printAddress(target), sites[site]!.name] as const],
+        kind === 'name' ? [] : [[formatAddress(target), sites[site]!.name] as const],
       ),
     ),
   )
@@ -147,7 +147,7 @@ function describeZone(
       qname: name.owner,
       qtype,
       print: (records) => {
-        const addresses = records.filter(({ rtype }) => rtype === qtype).map(({ rdata }) => printAddress(rdata))
+        const addresses = records.filter(({ rtype }) => rtype === qtype).map(({ rdata }) => formatAddress(rdata))
         return [...new Set(addresses.map((address) => siteOf.get(address) ?? address))].sort()
       },
     },
@@ -168,7 +168,7 @@ async function readServedZone(apex: Name, server: ServerAddress): Promise<Delega
   const hosts = atApex.flatMap(({ rtype, rdata }) => (rtype === Rtype.NS ? (nameInRdata(rtype, rdata) ?? []) : []))
   const inZone = hosts.filter((host) => isWithin(host, apex))
   const addresses = await Promise.all(inZone.flatMap((host) => [ask(host, Rtype.A), ask(host, Rtype.AAAA)]))
-  const position = { file: printName(apex), line: 1, column: 1 }
+  const position = { file: formatName(apex), line: 1, column: 1 }
   const records = [...atApex, ...addresses.flat()].map((record): FileRr => ({ ...record, position }))
   const { zone, problems } = buildZone({ apex, steered: [], position, records })
   if (zone === undefined) throw new Error(problems[0]?.message)

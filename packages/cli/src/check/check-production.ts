@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { readName } from '@windrose/dns'
 import { CommandFailure, ExitCode, print, printJson, progress } from '@windrose/terminal'
-import { printableText, printPlainCount } from '@windrose/text'
+import { formatPlainCount, printableText } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
@@ -38,9 +38,9 @@ export async function checkProduction(input: InputOf<typeof CHECK>): Promise<Exi
       print(`accepted: ${message}\n    because: ${printableText(reason, reason.length)}`)
     for (const text of notChecked) print(`not checked: ${text}`)
     const verdict =
-      errors === 0 ? 'ready for production' : `not ready for production, ${printPlainCount(errors, 'error')}`
+      errors === 0 ? 'ready for production' : `not ready for production, ${formatPlainCount(errors, 'error')}`
     print(
-      `${server}: ${verdict}${accepted.length === 0 ? '' : `, ${printPlainCount(accepted.length, 'accepted finding')}`}`,
+      `${server}: ${verdict}${accepted.length === 0 ? '' : `, ${formatPlainCount(accepted.length, 'accepted finding')}`}`,
     )
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused

@@ -8,11 +8,11 @@ import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import { ExitCode, print, printJson, printNote, reportProblems } from '@windrose/terminal'
 import type { Problem } from '@windrose/text'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import { findServerOf } from '../config/find-own-file.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
-import { findOutageTime, printOutageTime } from './outage-time.ts'
+import { findOutageTime, formatOutageTime } from './outage-time.ts'
 
 const OFF_SERVER =
   "this was checked as a server's local configuration; away from the servers, check a file that has only fleet settings, such as gslb.yaml"
@@ -46,10 +46,10 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
     if (!ok && lacksOnlyFiles && findServerOf(file) === undefined) printNote(OFF_SERVER)
     for (const { site, city, country, airport } of placed)
       print(`site ${site} is in ${city}, ${country}, from the airport code ${airport}; "at" gives it another place`)
-    for (const line of printProven(proofs)) print(line)
-    if (ok && configuration.services.length > 0) print(printOutageTime(outage, configuration))
-    const warned = printPlainCount(warnings, 'warning')
-    print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
+    for (const line of formatProven(proofs)) print(line)
+    if (ok && configuration.services.length > 0) print(formatOutageTime(outage, configuration))
+    const warned = formatPlainCount(warnings, 'warning')
+    print(`${file}: ${ok ? 'valid' : `refused, ${formatPlainCount(errors, 'error')}`}, ${warned}`)
   }
   return ok ? ExitCode.done : ExitCode.refused
 }
@@ -89,7 +89,7 @@ function checkGuarantees(configuration: Configuration | undefined): {
 }
 
 /** What was proven, and then each assumption once. */
-function printProven(proofs: readonly GuaranteeProof[]): readonly string[] {
+function formatProven(proofs: readonly GuaranteeProof[]): readonly string[] {
   const proven = proofs.filter(({ result }) => result === 'proven')
   const assumed = new Set(proven.flatMap(({ assumes }) => assumes))
   return [...proven.map(({ text }) => `proven: ${text}`), ...[...assumed].map((text) => `  assuming that ${text}`)]

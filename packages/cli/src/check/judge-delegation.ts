@@ -1,6 +1,6 @@
 import type { SetupBody } from '@windrose/api'
-import { isPrivateAddress, isWildcard, printAddress, readAddress } from '@windrose/ip'
-import { printFirst } from '@windrose/text'
+import { formatAddress, isPrivateAddress, isWildcard, readAddress } from '@windrose/ip'
+import { formatFirst } from '@windrose/text'
 import type { Report } from './check-live.ts'
 import { error, type Finding } from './finding.ts'
 
@@ -20,7 +20,7 @@ export function* judgeDelegation(
   const named = running.filter((server) => delegated.some(({ address }) => listensOn(server, address)))
   const places = new Set(named.map(({ vantage }) => vantage))
   if (places.size > 1) return
-  const list = printFirst(
+  const list = formatFirst(
     delegated.map(({ host, address }) => `${host} ${address}`),
     NAMED,
   )
@@ -48,7 +48,7 @@ export function* judgeDelegation(
 function listensOn({ addresses }: NameServer, address: string): boolean {
   return addresses.some((text) => {
     const own = readAddress(text)
-    return own !== undefined && printAddress(own) === address
+    return own !== undefined && formatAddress(own) === address
   })
 }
 

@@ -1,5 +1,5 @@
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
-import { findOutageTime, printOutageTime } from './outage-time.ts'
+import { findOutageTime, formatOutageTime } from './outage-time.ts'
 
 const CHECKS = `checks:
   web: { type: http, interval: 5s, fast_interval: 1s, down_after: 2s }
@@ -18,7 +18,7 @@ test.each([
 ${CHECKS}
 services:
   db: { policy: [{ failover: { failback: ${failback} } }], checks: [${checks}], pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }\n`)
-    expect(printOutageTime(findOutageTime(configuration), configuration)).toBe(
+    expect(formatOutageTime(findOutageTime(configuration), configuration)).toBe(
       `a dead site stays in the answers for ${time}, and in caches for up to 15 s more (service db, check ${checks.split(',')[0]}${why})`,
     )
   },

@@ -11,9 +11,9 @@ import {
   whileAwaited,
 } from '@windrose/health'
 import { BEAT_MS, maxOf, minOf } from '@windrose/system'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import { findSizeDoubt } from './probe-load.ts'
-import { findRenewalTime, printRenewalTime, type RenewalTime } from './renewal-time.ts'
+import { findRenewalTime, formatRenewalTime, type RenewalTime } from './renewal-time.ts'
 import { findTurnTime, formatTurnTime, type TurnTime } from './turn-time.ts'
 
 /** How long users are sent to a site that has died without a sound, by the service and the check that take longest. */
@@ -123,14 +123,14 @@ function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Chec
   return last && critical && checkTimeMs(critical)[1] < checkTimeMs(last)[1] ? critical : last
 }
 
-export function printOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {
+export function formatOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {
   if (time === undefined) return 'no service has a check, so a dead site stays in the answers until you drain it'
   const { service, check, minSeconds, maxSeconds, cachedSeconds } = time
-  const [min, max, cached] = [minSeconds, maxSeconds, cachedSeconds].map((seconds) => printSpan(seconds * 1000))
+  const [min, max, cached] = [minSeconds, maxSeconds, cachedSeconds].map((seconds) => formatSpan(seconds * 1000))
   const unchecked = endpoints.find(({ rule }) => leavesOf(rule).every(({ observe }) => observe))
   const never = unchecked && `; in ${services[unchecked.service]!.name} an endpoint without checks stays for good`
   const { maxConcurrent, maxRate } = checks.find(({ name }) => name === check)!
-  const renewal = time.renewal === undefined ? '' : `\n${printRenewalTime(time.renewal)}`
+  const renewal = time.renewal === undefined ? '' : `\n${formatRenewalTime(time.renewal)}`
   const turns = time.turns === undefined ? '' : `\n${formatTurnTime(time.turns)}`
   const size = time.doubt === undefined ? '' : `\nthese times may not hold: ${time.doubt}`
   const longer = (maxConcurrent ?? maxRate) === undefined ? '' : ' (longer if max_concurrent or max_rate is reached)'

@@ -1,7 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { findFront, listProbedTargets, RENEWALS_PER_SECOND, usesTls } from '@windrose/health'
 import { maxOf } from '@windrose/system'
-import { printNumber } from '@windrose/text'
+import { formatNumber } from '@windrose/text'
 
 /** Why a dead site may stay for longer than its checks say, at the size of this configuration. `npm run bench -- --only large` measures the costs. */
 export function findSizeDoubt({
@@ -30,9 +30,9 @@ export function findSizeDoubt({
     sites.map((own) => new Set(own.flatMap(({ targets }) => targets.map((id) => fronts.get(id) ?? id))).size),
   )
   if (largest > SITE_MAX)
-    return `a site has ${printNumber(largest)} targets, and each thousand takes a few seconds more`
+    return `a site has ${formatNumber(largest)} targets, and each thousand takes a few seconds more`
   return declaredSources.size + templates.length > 0
-    ? `they do not count the endpoints of sources, and hold up to ${printNumber(SITE_MAX)} targets at a site; "windrose check --production" shows whether the probes keep up`
+    ? `they do not count the endpoints of sources, and hold up to ${formatNumber(SITE_MAX)} targets at a site; "windrose check --production" shows whether the probes keep up`
     : undefined
 }
 

@@ -1,5 +1,5 @@
 import { PROBLEMS, remedyOf, type SetupBody, type StatusBody } from '@windrose/api'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import { incidentLine } from '../status/incident-rows.ts'
 import { error, type Finding } from './finding.ts'
 
@@ -14,7 +14,7 @@ export function* judgeRedundancy(
 ): Generator<Finding> {
   const places = new Set([...servers, ...agents].flatMap(({ state, vantage }) => (state === 'voting' ? vantage : [])))
   if (places.size < PLACES_MIN) {
-    const message = `checks run from ${printPlainCount(places.size, 'place')}: it takes ${PLACES_MIN} to tell a dead site from a broken link`
+    const message = `checks run from ${formatPlainCount(places.size, 'place')}: it takes ${PLACES_MIN} to tell a dead site from a broken link`
     yield error('few_places', message, 'run "windrose agent" at another place', `${places.size}`)
   }
   if (stores.length < 2) {

@@ -1,5 +1,5 @@
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
-import { findOutageTime, printOutageTime } from './outage-time.ts'
+import { findOutageTime, formatOutageTime } from './outage-time.ts'
 
 test.each([
   [[99, 1], '10m', undefined],
@@ -15,7 +15,7 @@ test.each([
   const { configuration } = await readWritten(`sites: { fra: {} }
 checks: { web: { type: http${kept ? `, keep_connection: ${kept}` : ''} } }
 services: { ${services} }\n`)
-  const [first, second] = printOutageTime(findOutageTime(configuration), configuration).split('\n')
+  const [first, second] = formatOutageTime(findOutageTime(configuration), configuration).split('\n')
   expect(first).toContain('for 3 s to 9 s')
   expect(second).toBe(
     time && `with kept connections, an endpoint that fails only on new connections stays for up to ${time}`,

@@ -51,7 +51,7 @@ export function findRenewalTime(configuration: Configuration): RenewalTime | und
 }
 
 /** Prints seconds, because rounded minutes could be less than the limit. */
-export function printRenewalTime({ maxSeconds, aloneSeconds = maxSeconds }: RenewalTime): string {
+export function formatRenewalTime({ maxSeconds, aloneSeconds = maxSeconds }: RenewalTime): string {
   const alone = aloneSeconds < maxSeconds ? `, or ${aloneSeconds} s if it is alone in its pool` : ''
   return `with kept connections, an endpoint that fails only on new connections stays for up to ${maxSeconds} s${alone}`
 }

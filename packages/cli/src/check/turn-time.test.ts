@@ -1,5 +1,5 @@
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
-import { findOutageTime, printOutageTime } from './outage-time.ts'
+import { findOutageTime, formatOutageTime } from './outage-time.ts'
 
 test.each([
   ['type: https', 2, '19 s'],
@@ -16,7 +16,7 @@ services: { ${names.map((name) => `${name}: { policy: all, checks: [web], pools:
 zones: { example.org: { records: z.zone, steer: { ${names.map((name) => `${name}: ${name}`)} } } }`,
     'z.zone': '$TTL 1h\n@ SOA ns.example.net. hostmaster 1 1h 15m 1w 30s\n@ NS ns.example.net.\n',
   })
-  const [, ...others] = printOutageTime(findOutageTime(configuration), configuration).split('\n')
+  const [, ...others] = formatOutageTime(findOutageTime(configuration), configuration).split('\n')
   const sharing = `${count.toLocaleString('en')} services take turns in check web at 192.0.2.1`
   expect(others).toEqual(
     time ? [expect.stringContaining(`${sharing}, so one that fails alone stays for up to ${time};`)] : [],

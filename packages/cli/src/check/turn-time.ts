@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { checkTimeMs, findFront, usesTls } from '@windrose/health'
-import { printNumber, printSpan } from '@windrose/text'
+import { formatNumber, formatSpan } from '@windrose/text'
 import type { RenewalTime } from './renewal-time.ts'
 
 /** How long a dead application can stay in the answers while it waits for its turn, at the address where that takes longest. */
@@ -26,6 +26,6 @@ export function findTurnTime({ probeTargets }: Configuration, renewal: RenewalTi
 }
 
 export function formatTurnTime({ address, check, services, maxSeconds }: TurnTime): string {
-  const sharing = `${printNumber(services)} services take turns in check ${check} at ${address}`
-  return `${sharing}, so one that fails alone stays for up to ${printSpan(1000 * maxSeconds)}; a check with its own host does not wait`
+  const sharing = `${formatNumber(services)} services take turns in check ${check} at ${address}`
+  return `${sharing}, so one that fails alone stays for up to ${formatSpan(1000 * maxSeconds)}; a check with its own host does not wait`
 }

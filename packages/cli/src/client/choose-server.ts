@@ -37,14 +37,14 @@ export async function chooseServer(
   })
   clearTimeout(timer)
   done.abort()
-  const reasons = apis.map((one) => printFailure(new URL(one).host, failures.get(one)))
+  const reasons = apis.map((one) => formatFailure(new URL(one).host, failures.get(one)))
   if (api === undefined)
     throw new CommandFailure(['no server answered:', ...reasons].join('\n  '), ExitCode.unreachable)
   // The advice after the colon is for a command that has failed.
   return { api, skipped: reasons.slice(0, apis.indexOf(api)).map((reason) => reason.split(': ')[0]!) }
 }
 
-function printFailure(host: string, message = `no response from ${host}`): string {
+function formatFailure(host: string, message = `no response from ${host}`): string {
   return message.includes(host) ? message : `at ${host}, ${message}`
 }
 

@@ -13,7 +13,7 @@ import {
 import { isLoopback } from '@windrose/ip'
 import { allowDistantHosts, findExposure, isLoopbackUrl, readText } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote, surroundings, withForeignTexts } from '@windrose/terminal'
-import { printAge } from '@windrose/text'
+import { formatAge } from '@windrose/text'
 import { readApiAddress } from './api-addresses.ts'
 import { chooseServer } from './choose-server.ts'
 import { outlastRestart } from './outlast-restart.ts'
@@ -225,7 +225,7 @@ export class ControlClient {
   /** A proxy that checks tokens does not say what is wrong. */
   #explainRefusal(detail = 'a proxy has refused the token, which may have expired (status 401)'): string {
     const agoMs = -this.tokenEndsInMs()
-    const what = agoMs >= 0 ? `the token expired ${printAge(agoMs)} ago` : detail
+    const what = agoMs >= 0 ? `the token expired ${formatAge(agoMs)} ago` : detail
     return `${what}: put a valid token into ${this.#options.tokenFile}`
   }
 

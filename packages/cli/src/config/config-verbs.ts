@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
 import { FLEET_FILE, layOut, textsOf } from '@windrose/provisioning'
 import { print, printJson, printNote, userName } from '@windrose/terminal'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
@@ -45,7 +45,7 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
   print(describeSource(body, { ...input, team }))
   for (const path of removed) print(`removed ${path}, which "include" would have added`)
   print(
-    `${printCount(written.length, 'file')} written; after a change: windrose apply ${file}${team === undefined ? '' : ` --team ${team}`}`,
+    `${formatCount(written.length, 'file')} written; after a change: windrose apply ${file}${team === undefined ? '' : ` --team ${team}`}`,
   )
 }
 

@@ -37,7 +37,7 @@ export async function runDemo({ dashboard }: InputOf<typeof DEMO>): Promise<void
     printNote(`windrose: ${message}`)
     process.exit(ExitCode.unreachable)
   })
-  print(printWelcome(dashboard === undefined ? 'http://127.0.0.1:8053' : await describeDashboard(dashboard, stateDir)))
+  print(formatWelcome(dashboard === undefined ? 'http://127.0.0.1:8053' : await describeDashboard(dashboard, stateDir)))
 }
 
 /** The demo has nothing to protect, so it prints its token. A server never does. */
@@ -60,7 +60,7 @@ async function followDownSites(origins: Origins, stateDir: string): Promise<neve
 
 const FOLLOW_MS = 200
 
-const printWelcome = (dashboard: string): string => `
+const formatWelcome = (dashboard: string): string => `
 windrose answers for gslb.example on 127.0.0.1:5300 and [::1]:5300 (UDP and TCP).
 Dashboard: ${dashboard}
 The demo sends itself 200 queries a second, from simulated clients all over the world.

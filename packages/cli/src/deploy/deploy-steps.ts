@@ -6,7 +6,7 @@ import { awaitCaches, awaitHealth, type Healthy } from '../overrides/follow-drai
 import { hasOutsiders, refuseUndrained, warnOfUndrained } from '../overrides/other-servers.ts'
 import { awaitRunning } from '../pipeline/confirmations.ts'
 import type { DeployClient, DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
-import { printTimeHere } from '../times.ts'
+import { formatTimeHere } from '../times.ts'
 import { keepRenewing } from './renew-drain.ts'
 import type { Running } from './run-command.ts'
 
@@ -88,7 +88,7 @@ async function drain({ note }: Pipeline, client: DeployClient, request: Request)
   for (const warning of made.warnings) note(`warning: ${warning}`)
   if (request.dryRun) return made
   const { id, target, expiresAt, outage } = made.override
-  const until = expiresAt === null ? '' : `, until ${printTimeHere(expiresAt)} at the latest`
+  const until = expiresAt === null ? '' : `, until ${formatTimeHere(expiresAt)} at the latest`
   note(`drain ${id} of ${target} is in force at ${made.servers.have.join(', ')}${until}`)
   if (outage) note(`announced outage, which pages nobody: ${outage.join(', ')}`)
   return made

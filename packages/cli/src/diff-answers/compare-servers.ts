@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { printName, printRtype } from '@windrose/dns'
-import { printPrefix } from '@windrose/ip'
+import { formatName, formatRtype } from '@windrose/dns'
+import { formatPrefix } from '@windrose/ip'
 import { progress } from '@windrose/terminal'
 import type { AskedQuery, Asker } from './asker.ts'
 import { type DifferenceKind, differencesOf, isUndecided } from './differences.ts'
@@ -105,8 +105,8 @@ interface NameTtls {
 }
 
 function addTtls(all: Map<string, NameTtls>, query: AskedQuery, ours: SeenAnswers, theirs: SeenAnswers): void {
-  const name = printName(query.qname)
-  const type = printRtype(query.qtype)
+  const name = formatName(query.qname)
+  const type = formatRtype(query.qtype)
   const key = `${name} ${type}`
   const known = all.get(key) ?? { name, type, ours: [], theirs: [] }
   all.set(key, known)
@@ -134,9 +134,9 @@ function ttlExample({ name, type, ours, theirs }: NameTtls): AnswerDifference {
 function exampleOf(kind: DifferenceKind, query: AskedQuery, ours: SeenAnswers, theirs: SeenAnswers): AnswerDifference {
   return {
     kind,
-    name: printName(query.qname),
-    type: printRtype(query.qtype),
-    client: query.client === undefined ? null : printPrefix(query.client),
+    name: formatName(query.qname),
+    type: formatRtype(query.qtype),
+    client: query.client === undefined ? null : formatPrefix(query.client),
     server: sideOf(ours),
     against: sideOf(theirs),
   }

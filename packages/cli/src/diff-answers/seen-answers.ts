@@ -1,11 +1,11 @@
 import {
   EdnsOption,
   equalNames,
+  formatRcode,
+  formatRdata,
   type Message,
   type Name,
   parseClientSubnet,
-  printRcode,
-  printRdata,
   Rtype,
 } from '@windrose/dns'
 
@@ -57,11 +57,11 @@ export function summarise(message: Message, { qname, qtype }: { qname: Name; qty
     ({ owner, rtype }) => equalNames(owner, qname) && (rtype === qtype || rtype === Rtype.CNAME),
   )
   const answers = own.map(({ rtype, rdata }) =>
-    rtype === qtype ? printRdata(rtype, rdata) : `CNAME ${printRdata(rtype, rdata)}`,
+    rtype === qtype ? formatRdata(rtype, rdata) : `CNAME ${formatRdata(rtype, rdata)}`,
   )
   const option = message.edns?.options.find(({ code }) => code === EdnsOption.CLIENT_SUBNET)
   return {
-    rcode: printRcode(message.rcode),
+    rcode: formatRcode(message.rcode),
     answers: answers.sort(),
     ttl: own.length === 0 ? undefined : Math.min(...own.map(({ ttl }) => ttl)),
     scope: option === undefined ? undefined : parseClientSubnet(option.data)?.scopeLength,

@@ -15,7 +15,7 @@ import {
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { requireField } from '../client/request-failures.ts'
-import { printTimeHere, readDurationOption } from '../times.ts'
+import { formatTimeHere, readDurationOption } from '../times.ts'
 import type { DRILL } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { beginReport, type DrillReport, observe } from './drill-report.ts'
@@ -66,7 +66,7 @@ async function follow(
   { id, expiresAt }: OverrideBody,
   stop: AbortSignal,
 ): Promise<{ readonly report: DrillReport; readonly lacking?: Lacking | undefined }> {
-  const until = printTimeHere(expiresAt!)
+  const until = formatTimeHere(expiresAt!)
   printNote(`${begun.site} is drained until ${until}; end the drill with Ctrl-C or: windrose override clear ${id}`)
   let report = begun
   let lacking: Lacking | undefined

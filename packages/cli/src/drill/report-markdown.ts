@@ -1,7 +1,7 @@
 import { WEIGHT_WORDS } from '@windrose/messages'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'
-import { printTime } from '../times.ts'
+import { formatTime } from '../times.ts'
 import type { DrillReport } from './drill-report.ts'
 
 /** The report of a drill as Markdown. */
@@ -18,8 +18,8 @@ export function reportMarkdown(report: DrillReport): string {
 
 function prediction({ predicted: { services, loads, ttlSeconds } }: DrillReport): readonly string[] {
   const moves = services.map(({ service, by, moved, moves: all }) => {
-    const targets = all.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
-    return `${service}: ${printPercent(moved)} of ${by === undefined ? 'the clients' : WEIGHT_WORDS[by]} move${targets && `: ${targets}`}`
+    const targets = all.map(({ to, share }) => `${formatPercent(share)} to ${to ?? 'no site'}`).join(', ')
+    return `${service}: ${formatPercent(moved)} of ${by === undefined ? 'the clients' : WEIGHT_WORDS[by]} move${targets && `: ${targets}`}`
   })
   return [
     '## What was predicted',
@@ -37,8 +37,8 @@ function events({ override, end, servers, observed }: DrillReport): readonly str
   return [
     '## What happened',
     list([
-      `Started at ${printTime(startsAt)} by ${author}: ${reason}`,
-      ...(end === null ? [] : [`Ended at ${printTime(end.at)} ${how}`]),
+      `Started at ${formatTime(startsAt)} by ${author}: ${reason}`,
+      ...(end === null ? [] : [`Ended at ${formatTime(end.at)} ${how}`]),
       `In force at ${servers.have.join(', ')}`,
       ...(servers.missing.length === 0 ? [] : [`Did not reach ${servers.missing.join(', ')}`]),
     ]),

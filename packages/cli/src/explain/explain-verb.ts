@@ -9,10 +9,10 @@ import type {
 } from '@windrose/api'
 import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/messages'
 import { paint, print, printJson } from '@windrose/terminal'
-import { parseEndpointId, printMore, printNumber, printPrecisePercent } from '@windrose/text'
+import { formatMore, formatNumber, formatPrecisePercent, parseEndpointId } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { printTime, readMoment } from '../times.ts'
+import { formatTime, readMoment } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { EXPLAIN } from '../verbs/inspect.ts'
 
@@ -52,16 +52,16 @@ function areaExplanationText({ question, units, classes, classesLeftOut }: AreaE
 }
 
 function countUnits({ ipv4, ipv6 }: UnitsBody): string {
-  return `${printUnits(ipv4)} /24s and ${printUnits(ipv6)} /48s`
+  return `${formatUnits(ipv4)} /24s and ${formatUnits(ipv6)} /48s`
 }
 
-function printUnits(units: number): string {
+function formatUnits(units: number): string {
   return units.toLocaleString('en-US', { maximumFractionDigits: 2 })
 }
 
 /** Empty if the area has no clients of this family. */
 function sharePart(share: number, unit: string, all: number): string {
-  return all === 0 ? '' : `${printPrecisePercent(share, 4)} of its ${unit}`
+  return all === 0 ? '' : `${formatPrecisePercent(share, 4)} of its ${unit}`
 }
 
 function clientText(explanation: ExplanationBody): string {
@@ -69,7 +69,7 @@ function clientText(explanation: ExplanationBody): string {
   const who = question.client ?? `resolver ${question.resolver}`
   const lines = [`${paint('bold', `${question.name} ${question.type}`)} for ${who}`]
   if (past !== undefined)
-    lines.push(`time     ${printTime(past.at)}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
+    lines.push(`time     ${formatTime(past.at)}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
   lines.push(`place    ${place === null ? 'not in any geo database' : placeText(place)}`)
   for (const name of names) {
     const where = [name.kind, name.zone && `in zone ${name.zone}`, name.service && `by service ${name.service}`]
@@ -96,7 +96,7 @@ function decisionLines({ service, clientClass, decision, picked }: Partial<Expla
     ...(clientClass?.learnt === undefined ? [] : [line('learnt', learntText(clientClass.learnt))]),
     ...decision.trace.map(({ stage, text }) => line(stage, text)),
     ...decision.variants.map(({ share, endpoints, more = 0 }) =>
-      line(`${(share * 100).toFixed(share < 0.01 ? 3 : 1)} %`.padStart(8), endpoints.join(', ') + printMore(more)),
+      line(`${(share * 100).toFixed(share < 0.01 ? 3 : 1)} %`.padStart(8), endpoints.join(', ') + formatMore(more)),
     ),
     ...(picked === undefined ? [] : [line('pick', pickText(picked))]),
     ...leftOutTexts(decision.leftOut).map((text) => line('left out', text)),
@@ -113,7 +113,7 @@ function leftOutTexts(leftOut: ExplainedDecisionBody['decision']['leftOut']): st
 /** Prints only addresses; the variants above show the whole ids, `service/site/target`. */
 function pickText({ client, bucket, buckets, endpoints }: PickBody): string {
   const targets = endpoints.map((id) => parseEndpointId(id).endpoint)
-  return `by client ${client}: bucket ${bucket} of ${printNumber(buckets)} -> ${targets.join(', ')}`
+  return `by client ${client}: bucket ${bucket} of ${formatNumber(buckets)} -> ${targets.join(', ')}`
 }
 
 /** Names the service only if it is nested in the one that answers. */

@@ -10,9 +10,9 @@ import {
   readInput,
   subjectOf,
 } from '@windrose/importers'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import { CommandFailure, ExitCode, ownStyles, print, printJson, printNote, surroundings } from '@windrose/terminal'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { IMPORT } from '../verbs/manage.ts'
 
@@ -40,7 +40,7 @@ export async function importFrom({
     const problems = isWritten ? (await readConfiguration(join(out, 'windrose.yaml'))).problems : []
     printJson({ ok: isWhole, ...result, written: isWritten ? out : null, problems })
   } else {
-    if (result.findings.length > 0) printNote(printFindings(result.findings))
+    if (result.findings.length > 0) printNote(formatFindings(result.findings))
     if (!isWritten && result.files.length > 0) print(result.files[0]!.text.trimEnd())
     printNote(summaryOf(result, isWritten ? ` in ${out}` : ''))
   }
@@ -62,7 +62,7 @@ function writeFiles({ files }: ImportResult, out: string): void {
 }
 
 /** Prints findings like `windrose check` prints problems, with the lines of the source. Each cause is printed once. */
-function printFindings(findings: readonly Finding[]): string {
+function formatFindings(findings: readonly Finding[]): string {
   const files = new Map<string, readonly string[]>()
   const linesOf = (file: string): readonly string[] => {
     const known = files.get(file)
@@ -78,16 +78,16 @@ function printFindings(findings: readonly Finding[]): string {
     return {
       severity: kind === 'left out' ? ('error' as const) : ('warning' as const),
       position,
-      message: `${kind}: ${message}${printRepeats(group)}`,
+      message: `${kind}: ${message}${formatRepeats(group)}`,
       ...(hint === undefined ? {} : { hint }),
       sourceLine: linesOf(position.file)[position.line - 1] ?? '',
     }
   })
-  return ownStyles(printProblems(problems, { color: surroundings().stderr.isTTY === true }))
+  return ownStyles(formatProblems(problems, { color: surroundings().stderr.isTTY === true }))
 }
 
 /** How often a cause was found, and the first few other places. */
-function printRepeats(group: readonly Finding[]): string {
+function formatRepeats(group: readonly Finding[]): string {
   if (group.length === 1) return ''
   const others = group.slice(1, 1 + NAMED_MAX).map((one) => {
     const { file, line } = one.position
@@ -101,7 +101,7 @@ const NAMED_MAX = 4
 
 function summaryOf({ counts, findings, files }: ImportResult, where: string): string {
   if (files.length === 0) return 'nothing was imported'
-  const made = Object.entries(counts).map(([what, count]) => printPlainCount(count, what.slice(0, -1)))
+  const made = Object.entries(counts).map(([what, count]) => formatPlainCount(count, what.slice(0, -1)))
   const kinds = ['left out', 'changed', 'to do'].map((kind) => [
     kind,
     findings.filter((one) => one.kind === kind).length,

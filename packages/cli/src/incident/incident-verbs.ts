@@ -1,8 +1,8 @@
 import type { IncidentBody } from '@windrose/api'
 import { CommandFailure, print, printJson, printNote, table } from '@windrose/terminal'
-import { printFirst, printNumber, printSpan } from '@windrose/text'
+import { formatFirst, formatNumber, formatSpan } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { printTime, readDurationOption } from '../times.ts'
+import { formatTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { INCIDENT_LIST, INCIDENT_SHOW } from '../verbs/inspect.ts'
 import { reportMarkdown, reportText } from './print-report.ts'
@@ -24,7 +24,7 @@ export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promi
   else print(`${table(HEADINGS, incidents.map(incidentRow))}\n\nmore: windrose incident show ${incidents[0]!.id}`)
   for (const note of notes) printNote(`note: ${note}`)
   if (incidents.length === LISTED_MAX) {
-    printNote(`note: these are only the newest ${printNumber(LISTED_MAX)}; narrow the list with --service`)
+    printNote(`note: these are only the newest ${formatNumber(LISTED_MAX)}; narrow the list with --service`)
   }
 }
 
@@ -43,12 +43,12 @@ function incidentRow({
     ? 'contradicted'
     : upAt === null
       ? 'ongoing'
-      : `${isEndUnknown ? 'at least ' : '~'}${printSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+      : `${isEndUnknown ? 'at least ' : '~'}${formatSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   const names = services.map(({ service }) => service)
   const unserved = services.flatMap((one) => one.unserved ?? [])
   // A record without `leftAt` lists no outages, so it does not say who had no address.
   const nobody = services.every(({ leftAt }) => leftAt === undefined) ? 'unknown' : '-'
-  return [id, site, printTime(firstFailureAt), lasted, printFirst(names, 3), printFirst(unserved, 3) || nobody]
+  return [id, site, formatTime(firstFailureAt), lasted, formatFirst(names, 3), formatFirst(unserved, 3) || nobody]
 }
 
 /** `windrose incident show`. */

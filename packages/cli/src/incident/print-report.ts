@@ -1,7 +1,7 @@
 import type { IncidentReportBody } from '@windrose/api'
 import { reportSummary, reportTables } from '@windrose/messages'
 import { paint, table } from '@windrose/terminal'
-import { printableText, printCount } from '@windrose/text'
+import { formatCount, printableText } from '@windrose/text'
 import { grid, list, plain } from '../markdown.ts'
 
 /** More rows of one table would push the summary out of a terminal's sight. */
@@ -20,7 +20,7 @@ export function reportText(report: IncidentReportBody): string {
     return [
       paint('bold', `${title}:`),
       ...(rows.length === 0 ? [] : [table(capitals, rows.slice(0, ROWS_SHOWN))]),
-      ...(more > 0 ? [`and ${printCount(more, 'more row')}: --markdown and --json list all`] : []),
+      ...(more > 0 ? [`and ${formatCount(more, 'more row')}: --markdown and --json list all`] : []),
       ...notes,
     ]
   })

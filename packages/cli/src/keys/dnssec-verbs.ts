@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
+import { formatName, formatRdata, type Name, Rtype, readName } from '@windrose/dns'
 import {
   ALGORITHMS,
   DNSKEY_TTL,
@@ -25,7 +25,7 @@ const DAY_SECONDS = 86_400
 export function generateKey({ zone, dir, algorithm }: InputOf<typeof DNSSEC_GENERATE>): void {
   const apex = apexOf(zone)
   if (existsSync(dir) && inUse(keysOf(apex, dir)).length > 0) {
-    throw new CommandFailure(`${printName(apex)} has a key in ${dir}: replace it with "windrose keys dnssec rollover"`)
+    throw new CommandFailure(`${formatName(apex)} has a key in ${dir}: replace it with "windrose keys dnssec rollover"`)
   }
   const now = nowSeconds()
   // Servers whose clocks are behind must find it active too.
@@ -56,7 +56,7 @@ export function listKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
     name,
     isEntry ? 'DS' : '',
     keyState(times, now),
-    ...[times.Publish, times.Activate, times.Inactive, times.Delete].map(printDate),
+    ...[times.Publish, times.Activate, times.Inactive, times.Delete].map(formatDate),
   ])
   print(table(['KEY', 'IN PARENT', 'STATE', 'PUBLISHED', 'SIGNS FROM', 'UNTIL', 'WITHDRAWN'], rows))
 }
@@ -95,7 +95,7 @@ function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGOR
     if (next !== undefined || retired.length > 0) {
       why = `a rollover of ${zone} is in progress: end it with --finish when the parent zone has the new DS record`
     } else if (leaving !== undefined) {
-      why = `the old key of ${zone} leaves the zone on ${printDate(leaving.times.Delete)}: begin the next rollover then`
+      why = `the old key of ${zone} leaves the zone on ${formatDate(leaving.times.Delete)}: begin the next rollover then`
     }
     throw new CommandFailure(why)
   }
@@ -109,8 +109,8 @@ function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGOR
     writeKey({ ...one, times: { ...kept, Inactive: change } }, dir)
   }
   // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
-  printNote(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: ${howToDeploy(dir)}`)
-  printNote(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
+  printNote(`1. before ${formatDate(change - 2 * DNSKEY_TTL)}: ${howToDeploy(dir)}`)
+  printNote(`2. after ${formatDate(change)}: replace the DS record in the parent zone by the one below`)
   printNote(`3. when the parent zone has it: windrose keys dnssec rollover ${zone} --dir ${dir} --finish`)
   print(dsLine(key))
 }
@@ -122,13 +122,13 @@ function finishRollover(zone: string, dir: string): void {
   const { next, retired, leaving } = rolloverOf(keys, now)
   if (retired.length === 0) {
     let why = 'no rollover is in progress'
-    if (next !== undefined) why = `the new key signs from ${printDate(next.times.Activate)}`
-    else if (leaving !== undefined) why = `the old key leaves the zone on ${printDate(leaving.times.Delete)}`
+    if (next !== undefined) why = `the new key signs from ${formatDate(next.times.Activate)}`
+    else if (leaving !== undefined) why = `the old key leaves the zone on ${formatDate(leaving.times.Delete)}`
     throw new CommandFailure(`nothing to finish for ${zone}: ${why}`)
   }
   const end = now + 2 * DAY_SECONDS
   for (const key of retired) writeKey({ ...key, times: { ...key.times, Delete: end } }, dir)
-  printNote(`${howToDeploy(dir)}: the old key is withdrawn on ${printDate(end)}`)
+  printNote(`${howToDeploy(dir)}: the old key is withdrawn on ${formatDate(end)}`)
 }
 
 /** Whether `fleet sync` carries this folder. */
@@ -185,13 +185,13 @@ function writeKey(key: ZoneKey, dir: string, { texts = printZoneKey(key), like =
 }
 
 function dsLine(key: ZoneKey): string {
-  return `${printName(key.zone)} IN DS ${printRdata(Rtype.DS, dsRdata(key.zone, key))}`
+  return `${formatName(key.zone)} IN DS ${formatRdata(Rtype.DS, dsRdata(key.zone, key))}`
 }
 
 function nowSeconds(): number {
   return Math.floor(Date.now() / 1000)
 }
 
-function printDate(seconds: KeyTimes[keyof KeyTimes]): string {
+function formatDate(seconds: KeyTimes[keyof KeyTimes]): string {
   return seconds === undefined ? '' : `${new Date(seconds * 1000).toISOString().slice(0, 16).replace('T', ' ')} UTC`
 }

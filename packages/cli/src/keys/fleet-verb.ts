@@ -1,7 +1,7 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printFleetKeys, readFleetKeys, readText, readWriterKey, replaceFileSync } from '@windrose/system'
+import { formatFleetKeys, readFleetKeys, readText, readWriterKey, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_FLEET } from '../verbs/manage.ts'
@@ -31,7 +31,7 @@ export function makeFleetKeys({ servers, agent: agents, dir, rotate }: InputOf<t
       if (known.length > 0 && !rotate) printNote(`${member} already has a key: use --rotate to add another`)
       else keys.set(member, [...known, makeKey(dir, member)])
     }
-    replaceFileSync(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${printFleetKeys(keys)}`)
+    replaceFileSync(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${formatFleetKeys(keys)}`)
   } catch (error) {
     throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
   }

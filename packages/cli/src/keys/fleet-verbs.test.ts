@@ -6,7 +6,7 @@ import { type KeptToken, readTokens } from '@windrose/config'
 import type { Role } from '@windrose/system'
 import { findToken } from '@windrose/system'
 import { readFleetKeys } from '@windrose/system/credentials/fleet-keys'
-import { printPublicKey, readPrivateKey } from '@windrose/system/credentials/signing-key'
+import { formatPublicKey, readPrivateKey } from '@windrose/system/credentials/signing-key'
 import { RedisServer } from '../../../store/src/testing/redis-server.ts'
 import { makeFleetKeys } from './fleet-verb.ts'
 import { showAcl } from './store-acl-verb.ts'
@@ -30,10 +30,10 @@ describe('windrose keys fleet', () => {
     makeFleetKeys({ servers, agent: agents, dir: join(folder, 'keys'), rotate })
   const fleet = () => {
     const keys = readFleetKeys(readFileSync(join(folder, 'keys/fleet.yaml'), 'utf8')) as ReadonlyMap<string, never[]>
-    return new Map([...keys].map(([member, own]) => [member, own.map(printPublicKey)]))
+    return new Map([...keys].map(([member, own]) => [member, own.map(formatPublicKey)]))
   }
   const publicKeyOf = (file: string) =>
-    printPublicKey(readPrivateKey(readFileSync(join(folder, 'keys', file), 'utf8')) as never)
+    formatPublicKey(readPrivateKey(readFileSync(join(folder, 'keys', file), 'utf8')) as never)
 
   test('makes a private key for each member, which only its owner may read, and fleet.yaml', () => {
     make(['ams/ns1', 'ord/ns1'], ['ams/ns1'])

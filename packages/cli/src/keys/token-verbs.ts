@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { findLimitProblem, hasExpired, type KeptToken } from '@windrose/config'
-import { printTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
+import { formatTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
 import { hashToken, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote, table } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
@@ -66,8 +66,8 @@ function termFor(duration: string): Pick<KeptToken, 'issued' | 'expires'> {
     throw new CommandFailure(`--for ${duration}: expected 1s to 3650d`, ExitCode.usage)
   }
   const now = Date.now()
-  const printSecond = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')
-  return { issued: printSecond(now), expires: printSecond(now + ms) }
+  const formatSecond = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')
+  return { issued: formatSecond(now), expires: formatSecond(now + ms) }
 }
 
 /** `windrose keys tokens` */
@@ -78,13 +78,13 @@ export function listTokens({ file }: InputOf<typeof KEYS_TOKENS>): void {
 function showTokens(file: string): void {
   const rows = readTokenList(file).tokens.map((token) => {
     const { name, role, check = '', expires = '' } = token
-    return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, printLimits(token)]
+    return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, formatLimits(token)]
   })
   print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES', 'LIMITS'], rows))
 }
 
 /** `team shop; site fra, iad; network 192.0.2.0/24` */
-function printLimits(token: KeptToken): string {
+function formatLimits(token: KeptToken): string {
   const { team, sites: site, services: service, sources: source, networks: network, domains: domain } = token
   return Object.entries({ team: team === undefined ? undefined : [team], site, service, source, network, domain })
     .flatMap(([kind, values]) => (values === undefined ? [] : `${kind} ${values.join(', ')}`))
@@ -110,7 +110,7 @@ export function revokeToken({ name, file: given }: InputOf<typeof KEYS_REVOKE>):
 
 function write(file: string, list: TokenList): void {
   try {
-    replaceFileSync(file, printTokenList(list))
+    replaceFileSync(file, formatTokenList(list))
   } catch (error) {
     throw new CommandFailure(`cannot write ${file}: ${(error as Error).message}`)
   }

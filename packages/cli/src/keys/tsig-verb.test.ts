@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { windrose } from '../../../../test/support/processes.ts'
 import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
 
@@ -6,7 +6,7 @@ test('keys tsig prints a key that the configuration reads, with a new secret eac
   const first = await windrose('keys', 'tsig', 'acme')
   const second = await windrose('keys', 'tsig', 'acme')
   const key = readTsigKey(first.output)
-  expect([printName(key.name), key.algorithm, key.secret.length]).toEqual(['acme.', 'hmac-sha256', 32])
+  expect([formatName(key.name), key.algorithm, key.secret.length]).toEqual(['acme.', 'hmac-sha256', 32])
   expect(second.output).not.toBe(first.output)
 })
 

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
 import { BUILD, createLog, ListenRefused, notifyReady, openMetricsEndpoint } from '@windrose/server'
@@ -31,7 +31,7 @@ export async function runController(input: InputOf<typeof KUBERNETES>): Promise<
     const cluster = new URL(api.server).origin
     log.info(
       { event: 'started', ...BUILD, cluster },
-      `windrose ${printBuild(BUILD)} watches ${cluster} for site ${site}`,
+      `windrose ${formatBuild(BUILD)} watches ${cluster} for site ${site}`,
     )
     await notifyReady()
     await signalled

@@ -1,6 +1,7 @@
 import { type Configuration, readConfiguration } from '@windrose/config'
 import {
   type Database,
+  formatLearnt,
   LEARNT_ROWS_MAX,
   Learner,
   type Lesson,
@@ -8,7 +9,6 @@ import {
   NETWORKS_MAX,
   openDatabase,
   placeClient,
-  printLearnt,
   VOTES_MIN,
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
@@ -45,7 +45,7 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
   const lesson = learner.learn()
   const refusal = samples === 0 ? 'no usable sample' : findRefusal(lesson)
   const written = refusal === undefined && !dryRun ? file! : null
-  if (written !== null) write(written, printLearnt(lesson.rows, now))
+  if (written !== null) write(written, formatLearnt(lesson.rows, now))
   const { networks, trial } = lesson
   const groups = new Set(lesson.rows.map(({ group }) => group)).size
   if (json) printJson({ samples, skipped, networks, groups, trial, refusal: refusal ?? null, written })

@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import fc from 'fast-check'
 import { SampleReader } from './read-sample.ts'
 
@@ -9,7 +9,7 @@ function read(...lines: string[]): string[] {
     if ('problem' in found) return found.problem.split(':')[0]!
     return found.map(
       ({ time, client, site, ms }) =>
-        `${new Date(time).toISOString().slice(11, 19)} ${printAddress(client)} ${site} ${ms}`,
+        `${new Date(time).toISOString().slice(11, 19)} ${formatAddress(client)} ${site} ${ms}`,
     )
   })
 }
@@ -97,7 +97,7 @@ test('whatever a visitor sends, a report has at most five samples in range, all 
       const samples = 'problem' in found ? [] : found
       expect(samples.length).toBeLessThanOrEqual(5)
       for (const { client, ms } of samples)
-        expect([printAddress(client), ms >= 0 && ms <= 60_000]).toEqual(['81.2.69.7', true])
+        expect([formatAddress(client), ms >= 0 && ms <= 60_000]).toEqual(['81.2.69.7', true])
     }),
   )
 })

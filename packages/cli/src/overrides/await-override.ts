@@ -4,9 +4,9 @@ import { CommandFailure, progress } from '@windrose/terminal'
 import { awaitConfirmed } from '../pipeline/confirmations.ts'
 import type { Sent } from '../pipeline/each-server.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
-import { printTime } from '../times.ts'
+import { formatTime } from '../times.ts'
 import { awaitCaches } from './follow-drain.ts'
-import { printLinger } from './linger.ts'
+import { formatLinger } from './linger.ts'
 import { describeObstacles, describeStaying } from './obstacles.ts'
 import { hasOutsiders, refuseUndrained } from './other-servers.ts'
 
@@ -37,7 +37,7 @@ export async function awaitDrain(pipeline: Pipeline, sent: Sent<OverrideMadeBody
   refuseUnreached(await awaitConfirmed(pipeline, sent))
   note('connected clients stay until their connections close: see docs/connected-clients.md')
   if (share !== undefined) {
-    note(`waiting ${ttlSeconds} s for cached answers to expire${printLinger(lingerSeconds)}`)
+    note(`waiting ${ttlSeconds} s for cached answers to expire${formatLinger(lingerSeconds)}`)
     progress('waiting for cached answers to expire')
     await sleep(waitSeconds * 1000)
     for (const drain of drains) {
@@ -64,7 +64,7 @@ export async function awaitDrain(pipeline: Pipeline, sent: Sent<OverrideMadeBody
 
 async function awaitStart({ client, note, sleep }: Pipeline, { id, startsAt, createdAt }: OverrideBody): Promise<void> {
   if (startsAt === createdAt) return
-  note(`waiting until the drain starts at ${printTime(startsAt)}`)
+  note(`waiting until the drain starts at ${formatTime(startsAt)}`)
   progress('waiting for the drain to start')
   // A repeated request gets an older drain, so its time of creation is not the present. The server's clock decides in the end.
   const leftMs = Date.parse(startsAt) - Math.max(Date.parse(createdAt), Date.now())

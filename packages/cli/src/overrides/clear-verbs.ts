@@ -21,7 +21,7 @@ import {
 } from '../pipeline/each-server.ts'
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
-import { printTime } from '../times.ts'
+import { formatTime } from '../times.ts'
 import type { FAILBACK, OVERRIDE_CLEAR, UNDRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { describeOverride, listDistinct } from './override-verbs.ts'
@@ -174,7 +174,7 @@ async function findDrains(
     .filter((one) => one.action === 'drain' && one.target === target)
     .map(
       ({ id, startsAt }) =>
-        `a drain is planned for ${printTime(startsAt)}; cancel it with: windrose override clear ${id}`,
+        `a drain is planned for ${formatTime(startsAt)}; cancel it with: windrose override clear ${id}`,
     )
   if (drains.length === 0) {
     const others = [...new Set(active.map((one) => one.target))].join(', ')

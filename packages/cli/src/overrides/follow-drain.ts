@@ -1,8 +1,8 @@
 import type { DeployCheckBody, DrainBody } from '@windrose/api'
 import { CommandFailure, ExitCode, progress } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
-import { printLinger } from './linger.ts'
+import { formatLinger } from './linger.ts'
 import { describeObstacles } from './obstacles.ts'
 
 /** Waits until the target has been out of the answers for a TTL and a linger (T12). `judge` gets each look at
@@ -15,7 +15,7 @@ export async function awaitCaches(
   judge: (bodies: readonly DrainBody[]) => void = refuseObstacles,
 ): Promise<void> {
   const { nowMs, sleep, signal, note } = pipeline
-  note(`waiting about ${ttlSeconds} s for cached answers to expire${printLinger(lingerSeconds)}`)
+  note(`waiting about ${ttlSeconds} s for cached answers to expire${formatLinger(lingerSeconds)}`)
   let known = Number.POSITIVE_INFINITY
   for (let leftAt = nowMs(), reachedAt = leftAt; ; await sleep(POLL_MS)) {
     const { bodies: reported, hadGap } = await lookAt(pipeline, drains, ({ id, client }) =>
@@ -92,7 +92,7 @@ export async function awaitHealth(
     const faults = distinct(sick.length > 0 ? sick : failing.map(({ message }) => message))
     const isLate = waitedMs >= timeoutMs
     if (isLate && faults.length > 0)
-      throw new CommandFailure(`not healthy after ${Math.round(waitedMs / 1000)} s: ${printFirst(faults, 5)}`)
+      throw new CommandFailure(`not healthy after ${Math.round(waitedMs / 1000)} s: ${formatFirst(faults, 5)}`)
     healthyLooks = sick.length === 0 && (isLate || unproven.length === 0) ? healthyLooks + 1 : 0
     // An earlier deploy that has been silent all this time will soon either renew its drain or have abandoned it (T11).
     const awaitsEarlier = bodies.some((one) => one.silentSeconds.some((s) => s * 1000 >= waitedMs - TRAVEL_MS))
@@ -105,7 +105,7 @@ export async function awaitHealth(
 function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
   const { override, checkSeconds } = bodies[0]!
   const unproven = bodies.flatMap((one) => one.unproven.map(({ message }) => message))
-  const untold = unproven.length === 0 ? [] : [`${printFirst(unproven, 5)}; --timeout leaves no time for more`]
+  const untold = unproven.length === 0 ? [] : [`${formatFirst(unproven, 5)}; --timeout leaves no time for more`]
   const excused = distinct([...bodies.flatMap((one) => one.excused), ...untold])
   const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
   return { summary: `${override.target} ${state}`, excused }

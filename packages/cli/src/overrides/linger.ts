@@ -12,6 +12,6 @@ export function readLinger({ linger }: { readonly linger?: string }): { readonly
 }
 
 /** Continues a note about the wait for cached answers. */
-export function printLinger(seconds: number): string {
+export function formatLinger(seconds: number): string {
   return seconds === 0 ? '' : `, and ${seconds} s more for programs that keep an address longer (--linger changes that)`
 }

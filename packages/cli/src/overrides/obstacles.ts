@@ -1,5 +1,5 @@
 import type { DrainBody } from '@windrose/api'
-import { printFirst, printPlainCount } from '@windrose/text'
+import { formatFirst, formatPlainCount } from '@windrose/text'
 
 /** All reasons why clients may still get a drained target, apart from those of the `announced` services. */
 export function describeObstacles(
@@ -8,7 +8,7 @@ export function describeObstacles(
 ): readonly string[] {
   if (!isInForce) return ['the drain has expired, or somebody has ended it']
   const unreached =
-    servers.missing.length === 0 ? [] : [`the drain has not reached ${printFirst(servers.missing, NAMED)}`]
+    servers.missing.length === 0 ? [] : [`the drain has not reached ${formatFirst(servers.missing, NAMED)}`]
   // A team cannot announce that clients get what the platform has drained (T6).
   const unexcused = staying.filter(
     ({ service, defeatsPlatform }) => !announced.includes(service) || (defeatsPlatform && override.team !== undefined),
@@ -18,7 +18,9 @@ export function describeObstacles(
 
 export function describeStaying(staying: DrainBody['staying']): readonly string[] {
   const rest =
-    staying.length > NAMED ? [`clients of ${printPlainCount(staying.length - NAMED, 'more service')} cannot leave`] : []
+    staying.length > NAMED
+      ? [`clients of ${formatPlainCount(staying.length - NAMED, 'more service')} cannot leave`]
+      : []
   return [...staying.slice(0, NAMED).map(({ message }) => message), ...rest]
 }
 

@@ -1,6 +1,6 @@
 import type { EffectBody } from '@windrose/api'
 import { CommandFailure, progress } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
 
 /* A drain stays on its server if that has no store. These steps look at the other name servers of the zones (T7). */
@@ -20,7 +20,7 @@ export async function refuseUndrained(
   const names = await survey(pipeline, drain, target)
   if (names.length === 0) return
   throw new CommandFailure(
-    `${refusal}: it is still in the answers of ${printFirst(names, 5)}. The servers share no store, so name ` +
+    `${refusal}: it is still in the answers of ${formatFirst(names, 5)}. The servers share no store, so name ` +
       'one in WINDROSE_API and the others in WINDROSE_API_FALLBACKS, without --api',
   )
 }

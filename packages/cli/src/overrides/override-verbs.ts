@@ -1,7 +1,7 @@
 import type { Input, OverrideBody, OverrideMadeBody } from '@windrose/api'
 import { actionWords, describeUnconfirmed } from '@windrose/messages'
 import { CommandFailure, ExitCode, print, printJson, printNote, userName } from '@windrose/terminal'
-import { isFullDrain, printFirst, printPercent, printPlainCount, readPercent } from '@windrose/text'
+import { formatFirst, formatPercent, formatPlainCount, isFullDrain, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { ResponseLost } from '../client/request-failures.ts'
 import {
@@ -15,7 +15,7 @@ import {
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
 import { overrideTable } from '../status/status-tables.ts'
-import { printTimeHere, readDurationOption, readStart } from '../times.ts'
+import { formatTimeHere, readDurationOption, readStart } from '../times.ts'
 import type { DEPLOY_BEGIN, DRAIN, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { awaitDrain } from './await-override.ts'
@@ -91,7 +91,7 @@ export async function setOverride(
   await awaitDrain(pipeline, sent)
   if (!json) print('cached answers have expired')
   if (override.share !== undefined)
-    note(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
+    note(`do not shut ${override.target} down: it keeps ${formatPercent(1 - override.share)} of its clients`)
 }
 
 function sendOverride(pipeline: Pipeline, request: Input<'POST /api/v1/overrides'>): Promise<Sent<OverrideMadeBody>> {
@@ -142,16 +142,16 @@ function printEffect(effect: OverrideMadeBody, dryRun: boolean): void {
   const { startsAt, createdAt, expiresAt } = override
   const isPlanned = startsAt !== createdAt
   // The start is in ISO 8601, so that scripts can compare it with what they asked for.
-  const from = isPlanned ? ` from ${printTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
-  const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
+  const from = isPlanned ? ` from ${formatTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
+  const until = expiresAt === null ? 'until it is cleared' : `until ${formatTimeHere(expiresAt)}`
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   if (override.outage) print(`announced outage, which pages nobody: ${override.outage.join(', ')}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describeOverride(one)}`)
   const endpoints = affected.endpoints.length
   const services = affected.services.length
-  const list = endpoints === 0 ? '' : `: ${printFirst(affected.endpoints, ENDPOINTS_SHOWN)}`
+  const list = endpoints === 0 ? '' : `: ${formatFirst(affected.endpoints, ENDPOINTS_SHOWN)}`
   const hint = endpoints > ENDPOINTS_SHOWN ? ' (--json lists all)' : ''
-  print(`${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}${list}${hint}`)
+  print(`${formatPlainCount(endpoints, 'endpoint')} of ${formatPlainCount(services, 'service')}${list}${hint}`)
   if (dryRun) return
   printServers(isPlanned ? 'planned' : 'in force', effect)
   print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it starts' : ''}`)

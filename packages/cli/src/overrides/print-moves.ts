@@ -1,7 +1,7 @@
 import type { OverrideMadeBody } from '@windrose/api'
 import { drainHeadline, WEIGHT_WORDS } from '@windrose/messages'
 import { print, printNote, progress } from '@windrose/terminal'
-import { isFullDrain, parseOverrideTarget, percentOf, printPercent, printPlainCount } from '@windrose/text'
+import { formatPercent, formatPlainCount, isFullDrain, parseOverrideTarget, percentOf } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 
 const SERVICES_SHOWN = 3
@@ -35,12 +35,12 @@ export async function printMoves(client: Pick<ControlClient, 'call'>, made: Over
   if (clients.isInForce) return
   const shown = services.slice(0, SERVICES_SHOWN)
   for (const { service, weighted } of clients.services?.filter((one) => shown.includes(one.service)) ?? []) {
-    const targets = weighted.moves.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
+    const targets = weighted.moves.map(({ to, share }) => `${formatPercent(share)} to ${to ?? 'no site'}`).join(', ')
     print(
-      `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
+      `${service}: ${formatPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
     )
   }
   const leftOut = services.length - SERVICES_SHOWN
   if (leftOut > 0)
-    print(`and ${printPlainCount(leftOut, 'more service')}: "windrose simulate --drain ${drain}" shows all`)
+    print(`and ${formatPlainCount(leftOut, 'more service')}: "windrose simulate --drain ${drain}" shows all`)
 }

@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import type { PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
 import { type FolderBase, isInGit, readBase, writeBase } from '@windrose/provisioning'
 import { CommandFailure, printNote, userName } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { rolloutTitle } from '../rollouts/rollout-lines.ts'
 import { isShallow } from './git-history.ts'
 import { compareOrigin, isOwnChange } from './refuse-undoing.ts'
@@ -85,7 +85,7 @@ export class FolderHistory {
     )
     // People repair what they have rolled back, and apply it again. But a login may be shared, so they get a warning.
     const undone = this.#missed.filter(({ kind, author }) => kind === 'apply' || !authors.has(author))
-    if (undone.length > 0) return this.#refusal(`was pulled before ${printTitles(undone)}, and may undo that`)
+    if (undone.length > 0) return this.#refusal(`was pulled before ${formatTitles(undone)}, and may undo that`)
     const check = 'check in the plan that it does not bring back what was rolled back'
     return {
       message: `${dirname(this.#file)} was last applied before ${rolloutTitle(this.#missed[0]!)}, and may undo that: ${check}`,
@@ -102,13 +102,13 @@ export class FolderHistory {
         author !== (undoes.caller ?? userName()) || origin?.startsWith(`${hostname()}:`) === false,
     )
     if (others.length === 0) return undefined
-    return this.#refusal(`is older than ${printTitles(others)}, and would undo: ${printFirst(undoes.changes, 3)}`)
+    return this.#refusal(`is older than ${formatTitles(others)}, and would undo: ${formatFirst(undoes.changes, 3)}`)
   }
 
   #objectToUndoing({ undoes }: Pick<PlanBody, 'undoes'>): Objection | undefined {
     if (undoes === undefined || isOwnChange(undoes, this.#file)) return undefined
     const { rollout, changes } = undoes
-    const what = `would undo ${printTitles([rollout])}: ${printFirst(changes, 3)}`
+    const what = `would undo ${formatTitles([rollout])}: ${formatFirst(changes, 3)}`
     const dir = dirname(this.#file)
     if (!isInGit(dir)) return this.#refusal(what)
     const advice = 'Bring that change into your files, with "git pull" or from "windrose config show"'
@@ -135,8 +135,8 @@ function isForeign({ rollout, server }: FolderBase, { servers, rollouts }: Rollo
   return rollouts.every(({ id }) => id !== rollout.id) && (oldest?.generation ?? 0) <= rollout.generation
 }
 
-function printTitles(rollouts: readonly NonNullable<PlanBody['undoes']>['rollout'][]): string {
-  return printFirst(
+function formatTitles(rollouts: readonly NonNullable<PlanBody['undoes']>['rollout'][]): string {
+  return formatFirst(
     rollouts.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`),
     3,
   )

@@ -1,6 +1,6 @@
 import type { OrphanBody, PlanBody, PlannedLoadBody } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/messages'
-import { printAlignedPercent, printCount, printList } from '@windrose/text'
+import { formatAlignedPercent, formatCount, formatList } from '@windrose/text'
 
 /** The plan in one sentence, the worst first. Many people read nothing else. */
 export function planHeadline(body: PlanBody): string {
@@ -50,9 +50,9 @@ function withoutAddress({ moves }: PlanBody): readonly string[] {
   if (worst === undefined) return []
   const { lost, by, service, types } = worst
   const more = new Set(others.flatMap((one) => (one.service === service ? [] : one.service))).size
-  const also = more === 0 ? '' : `, like clients of ${printCount(more, 'other service')}`
+  const also = more === 0 ? '' : `, like clients of ${formatCount(more, 'other service')}`
   const who = `${types.includes('A') ? '' : 'IPv6 '}${WEIGHT_WORDS[by]}`
-  return [`${printAlignedPercent(lost)} of the ${who} of ${service} get no address (${types.join(' and ')})${also}`]
+  return [`${formatAlignedPercent(lost)} of the ${who} of ${service} get no address (${types.join(' and ')})${also}`]
 }
 
 /** What may do harm, or does so at the next failure. */
@@ -68,7 +68,7 @@ function doubts({ failingChecks, checks, losses, loads, orphans, sources }: Plan
     ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
     ...counted(orphaned('token'), 'token', 'orphaned'),
     ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
-    ...(lost.length > 0 ? [`the loss of ${printList(lost, 4, 'or')} no longer survived`] : []),
+    ...(lost.length > 0 ? [`the loss of ${formatList(lost, 4, 'or')} no longer survived`] : []),
   ]
 }
 
@@ -76,9 +76,9 @@ function shiftsText({ shifts, leftOut }: PlanBody): readonly string[] {
   const [largest] = shifts
   if (largest === undefined) return []
   const { moved, service, site, isForAll } = largest
-  const share = `${isForAll ? '' : 'up to '}${printAlignedPercent(moved)}`
+  const share = `${isForAll ? '' : 'up to '}${formatAlignedPercent(moved)}`
   const more = new Set(shifts.map((one) => one.service)).size - 1
-  const also = more === 0 ? '' : ` (and ${leftOut.shifts ? 'at least ' : ''}${printCount(more, 'more service')})`
+  const also = more === 0 ? '' : ` (and ${leftOut.shifts ? 'at least ' : ''}${formatCount(more, 'more service')})`
   return [`${share} of the clients of ${service} at ${site} move to another address there${also}`]
 }
 
@@ -92,11 +92,11 @@ function movesText({ moves, names, knowsMoves }: PlanBody): string {
   const { service, moved, by } = largest
   return moved === 0
     ? `some clients of ${service} move`
-    : `${printAlignedPercent(moved)} of the ${WEIGHT_WORDS[by]} of ${service} move`
+    : `${formatAlignedPercent(moved)} of the ${WEIGHT_WORDS[by]} of ${service} move`
 }
 
 function counted(count: number, word: string, rest: string): string[] {
-  return count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
+  return count === 0 ? [] : [`${formatCount(count, word)} ${rest}`]
 }
 
 function named(subjects: readonly string[], word: string, rest: string, leftOut = 0): string[] {

@@ -11,9 +11,9 @@ import type {
   PlannedSourceBody,
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/messages'
-import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
+import { formatAlignedPercent, formatCount, formatLargeNumber, formatList } from '@windrose/text'
 import { rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { printSite, shareAt } from '../what-if/print-shares.ts'
+import { formatSite, shareAt } from '../what-if/print-shares.ts'
 import { isOver } from './plan-headline.ts'
 
 /** One difference. `!` marks danger, `-` what goes, `+` what comes, `~` what changes, `?` what is unknown. */
@@ -81,7 +81,7 @@ function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameB
   switch (change) {
     case 'unserved': {
       const what = service === null ? 'is new, and has no healthy endpoint' : 'loses its last healthy endpoint'
-      return { mark: '!', text: `${name} ${what} (${clients.length === 0 ? serviceAfter : printList(clients)})` }
+      return { mark: '!', text: `${name} ${what} (${clients.length === 0 ? serviceAfter : formatList(clients)})` }
     }
     case 'removed':
       return { mark: '-', text: `${name} is no longer steered (was ${service})` }
@@ -94,16 +94,16 @@ function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameB
 
 function checkLine({ check, passed, failed, notRun, whyNotRun, failures }: PlannedCheckBody): PlanLine {
   const results = [
-    ...(failed > 0 ? [`${printLargeNumber(failed)} failed`] : []),
-    ...(passed > 0 ? [`${printLargeNumber(passed)} passed`] : []),
-    ...(notRun > 0 ? [`${printLargeNumber(notRun)} not run (${printList(whyNotRun)})`] : []),
+    ...(failed > 0 ? [`${formatLargeNumber(failed)} failed`] : []),
+    ...(passed > 0 ? [`${formatLargeNumber(passed)} passed`] : []),
+    ...(notRun > 0 ? [`${formatLargeNumber(notRun)} not run (${formatList(whyNotRun)})`] : []),
   ]
   const details = failures.map(
     ({ endpoint, reason, isDownNow }) => `${endpoint}: ${reason}${isDownNow ? ' (down already)' : ''}`,
   )
   return {
     mark: failed > 0 ? '!' : notRun > 0 ? '?' : '~',
-    text: `check ${check}, ${printCount(passed + failed + notRun, 'target')}: ${results.join(', ')}`,
+    text: `check ${check}, ${formatCount(passed + failed + notRun, 'target')}: ${results.join(', ')}`,
     details: firstOf(details),
   }
 }
@@ -111,7 +111,7 @@ function checkLine({ check, passed, failed, notRun, whyNotRun, failures }: Plann
 function sourceLine({ source, outcome, reason, endpoints, added, removed }: PlannedSourceBody): PlanLine {
   if (outcome === 'failed') return { mark: '!', text: `${source} cannot be read: ${reason}` }
   if (outcome === 'not read') return { mark: '?', text: `${source} changes, and was not read (${reason})` }
-  const text = `${source}: ${printCount(endpoints, 'endpoint')}, ${added} added, ${removed} removed`
+  const text = `${source}: ${formatCount(endpoints, 'endpoint')}, ${added} added, ${removed} removed`
   return { mark: endpoints === 0 ? '!' : '~', text }
 }
 
@@ -129,26 +129,26 @@ function moveLine({
   const title = `${service}${service === serviceAfter ? '' : `, then ${serviceAfter}`} ${types.join(' and ')}`
   if (moved === 0) return { mark: '~', text: `${title}: 0 % of ${WEIGHT_WORDS[by]} move, but some other networks do` }
   const sites = [...new Set(moves.flatMap(({ from, to }) => [from, to]))]
-  const shares = sites.map((site) => `${printSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
-  const from = countries.map(({ country, share }) => `${country} ${printAlignedPercent(share)}`)
+  const shares = sites.map((site) => `${formatSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
+  const from = countries.map(({ country, share }) => `${country} ${formatAlignedPercent(share)}`)
   return {
     mark: moves.some(({ to }) => to === null) ? '!' : '~',
-    text: `${title}: ${printAlignedPercent(moved)} of ${WEIGHT_WORDS[by]} move`,
+    text: `${title}: ${formatAlignedPercent(moved)} of ${WEIGHT_WORDS[by]} move`,
     details: [
       ...firstOf(
-        moves.map((move) => `${printSite(move.from)} -> ${printSite(move.to)}: ${printAlignedPercent(move.share)}`),
+        moves.map((move) => `${formatSite(move.from)} -> ${formatSite(move.to)}: ${formatAlignedPercent(move.share)}`),
       ),
       ...(from.length > 0 ? [`most in ${from.join(', ')}${by === 'queries' ? ESTIMATE : ''}`] : []),
-      `shares: ${printList(shares, 8)}`,
+      `shares: ${formatList(shares, 8)}`,
     ],
   }
 }
 
 function shiftLine({ service, site, type, moved, isForAll, endpoints, endpointsLeftOut }: PlannedShiftBody): PlanLine {
   const shares = endpoints.map(
-    ({ address, before, after }) => `${address}: ${printAlignedPercent(before)} -> ${printAlignedPercent(after)}`,
+    ({ address, before, after }) => `${address}: ${formatAlignedPercent(before)} -> ${formatAlignedPercent(after)}`,
   )
-  const share = `${isForAll ? '' : 'up to '}${printAlignedPercent(moved)}`
+  const share = `${isForAll ? '' : 'up to '}${formatAlignedPercent(moved)}`
   return {
     mark: '~',
     text: `${service}/${site} ${type}: ${share} of its clients move to another address`,
@@ -158,29 +158,29 @@ function shiftLine({ service, site, type, moved, isForAll, endpoints, endpointsL
 
 function loadLine(load: PlannedLoadBody, isEstimate: boolean): PlanLine {
   const { site, unit, before, after, limit } = load
-  const print = (value: number | null): string =>
-    value === null ? 'unknown' : unit === 'share' ? printAlignedPercent(value) : printLargeNumber(value)
+  const format = (value: number | null): string =>
+    value === null ? 'unknown' : unit === 'share' ? formatAlignedPercent(value) : formatLargeNumber(value)
   const words = unit === 'share' ? 'of all answers' : unit === 'queries' ? 'QPS' : unit
   const basis = isEstimate && after !== null && after !== before ? ESTIMATE : ''
-  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${printLargeNumber(limit)}`
+  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${formatLargeNumber(limit)}`
   return {
     mark: isOver(load) ? '!' : '~',
-    text: `${site}: ${print(before)} -> ${print(after)} ${words}${bound}${basis}`,
+    text: `${site}: ${format(before)} -> ${format(after)} ${words}${bound}${basis}`,
   }
 }
 
 function lossLine({ of, unserved, isOverCapacity }: PlannedLossBody): PlanLine {
   const effects = [
-    ...(unserved.length > 0 ? [`no healthy endpoint for ${printList(unserved)}`] : []),
+    ...(unserved.length > 0 ? [`no healthy endpoint for ${formatList(unserved)}`] : []),
     ...(isOverCapacity ? ['the other sites have too little capacity for the present load'] : []),
   ]
   return { mark: '!', text: `without ${of}: ${effects.join('; ')}` }
 }
 
 function recordsLine({ name, type, before, after }: PlannedRecordsBody): PlanLine {
-  if (after.length === 0) return { mark: '-', text: `${name} ${type} ${printList(before)}` }
-  if (before.length === 0) return { mark: '+', text: `${name} ${type} ${printList(after)}` }
-  return { mark: '~', text: `${name} ${type} ${printList(before)} -> ${printList(after)}` }
+  if (after.length === 0) return { mark: '-', text: `${name} ${type} ${formatList(before)}` }
+  if (before.length === 0) return { mark: '+', text: `${name} ${type} ${formatList(after)}` }
+  return { mark: '~', text: `${name} ${type} ${formatList(before)} -> ${formatList(after)}` }
 }
 
 function firstOf(details: readonly string[], leftOut = 0): readonly string[] {

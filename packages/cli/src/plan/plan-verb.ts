@@ -2,7 +2,7 @@ import type { PlanBody } from '@windrose/api'
 import { outlineFile, packRevision, packTeam } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode, print, printJson, printNote, progress, withForeignTexts } from '@windrose/terminal'
-import { printAlignedPercent, printCount } from '@windrose/text'
+import { formatAlignedPercent, formatCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
@@ -37,11 +37,11 @@ export function planFailures(
 ): readonly string[] {
   return [
     ...chains.flatMap(({ zone, outcome }) => (outcome === 'breaks' ? `the chain of trust of ${zone} would break` : [])),
-    ...(failingChecks > 0 ? [`${printCount(failingChecks, 'probe')} of new or changed checks failed`] : []),
+    ...(failingChecks > 0 ? [`${formatCount(failingChecks, 'probe')} of new or changed checks failed`] : []),
     // Sums of weights may be off in their last digits.
     ...(moved > failIfMoved * (1 + 1e-9)
       ? [
-          `${printAlignedPercent(moved)} of a service's clients move or lose their name; --fail-if-moved allows ${printAlignedPercent(failIfMoved)}`,
+          `${formatAlignedPercent(moved)} of a service's clients move or lose their name; --fail-if-moved allows ${formatAlignedPercent(failIfMoved)}`,
         ]
       : []),
     ...(changed && failIfChanged ? ['the configurations differ, and --fail-if-changed is set'] : []),

@@ -10,7 +10,7 @@ import { commitOf, commitTimeOf, hasCommit, isShallow } from './git-history.ts'
 /** A file of this machine as a rollout records it: `HOST:PATH`, and `@COMMIT` if git has the file as it is. */
 export function originOf(file: string): string {
   const commit = commitOf(file)
-  return commit === undefined ? printPlace(file) : `${printPlace(file)}@${commit.slice(0, COMMIT_DIGITS)}`
+  return commit === undefined ? formatPlace(file) : `${formatPlace(file)}@${commit.slice(0, COMMIT_DIGITS)}`
 }
 
 /** How the origin of a rollout relates to a file of this machine. */
@@ -20,7 +20,7 @@ export function compareOrigin(
 ): { readonly isSameFile: boolean; readonly isSamePath: boolean; readonly commit: string | undefined } {
   const [, place = '', commit] = ORIGIN.exec(origin ?? '') ?? []
   const pathOf = (text: string): string => text.slice(text.indexOf(':') + 1)
-  const own = printPlace(file)
+  const own = formatPlace(file)
   return { isSameFile: place === own, isSamePath: pathOf(place) === pathOf(own), commit }
 }
 
@@ -41,7 +41,7 @@ export function isOwnChange({ rollout, caller = userName() }: AuthoredChange, fi
   return isSamePath && isShallow(file) && commitTimeOf(file) > Date.parse(rollout.startedAt)
 }
 
-function printPlace(file: string): string {
+function formatPlace(file: string): string {
   return printableText(`${hostname()}:${placeOf(file)}`, 499 - COMMIT_DIGITS)
 }
 

@@ -1,4 +1,4 @@
-import { extendedErrorsOf, printExtendedError } from './extended-errors.ts'
+import { extendedErrorsOf, formatExtendedError } from './extended-errors.ts'
 
 test.each([
   [15, '\0\x14', ['; EDE 20 (Not Authoritative)']],
@@ -8,5 +8,5 @@ test.each([
   [10, '\0\x14', []],
 ])('option %d with %j is printed only if it is an extended error', (code, text, lines) => {
   const edns = { options: [{ code, data: Buffer.from(text) }] }
-  expect(extendedErrorsOf({ edns }).map(printExtendedError)).toEqual(lines)
+  expect(extendedErrorsOf({ edns }).map(formatExtendedError)).toEqual(lines)
 })

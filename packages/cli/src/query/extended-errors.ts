@@ -28,6 +28,6 @@ export function extendedErrorsOf({ edns }: Pick<Message, 'edns'>): readonly Exte
     })
 }
 
-export function printExtendedError({ code, name, text }: ExtendedError): string {
+export function formatExtendedError({ code, name, text }: ExtendedError): string {
   return `; EDE ${code}${name === null ? '' : ` (${name})`}${text === '' ? '' : `: ${printableText(text, 500)}`}`
 }

@@ -1,10 +1,10 @@
-import { EdnsOption, type Message, parseClientSubnet, printRcode, printRr, readName, rtypeOf } from '@windrose/dns'
+import { EdnsOption, formatRcode, formatRr, type Message, parseClientSubnet, readName, rtypeOf } from '@windrose/dns'
 import { askServer } from '@windrose/dns-client'
-import { printAddress, readPrefix } from '@windrose/ip'
+import { formatAddress, readPrefix } from '@windrose/ip'
 import { CommandFailure, ExitCode, print, printJson } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { QUERY } from '../verbs/inspect.ts'
-import { extendedErrorsOf, printExtendedError } from './extended-errors.ts'
+import { extendedErrorsOf, formatExtendedError } from './extended-errors.ts'
 import { findNameServer, readServer } from './find-name-server.ts'
 
 /** `windrose query`: a small dig. Asks one question and prints the answer, with the scope of the client subnet. */
@@ -36,22 +36,23 @@ export async function query(input: InputOf<typeof QUERY>): Promise<void> {
 function jsonOf(message: Message): object {
   const { answers, authorities, additionals } = message
   return {
-    rcode: printRcode(message.rcode),
+    rcode: formatRcode(message.rcode),
     flags: flagsOf(message),
     clientSubnet: subnetOf(message) ?? null,
     extendedErrors: extendedErrorsOf(message),
-    answers: answers.map(printRr),
-    authorities: authorities.map(printRr),
-    additionals: additionals.map(printRr),
+    answers: answers.map(formatRr),
+    authorities: authorities.map(formatRr),
+    additionals: additionals.map(formatRr),
   }
 }
 
 function textOf(message: Message): string {
-  const lines = [`; ${printRcode(message.rcode)}, flags ${flagsOf(message).join(' ')}`]
+  const lines = [`; ${formatRcode(message.rcode)}, flags ${flagsOf(message).join(' ')}`]
   const subnet = subnetOf(message)
   if (subnet !== undefined) lines.push(`; client subnet ${subnet}`)
-  lines.push(...extendedErrorsOf(message).map(printExtendedError))
-  for (const records of [message.answers, message.authorities, message.additionals]) lines.push(...records.map(printRr))
+  lines.push(...extendedErrorsOf(message).map(formatExtendedError))
+  for (const records of [message.answers, message.authorities, message.additionals])
+    lines.push(...records.map(formatRr))
   return lines.join('\n')
 }
 
@@ -66,5 +67,5 @@ function subnetOf(message: Message): string | undefined {
   if (subnet === undefined) return undefined
   const octets = new Uint8Array(subnet.family === 2 ? 16 : 4)
   octets.set(subnet.address)
-  return `${printAddress(octets)}/${subnet.sourceLength}/${subnet.scopeLength}`
+  return `${formatAddress(octets)}/${subnet.sourceLength}/${subnet.scopeLength}`
 }

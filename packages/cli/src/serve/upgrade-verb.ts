@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { requestUpgrade } from '@windrose/server'
 import { CommandFailure, ExitCode, print, progress } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
@@ -20,8 +20,8 @@ export async function upgrade(input: InputOf<typeof UPGRADE>): Promise<void> {
     throw new CommandFailure(`not upgraded: ${outcome.problem}${advice}`, ExitCode.unreachable)
   }
   const { pid } = outcome
-  const before = printBuild({ version: outcome.before, commit: outcome.commitBefore })
-  const version = printBuild(outcome)
+  const before = formatBuild({ version: outcome.before, commit: outcome.commitBefore })
+  const version = formatBuild(outcome)
   print(
     before === version
       ? `windrose ${version} runs in a new process (pid ${pid})`

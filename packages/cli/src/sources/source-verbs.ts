@@ -3,7 +3,7 @@ import { shownVerdict } from '@windrose/messages'
 import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
 import { parseEndpointId, parseEndpointLabel, serviceOfId } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { printTime, readDurationOption } from '../times.ts'
+import { formatTime, readDurationOption } from '../times.ts'
 import type { ENDPOINT_ADD, ENDPOINT_LIST, ENDPOINT_REMOVE, SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
@@ -24,8 +24,8 @@ function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now:
   return [
     ...(failure === undefined ? [] : [`failed: ${failure}`]),
     ...(staleAt !== undefined && staleAt <= now ? ['stale'] : []),
-    ...(held.length === 0 ? [] : [`${held.length} held until ${printTime(held[0]!)}`]),
-    ...(expiresAt === undefined ? [] : [`expires ${printTime(expiresAt)}`]),
+    ...(held.length === 0 ? [] : [`${held.length} held until ${formatTime(held[0]!)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${formatTime(expiresAt)}`]),
   ].join('; ')
 }
 
@@ -69,7 +69,7 @@ export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<
     if (json) printJson(body)
     throw new CommandFailure(`${ignored}. It stays listed, and serves once that has changed`)
   }
-  const until = body.expiresAt === undefined ? '' : ` until ${printTime(body.expiresAt)}`
+  const until = body.expiresAt === undefined ? '' : ` until ${formatTime(body.expiresAt)}`
   if (json) printJson(body)
   else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
   for (const warning of body.warnings) printNote(`warning: ${warning}`)
@@ -139,7 +139,7 @@ export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promi
     .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
   const rows = listed.map(({ id, status, weight, source, expiresAt }) => [
     ...[id, status, String(weight), source ?? 'configuration'],
-    expiresAt === null ? '-' : printTime(expiresAt),
+    expiresAt === null ? '-' : formatTime(expiresAt),
   ])
   if (json) printJson(listed)
   else print(rows.length === 0 ? 'no endpoints' : table(['ENDPOINT', 'STATUS', 'WEIGHT', 'SOURCE', 'EXPIRES'], rows))

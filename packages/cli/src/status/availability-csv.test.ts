@@ -1,8 +1,8 @@
-import { printCsv } from './availability-csv.ts'
+import { formatCsv } from './availability-csv.ts'
 
 function lineOf(more: object): string {
   const services = [{ service: 'web', availability: 1, ...more }]
-  return printCsv({ from: '2026-03-01T00:00:00Z', to: '2026-04-01T00:00:00Z', services }).split('\n')[1]
+  return formatCsv({ from: '2026-03-01T00:00:00Z', to: '2026-04-01T00:00:00Z', services }).split('\n')[1]
 }
 
 test.each(['007', '1e5', '1.10', '2026-03', '3-4', 'mar-1', 'Sept2026', 'dec.1', 'TRUE', 'false', '=1+1', '-1', '@a'])(

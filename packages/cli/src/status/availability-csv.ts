@@ -1,5 +1,5 @@
 import type { AvailabilityBody } from '@windrose/api'
-import { printDay } from './availability-range.ts'
+import { formatDay } from './availability-range.ts'
 
 const HEADINGS = [
   'service',
@@ -15,8 +15,8 @@ const HEADINGS = [
 ]
 
 /** A line of headings, and one for each service. A figure that the server does not have is an empty cell. */
-export function printCsv({ from, to, services }: AvailabilityBody): string {
-  const days = [Date.parse(from), Date.parse(to) - 1].map(printDay)
+export function formatCsv({ from, to, services }: AvailabilityBody): string {
+  const days = [Date.parse(from), Date.parse(to) - 1].map(formatDay)
   const rows = services.map((one) => [
     textCell(one.service),
     ...days,

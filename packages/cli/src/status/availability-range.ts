@@ -39,7 +39,7 @@ export function readRange({ since, month, from, to }: RangeOptions, now: number)
 }
 
 /** `2026-03-09`: the day (UTC) of a time in epoch milliseconds. */
-export function printDay(time: number): string {
+export function formatDay(time: number): string {
   return new Date(time).toISOString().slice(0, 10)
 }
 
@@ -65,8 +65,8 @@ function readDay(option: string, given: string, date: string, expected: string):
 /** `start` and `end` are the options that have set the two ends. */
 function checkRange(range: Range, start: string, end: string, now: number): Range {
   const oldest = (Math.floor(now / DAY_MS) - DAYS_KEPT + 1) * DAY_MS
-  const kept = `servers keep ${DAYS_KEPT} days, from ${printDay(oldest)} on`
-  if (range.from > now) throw refusal(`${start}: this is in the future; in UTC, today is ${printDay(now)}`)
+  const kept = `servers keep ${DAYS_KEPT} days, from ${formatDay(oldest)} on`
+  if (range.from > now) throw refusal(`${start}: this is in the future; in UTC, today is ${formatDay(now)}`)
   if ((range.to ?? now) <= oldest) throw refusal(`${end}: this is too long ago; ${kept}`)
   return range.from < oldest ? { ...range, from: oldest, note: `${kept}, so the report begins there` } : range
 }

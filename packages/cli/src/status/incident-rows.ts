@@ -10,7 +10,7 @@ import {
   WEIGHT_WORDS,
 } from '@windrose/messages'
 import { paint } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 
 /** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
 export function incidentLine(incident: IncidentBody): string {
@@ -54,7 +54,7 @@ export function incidentRows(
   const recoveredAt = outagesOf(incident).at(-1)?.to ?? Infinity
   const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
-  const but = unserved.length === 0 ? '' : `; clients of ${printFirst(unserved, 5)} had no healthy address`
+  const but = unserved.length === 0 ? '' : `; clients of ${formatFirst(unserved, 5)} had no healthy address`
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   return [
     [downAt, paint('red', incidentLine({ ...incident, services, upAt: null })), reportHint(incident)],
@@ -66,7 +66,7 @@ export function incidentRows(
       return isOver ? [] : [[downAt, paint('yellow', `server ${server} has not changed its answers yet`)]]
     }),
     ...departuresOf(incident).map(
-      ({ at, services: left }) => [at, `${failed} left the answers of ${printFirst(left, 5)}`] as const,
+      ({ at, services: left }) => [at, `${failed} left the answers of ${formatFirst(left, 5)}`] as const,
     ),
     ...moves.map((one) => [one.from, `site ${site}: ${reroutedWords(rerouted!.service, one)}`] as const),
     ...(hasStayed || recoveredAt < Date.parse(cachesExpireAt)

@@ -1,12 +1,12 @@
 import type { AvailabilityBody } from '@windrose/api'
 import { availabilityWords, estimateWords, secondsWords } from '@windrose/messages'
 import { numberTable, print, printJson, printNote, table } from '@windrose/terminal'
-import { printCount, printFirst } from '@windrose/text'
+import { formatCount, formatFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { printTime } from '../times.ts'
+import { formatTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AVAILABILITY } from '../verbs/inspect.ts'
-import { printCsv } from './availability-csv.ts'
+import { formatCsv } from './availability-csv.ts'
 import { readRange } from './availability-range.ts'
 
 const SITES_SHOWN = 4
@@ -23,10 +23,10 @@ export async function showAvailability(input: InputOf<typeof AVAILABILITY>): Pro
   )
   const body = await clientOf(input).call('GET /api/v1/availability', { from, to, service, team })
   if (input.json) printJson(body)
-  else print(input.csv ? printCsv(body) : reportText(body))
+  else print(input.csv ? formatCsv(body) : reportText(body))
   for (const note of body.notes.concat(range.note ?? [])) printNote(`note: ${note}`)
   if (body.servicesLeftOut > 0)
-    printNote(`note: the list leaves out ${printCount(body.servicesLeftOut, 'service')}; name a service or a --team`)
+    printNote(`note: the list leaves out ${formatCount(body.servicesLeftOut, 'service')}; name a service or a --team`)
 }
 
 function reportText(body: AvailabilityBody): string {
@@ -36,7 +36,7 @@ function reportText(body: AvailabilityBody): string {
   const headings = ['SERVICE', ...figures, 'SITES WITHOUT STEERING']
   const rows = services.map((one) => serviceRow(one, hasLastResort))
   return [
-    `Availability from ${printTime(from)} to ${printTime(to)}\n${estimateWords(body)}`,
+    `Availability from ${formatTime(from)} to ${formatTime(to)}\n${estimateWords(body)}`,
     services.length === 0 ? 'no services' : numberTable(headings, rows, figures.length),
     ...(services.length === 1 ? siteTable(services[0]!) : []),
     ...announcedTable(services),
@@ -52,7 +52,7 @@ function serviceRow(one: Service, hasLastResort: boolean): readonly string[] {
     one.isRemoved ? `${one.service} (removed)` : one.service,
     ...figureCells(one).toSpliced(2, 0, ...(hasLastResort ? [timeCell(one.lastResortSeconds)] : [])),
     timeCell(one.noDataSeconds),
-    printFirst(sites, SITES_SHOWN),
+    formatFirst(sites, SITES_SHOWN),
   ]
 }
 
@@ -85,7 +85,7 @@ function lossTable(services: readonly Service[]): readonly string[] {
   if (losses.length === 0) return []
   const rows = losses.slice(0, LOSSES_SHOWN).map(({ service, lostSeconds, from, to, site, incident }) => {
     const lasted = secondsWords((Date.parse(to) - Date.parse(from)) / 1000)
-    return [service, secondsWords(lostSeconds), printTime(from), lasted, site ?? '(no address)', incident ?? '-']
+    return [service, secondsWords(lostSeconds), formatTime(from), lasted, site ?? '(no address)', incident ?? '-']
   })
   const id = losses.find(({ incident }) => incident !== null)?.incident
   const more = losses.length > LOSSES_SHOWN ? 'availability SERVICE' : id && `incident show ${id}`

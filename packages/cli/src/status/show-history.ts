@@ -4,7 +4,7 @@ import { numberTable, paint, print, printJson, printNote, table } from '@windros
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { planLines, rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { printTime, readDurationOption } from '../times.ts'
+import { formatTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { HISTORY } from '../verbs/inspect.ts'
 import { incidentRows } from './incident-rows.ts'
@@ -55,7 +55,7 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
       : table(
           ['TIME', 'EVENT'],
           rows.flatMap(([at = '', text = '', ...more]) => [
-            [printTime(at), text],
+            [formatTime(at), text],
             ...more.map((line) => ['', `  ${line}`]),
           ]),
         ),

@@ -1,11 +1,11 @@
 import type { StatusBody } from '@windrose/api'
 import { shownVerdict, statusHeadline } from '@windrose/messages'
 import { CommandFailure, ExitCode, paint, pause, print, printJson } from '@windrose/terminal'
-import { parseOverrideTarget, printFirst } from '@windrose/text'
+import { formatFirst, parseOverrideTarget } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { NotFound } from '../client/request-failures.ts'
-import { printTime } from '../times.ts'
+import { formatTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
 import { compareServers } from './compare-servers.ts'
@@ -80,7 +80,7 @@ async function findSubject(client: ControlClient, text: string, team: string | u
 
 function listNames(named: readonly { readonly name: string }[]): string {
   return (
-    printFirst(
+    formatFirst(
       named.map(({ name }) => name),
       NAMES_SHOWN,
     ) || 'none'
@@ -127,7 +127,7 @@ async function followStatus(client: ControlClient, team: string | undefined): Pr
         return unknown(error)
       })
     if (heading !== last)
-      print(`${printTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
+      print(`${formatTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
     last = heading
   }
 }

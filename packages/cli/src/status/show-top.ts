@@ -1,7 +1,7 @@
 import type { TrafficBody } from '@windrose/api'
 import { queryRate, trafficGaps, trafficWords } from '@windrose/messages'
 import { numberTable, print, printJson, table } from '@windrose/terminal'
-import { printNumber, printPercent } from '@windrose/text'
+import { formatNumber, formatPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { TOP } from '../verbs/inspect.ts'
@@ -29,14 +29,14 @@ const LISTS = [
 function topText(traffic: TrafficBody): string {
   const summary = [trafficWords(traffic), ...trafficGaps(traffic)].join('\n')
   if (traffic.queries === 0) return summary
-  const width = `~${printNumber(traffic.queries)}`.length + 1
+  const width = `~${formatNumber(traffic.queries)}`.length + 1
   const numbers = (queries: string, share: string): string => queries.padStart(Math.max(7, width)) + share.padStart(10)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
     // The key comes last: one long name must not push the numbers of all rows out of sight.
     table(
       [numbers('QUERIES', 'SHARE'), heading],
       traffic[list].map(({ key, queries }) => [
-        numbers(mark + printNumber(queries), printPercent(Math.min(1, queries / traffic.queries))),
+        numbers(mark + formatNumber(queries), formatPercent(Math.min(1, queries / traffic.queries))),
         key || 'unknown',
       ]),
     ),

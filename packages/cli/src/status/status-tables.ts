@@ -1,8 +1,8 @@
-import { type OverridesBody, printBuild, type SiteBody, type StatusBody } from '@windrose/api'
+import { formatBuild, type OverridesBody, type SiteBody, type StatusBody } from '@windrose/api'
 import { actionWords, countAlive, isDown, passiveWords } from '@windrose/messages'
 import { age, paint, table } from '@windrose/terminal'
-import { printSpan, printWholePercent } from '@windrose/text'
-import { printTime } from '../times.ts'
+import { formatSpan, formatWholePercent } from '@windrose/text'
+import { formatTime } from '../times.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */
 export function fleetTables({ servers, agents, stores, now }: StatusBody, which: 'all' | 'unwell'): readonly string[] {
@@ -10,21 +10,21 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody, which:
   const serverRows = servers.map(({ revision, answersAlike, queriesPerSecond, ...server }, index) => [
     `${server.vantage}/${server.name}`,
     stateText(server.state),
-    index === 0 ? 'this server' : printLastHeard(server.heardSecondsAgo),
+    index === 0 ? 'this server' : formatLastHeard(server.heardSecondsAgo),
     answersAlike === null ? '-' : answersAlike ? 'yes' : paint('red', 'no'),
     rateText(queriesPerSecond?.answered),
     queriesPerSecond?.lost ? paint('red', number(queriesPerSecond.lost)) : rateText(queriesPerSecond?.lost),
     revision,
-    printBuild(server),
+    formatBuild(server),
   ])
   const agentRows = agents.map((agent) => [
     `${agent.vantage}/${agent.name}`,
     stateText(agent.state),
-    printLastHeard(agent.heardSecondsAgo),
+    formatLastHeard(agent.heardSecondsAgo),
     String(agent.targets),
     String(agent.skipped ?? '-'),
     String(agent.disagreesOn.length + agent.disagreesOnMore),
-    printBuild(agent),
+    formatBuild(agent),
   ])
   const storeRows = stores.map(({ store, up, since, reason }) => [
     store,
@@ -56,9 +56,9 @@ function stateText(state: StatusBody['agents'][number]['state']): string {
   )
 }
 
-function printLastHeard(secondsAgo: number | null): string {
+function formatLastHeard(secondsAgo: number | null): string {
   if (secondsAgo === null) return '-'
-  return secondsAgo < 3600 ? `${secondsAgo.toFixed(1)} s ago` : `${printSpan(secondsAgo * 1000)} ago`
+  return secondsAgo < 3600 ? `${secondsAgo.toFixed(1)} s ago` : `${formatSpan(secondsAgo * 1000)} ago`
 }
 
 /** The health of each site that has endpoints, the worst first; empty if there are none. */
@@ -91,7 +91,7 @@ export function loadTable(sites: readonly SiteBody[]): readonly string[] {
       ...(excess > 0
         ? [paint('red', limit > 0 ? `${Math.ceil((excess / limit) * 100)} % over the limit` : 'over the limit')]
         : []),
-      ...(keeps < 1 ? [paint('yellow', `keeps ${printWholePercent(keeps)} of its clients`)] : []),
+      ...(keeps < 1 ? [paint('yellow', `keeps ${formatWholePercent(keeps)} of its clients`)] : []),
       ...(problem === null ? [] : [paint('yellow', problem)]),
     ]
     const age = source === 'last' && ageSeconds !== null ? `, ${Math.round(ageSeconds)} s ago` : ''
@@ -121,8 +121,8 @@ export function overrideTable(heading: string, overrides: OverridesBody['overrid
     target,
     actionWords(what),
     author,
-    printTime(startsAt),
-    expiresAt === null ? 'until cleared' : printTime(expiresAt),
+    formatTime(startsAt),
+    expiresAt === null ? 'until cleared' : formatTime(expiresAt),
     outage === undefined ? reason : `${reason} (announced outage of ${outage.join(', ')})`,
   ])
   return table([heading, 'TARGET', 'ACTION', 'AUTHOR', 'START', 'END', 'REASON'], rows)

@@ -1,9 +1,9 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { describeUnconfirmed, failingNotes, shownVerdict } from '@windrose/messages'
 import { age, paint } from '@windrose/terminal'
-import { printPlainCount } from '@windrose/text'
-import { printTime } from '../times.ts'
+import { formatPlainCount } from '@windrose/text'
+import { formatTime } from '../times.ts'
 import { differenceLines } from './compare-servers.ts'
 import { endpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'
@@ -79,7 +79,7 @@ function overrideTables(status: StatusBody): readonly string[] {
 function totalsText({ services, servers, agents, stores, config, transport }: StatusBody): string {
   const counts = Object.entries({ service: services, server: servers, agent: agents, store: stores })
     .filter(([, list]) => list.length > 0)
-    .map(([word, list]) => printPlainCount(list.length, word))
+    .map(([word, list]) => formatPlainCount(list.length, word))
   const xdp = transport.name === 'xdp' ? [`AF_XDP ${transport.reason}`] : []
   return [...counts, `revision ${config.revision}`, ...xdp].join(', ')
 }
@@ -89,7 +89,7 @@ function serverLines(status: StatusBody): readonly string[] {
   const queries = status.threads.reduce((sum, thread) => sum + thread.queries, 0)
   const leftOut = leftOutText(status)
   return [
-    `windrose ${printBuild(status)}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
+    `windrose ${formatBuild(status)}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
     `config   ${config.file}, revision ${config.revision}, loaded ${age(config.loadedAt, now)} ago`,
     `listen   ${status.listen.join(' ')}, control ${status.control}`,
     `udp      ${transport.name} (${transport.reason}), ${queries} queries so far`,
@@ -100,7 +100,7 @@ function serverLines(status: StatusBody): readonly string[] {
     ]),
     ...status.geo.networks.map(
       ({ prefix, sites, until, comment }) =>
-        `network  ${prefix} goes to ${sites.join(', ')} until ${printTime(until)}${comment === '' ? '' : ` (${comment})`}`,
+        `network  ${prefix} goes to ${sites.join(', ')} until ${formatTime(until)}${comment === '' ? '' : ` (${comment})`}`,
     ),
   ]
 }

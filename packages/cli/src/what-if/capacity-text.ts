@@ -1,8 +1,8 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { numberTable } from '@windrose/terminal'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { printRate } from './print-shares.ts'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
+import { formatRate } from './print-shares.ts'
 
 /** Compares the capacities of sites with their shares of the clients; empty if no site has a capacity. */
 export function capacityText(
@@ -11,13 +11,13 @@ export function capacityText(
 ): string {
   if (capacities.length === 0) return ''
   const rows = capacities.map((one) => {
-    const fullNow = one.holdsBefore === null ? '' : printRate(one.holdsBefore)
-    const fullThen = one.holdsAfter === null ? '' : printRate(one.holdsAfter)
+    const fullNow = one.holdsBefore === null ? '' : formatRate(one.holdsBefore)
+    const fullThen = one.holdsAfter === null ? '' : formatRate(one.holdsAfter)
     return [
       one.site,
-      printLargeNumber(one.capacity),
-      one.capacityShare === null ? '?' : printAlignedPercent(one.capacityShare),
-      printAlignedPercent(one.after),
+      formatLargeNumber(one.capacity),
+      one.capacityShare === null ? '?' : formatAlignedPercent(one.capacityShare),
+      formatAlignedPercent(one.after),
       ...(isChange ? [fullNow, fullThen] : [fullThen]),
       one.over === true ? 'more clients than capacity' : '',
     ]
@@ -35,9 +35,9 @@ export function capacityText(
 export function loadsText(loads: SimulationBody['loads']): string {
   const rows = loads.map(({ site, unit, before, after, limit }) => [
     site,
-    before === null ? '?' : printLargeNumber(before),
-    after === null ? '?' : printLargeNumber(after),
-    printLargeNumber(limit),
+    before === null ? '?' : formatLargeNumber(before),
+    after === null ? '?' : formatLargeNumber(after),
+    formatLargeNumber(limit),
     unit === 'queries' ? 'QPS' : unit,
     after !== null && after > limit ? 'OVER CAPACITY' : '',
   ])
@@ -50,18 +50,18 @@ export function demandText(demand: DemandBody): string {
   const serving = sites.filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
   const bad = badLines.length + badLinesLeftOut
   const lines = [
-    `Recorded queries: ${printLargeNumber(queries)}${seconds === null ? '' : ` in ${printLargeNumber(seconds)} s`}`,
+    `Recorded queries: ${formatLargeNumber(queries)}${seconds === null ? '' : ` in ${formatLargeNumber(seconds)} s`}`,
   ]
-  if (others > 0) lines.push(`${printLargeNumber(others)} for names that are not steered`)
-  if (bad > 0) lines.push(`${printLargeNumber(bad)} unreadable lines`)
+  if (others > 0) lines.push(`${formatLargeNumber(others)} for names that are not steered`)
+  if (bad > 0) lines.push(`${formatLargeNumber(bad)} unreadable lines`)
   if (serving.length === 0) return lines.join(', ')
   const rate = (count: number, perSecond: number | null): string =>
-    perSecond === null ? printLargeNumber(count) : printRate(perSecond)
+    perSecond === null ? formatLargeNumber(count) : formatRate(perSecond)
   const rows = serving.map((site) => [
     site.site,
     rate(site.queriesBefore, site.rateBefore),
     rate(site.queriesAfter, site.rateAfter),
-    site.capacity === null ? '' : printLargeNumber(site.capacity),
+    site.capacity === null ? '' : formatLargeNumber(site.capacity),
     site.exceeded === true ? 'OVER CAPACITY' : '',
   ])
   const text = numberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)

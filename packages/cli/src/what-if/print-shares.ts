@@ -1,19 +1,19 @@
 import type { PopulationBody } from '@windrose/api'
-import { printAlignedPercent } from '@windrose/text'
+import { formatAlignedPercent } from '@windrose/text'
 
 /** The printed share of one site; null stands for no answer. */
 export function shareAt(shares: PopulationBody['before'], site: string | null): string {
-  return printAlignedPercent(shares.find((one) => one.site === site)?.share ?? 0)
+  return formatAlignedPercent(shares.find((one) => one.site === site)?.share ?? 0)
 }
 
 /** Queries a second. */
-export function printRate(rate: number): string {
+export function formatRate(rate: number): string {
   return `${rate.toLocaleString('en-US', { maximumFractionDigits: rate < 10 ? 1 : 0 })}/s`
 }
 
 /** The label for clients that get no address. */
 export const NOBODY = 'no answer'
 
-export function printSite(site: string | null): string {
+export function formatSite(site: string | null): string {
   return site ?? NOBODY
 }

@@ -1,5 +1,5 @@
 import { ExitCode, printNote, progress, streamTextFile } from '@windrose/terminal'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import { type CondensedLog, condenseQueryLog } from '@windrose/what-if'
 
 /** Reads a query log of any size for a request. */
@@ -20,7 +20,7 @@ export function badLinesOf({ bad, badLeftOut }: CondensedLog): {
 export function reportBadLines(file: string, { badLines, badLinesLeftOut }: ReturnType<typeof badLinesOf>): ExitCode {
   if (badLines.length === 0) return ExitCode.done
   for (const { line, reason } of badLines) printNote(`${file}:${line}: ${reason}`)
-  const lines = printCount(badLines.length + badLinesLeftOut, 'unreadable line')
+  const lines = formatCount(badLines.length + badLinesLeftOut, 'unreadable line')
   printNote(`the result is incomplete: correct or remove ${lines} of ${file}`)
   return ExitCode.refused
 }

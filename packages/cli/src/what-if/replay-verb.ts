@@ -17,7 +17,7 @@ import {
   progress,
   streamTextFile,
 } from '@windrose/terminal'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
 import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
@@ -64,9 +64,9 @@ function replayText(body: ReplayBody, file: string): string {
   const { before, after, queries, changed, aspects, names, notes, seconds } = body
   const changing = names.filter((name) => name.changed > 0)
   const what = ASPECTS.filter((aspect) => aspects[aspect] > 0).map(
-    (aspect) => `${aspect} ${printLargeNumber(aspects[aspect])}`,
+    (aspect) => `${aspect} ${formatLargeNumber(aspects[aspect])}`,
   )
-  const head = `${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries get a different answer`
+  const head = `${formatLargeNumber(changed)} of ${formatLargeNumber(queries)} queries get a different answer`
   return [
     `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}`,
     `${paint('bold', head)}${what.length === 0 ? '' : `: ${what.join(', ')}`}`,
@@ -84,7 +84,7 @@ const CHANGES_SHOWN = 5
 function nameText({ name, type, queries, changed, changes, changesLeftOut }: ReplayedNameBody, file: string): string {
   const more = changes.length + changesLeftOut - CHANGES_SHOWN
   return [
-    `${paint('bold', `${name} ${type}`)}: ${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries`,
+    `${paint('bold', `${name} ${type}`)}: ${formatLargeNumber(changed)} of ${formatLargeNumber(queries)} queries`,
     ...changes.slice(0, CHANGES_SHOWN).map((change) => changeText(change, file)),
     ...(more > 0 ? [`  and ${more} more kinds of change`] : []),
   ].join('\n')
@@ -93,17 +93,17 @@ function nameText({ name, type, queries, changed, changes, changesLeftOut }: Rep
 function changeText({ aspects, queries, from, to, examples }: ReplayedChangeBody, file: string): string {
   const shown = examples.map(({ line, client, resolver }) => `${client ?? `resolver ${resolver}`} (${file}:${line})`)
   return [
-    `  ${printLargeNumber(queries)} queries, for example from ${shown.join(', ')}`,
-    ...aspects.map((aspect) => `    ${aspect.padEnd(8)} ${printAspect(aspect, from)} -> ${printAspect(aspect, to)}`),
+    `  ${formatLargeNumber(queries)} queries, for example from ${shown.join(', ')}`,
+    ...aspects.map((aspect) => `    ${aspect.padEnd(8)} ${formatAspect(aspect, from)} -> ${formatAspect(aspect, to)}`),
   ].join('\n')
 }
 
-function printAspect(aspect: ChangedAspect, answer: ReplayedAnswerBody): string {
+function formatAspect(aspect: ChangedAspect, answer: ReplayedAnswerBody): string {
   switch (aspect) {
     case 'rcode':
       return answer.rcode ?? ''
     case 'records':
-      return (answer.records ?? []).map(printRecords).join(' | ') || 'no records'
+      return (answer.records ?? []).map(formatRecords).join(' | ') || 'no records'
     case 'ttl':
       return answer.ttl == null ? 'none' : `${answer.ttl} s`
     case 'scope':
@@ -111,7 +111,7 @@ function printAspect(aspect: ChangedAspect, answer: ReplayedAnswerBody): string 
   }
 }
 
-function printRecords({ share, set }: { readonly share: number; readonly set: readonly string[] }): string {
+function formatRecords({ share, set }: { readonly share: number; readonly set: readonly string[] }): string {
   const records = set.length === 0 ? 'no records' : set.join(', ')
-  return share === 1 ? records : `${printAlignedPercent(share)} ${records}`
+  return share === 1 ? records : `${formatAlignedPercent(share)} ${records}`
 }

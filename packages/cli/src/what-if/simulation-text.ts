@@ -1,9 +1,9 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/messages'
 import { numberTable, paint } from '@windrose/terminal'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
-import { printSite, shareAt } from './print-shares.ts'
+import { formatSite, shareAt } from './print-shares.ts'
 
 /** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
 export function simulationText(body: SimulationBody): string {
@@ -60,7 +60,7 @@ function serviceText(
 
 function alikeText(names: readonly string[]): string {
   if (names.length === 0) return ''
-  const more = names.length > ALIKE_SHOWN ? ` and ${printLargeNumber(names.length - ALIKE_SHOWN)} more` : ''
+  const more = names.length > ALIKE_SHOWN ? ` and ${formatLargeNumber(names.length - ALIKE_SHOWN)} more` : ''
   return `\nThe same for ${names.slice(0, ALIKE_SHOWN).join(', ')}${more}.`
 }
 
@@ -93,11 +93,11 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
   const when = isChange ? (['before', 'after'] as const) : (['before'] as const)
   const headings = populations.flatMap(({ name }) => (isChange ? [`${name} BEFORE`, 'AFTER'] : [name]))
   const rows = [...sites].map((site) => [
-    printSite(site),
+    formatSite(site),
     ...populations.flatMap(({ population }) => when.map((moment) => shareAt(population[moment], site))),
   ])
   const totals = populations.flatMap(({ population }) => [
-    printLargeNumber(population.units),
+    formatLargeNumber(population.units),
     ...(isChange ? [''] : []),
   ])
   return numberTable(['SITE', ...headings], [...rows, ['total', ...totals]])
@@ -105,17 +105,17 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
 
 function movesTable(populations: readonly NamedPopulation[]): string {
   const keys = new Map<string, MoveBody>()
-  for (const { population } of populations) for (const move of population.moves) keys.set(printMove(move), move)
+  for (const { population } of populations) for (const move of population.moves) keys.set(formatMove(move), move)
   if (keys.size === 0) return 'No clients move.'
   const share = ({ moves }: PopulationBody, key: string): string =>
-    printAlignedPercent(moves.find((move) => printMove(move) === key)?.share ?? 0)
+    formatAlignedPercent(moves.find((move) => formatMove(move) === key)?.share ?? 0)
   const rows = [...keys.keys()].map((key) => [key, ...populations.map(({ population }) => share(population, key))])
-  const all = ['total', ...populations.map(({ population }) => printAlignedPercent(population.moved))]
+  const all = ['total', ...populations.map(({ population }) => formatAlignedPercent(population.moved))]
   return numberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
 }
 
-function printMove({ from, to }: Pick<MoveBody, 'from' | 'to'>): string {
-  return `${printSite(from)} -> ${printSite(to)}`
+function formatMove({ from, to }: Pick<MoveBody, 'from' | 'to'>): string {
+  return `${formatSite(from)} -> ${formatSite(to)}`
 }
 
 /** The countries and networks with most moved clients. */
@@ -139,14 +139,14 @@ function areaTable<Area extends FamiliesBody>(
     const { ipv4, ipv6 } = area
     const [move] = ipv4.moves.length > 0 ? ipv4.moves : ipv6.moves
     const moved = [ipv4, ipv6].flatMap(({ units, moved }) => [
-      printLargeNumber(units * moved),
-      units > 0 ? printAlignedPercent(moved) : '',
+      formatLargeNumber(units * moved),
+      units > 0 ? formatAlignedPercent(moved) : '',
     ])
-    return [nameOf(area), ...moved, move === undefined ? '' : printMove(move)]
+    return [nameOf(area), ...moved, move === undefined ? '' : formatMove(move)]
   })
   const more = moving.length + leftOut - rows.length
   const text = numberTable([heading, '/24s MOVED', 'SHARE', '/48s MOVED', 'SHARE', 'LARGEST MOVE'], rows, 4)
-  return more > 0 ? `${text}\nand ${printLargeNumber(more)} more` : text
+  return more > 0 ? `${text}\nand ${formatLargeNumber(more)} more` : text
 }
 
 const AREAS_SHOWN = 10
@@ -165,8 +165,8 @@ function namedText({ ipv4, ipv6 }: FamiliesBody): string {
     { unit: '/48s', population: ipv6 },
   ].flatMap(({ unit, population: { units, moved, moves } }) => {
     if (units === 0) return []
-    const what = moves.map((move) => `${printAlignedPercent(move.share)} ${printMove(move)}`).join(', ')
-    return [`${printLargeNumber(units)} ${unit}: ${moved === 0 ? 'no clients move' : what}`]
+    const what = moves.map((move) => `${formatAlignedPercent(move.share)} ${formatMove(move)}`).join(', ')
+    return [`${formatLargeNumber(units)} ${unit}: ${moved === 0 ? 'no clients move' : what}`]
   })
   return lines.length === 0
     ? ''

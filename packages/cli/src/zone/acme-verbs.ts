@@ -6,7 +6,7 @@ import { CONFIRM_MS, POLL_MS } from '../pipeline/confirmations.ts'
 import { listRefusing, type Sent, sendEverywhere, warnOfFailed } from '../pipeline/each-server.ts'
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
-import { printTime, readDurationOption } from '../times.ts'
+import { formatTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ACME_CLEANUP, ACME_LIST, ACME_PRESENT } from '../verbs/manage.ts'
 
@@ -116,7 +116,7 @@ function namesNoOther({ have, missing }: EffectBody['servers']): boolean {
 export async function listChallenges(input: InputOf<typeof ACME_LIST>): Promise<void> {
   const client = clientOf(input)
   const { challenges } = await client.call('GET /api/v1/acme')
-  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, printTime(expiresAt), author])
+  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, formatTime(expiresAt), author])
   if (input.json) printJson(challenges)
   else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))
 }

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { readSavedRevision } from '@windrose/changes'
 import { type ConfiguredZone, MAIN_FILE, type RevisionFiles } from '@windrose/config'
-import { equalNames, type Name, printName, printRr, Rclass, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { equalNames, formatName, formatRr, type Name, Rclass, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { dsRdata, signWithKey } from '@windrose/dnssec'
 import { FLEET_FILE, FLEET_FOLDER, SHARED_FOLDER } from '@windrose/provisioning'
 import { exportLeavingZone, exportZone } from '@windrose/snapshot'
@@ -47,13 +47,13 @@ export async function printZone({ config, zone, to }: InputOf<typeof ZONE_EXPORT
 /** The notes are shown, and also head the file: the person who imports it may be another. */
 async function leavingLines(file: string, name: string, nameServers: readonly Name[]): Promise<string[]> {
   const { zone, records, notes } = await exportLeavingZone(file, name, nameServers, readAdded, readRevision)
-  const all = [...(zone.hasDnssec ? printDsStep(file, zone) : []), ...notes]
+  const all = [...(zone.hasDnssec ? formatDsStep(file, zone) : []), ...notes]
   for (const note of all) printNote(note)
-  return [...all.map((note) => `; ${note}`), `$ORIGIN ${printName(zone.apex)}`, ...records].map((line) => `${line}\n`)
+  return [...all.map((note) => `; ${note}`), `$ORIGIN ${formatName(zone.apex)}`, ...records].map((line) => `${line}\n`)
 }
 
 /** In the folder of `init`, the public halves of the keys are enough to show the DS records. */
-function printDsStep(file: string, { apex, signing }: ConfiguredZone): string[] {
+function formatDsStep(file: string, { apex, signing }: ConfiguredZone): string[] {
   const shared = join(dirname(file), '..', SHARED_FOLDER)
   const keys =
     signing?.records ??
@@ -67,10 +67,10 @@ function printDsStep(file: string, { apex, signing }: ConfiguredZone): string[] 
     ({ owner, rtype, rdata }) => rtype === Rtype.DNSKEY && equalNames(owner, apex) && (rdata[1]! & 1) === 1,
   )
   return [
-    `FIRST remove the DS record of ${printName(apex)} at the registrar, and wait two days before you change the name servers. Otherwise the domain stops resolving`,
+    `FIRST remove the DS record of ${formatName(apex)} at the registrar, and wait two days before you change the name servers. Otherwise the domain stops resolving`,
     ...entries.map(({ rdata: dnskey }) => {
       const rdata = dsRdata(apex, { dnskey })
-      return `  ${printRr({ owner: apex, rtype: Rtype.DS, rclass: Rclass.IN, ttl: 3600, rdata })}`
+      return `  ${formatRr({ owner: apex, rtype: Rtype.DS, rclass: Rclass.IN, ttl: 3600, rdata })}`
     }),
   ]
 }

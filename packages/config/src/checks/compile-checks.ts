@@ -13,7 +13,7 @@ import {
   type TlsOptions,
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
-import { printDuration } from '@windrose/text'
+import { formatDuration } from '@windrose/text'
 import { type Compilation, report, reportAtKey, reportError, reportMistake } from '../compilation.ts'
 import { localDirOf, localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
@@ -69,7 +69,7 @@ function refuseShortKeeping(
   { keep_connection: keepMs, interval = CHECK_DEFAULTS.intervalMs }: CheckDefaults,
 ): void {
   if (!keepMs || keepMs > interval) return
-  const message = `${printDuration(keepMs)} is not above the interval of ${printDuration(interval)}`
+  const message = `${formatDuration(keepMs)} is not above the interval of ${formatDuration(interval)}`
   reportError(compilation, [...path, 'keep_connection'], message, 'no second probe could use the connection')
 }
 
@@ -85,11 +85,11 @@ function compileCommon(
     source_address,
   } = check
   if (timeout >= interval) {
-    const message = `${printDuration(timeout)} is not below the interval of ${printDuration(interval)}`
+    const message = `${formatDuration(timeout)} is not below the interval of ${formatDuration(interval)}`
     reportError(compilation, [...path, 'timeout'], message, 'a probe must end before the next one starts')
   }
   if (fast_interval !== undefined && fast_interval >= interval) {
-    const message = `${printDuration(fast_interval)} is not below the interval of ${printDuration(interval)}`
+    const message = `${formatDuration(fast_interval)} is not below the interval of ${formatDuration(interval)}`
     reportError(compilation, [...path, 'fast_interval'], message)
   }
   if (check.down_after !== undefined && (check.tolerant ?? 1) > 1) {

@@ -1,4 +1,4 @@
-import { type Name, printName } from '@windrose/dns'
+import { formatName, type Name } from '@windrose/dns'
 import {
   type Check,
   findFront,
@@ -159,7 +159,7 @@ export function withHost(check: Check, host: string | undefined): Check {
 }
 
 function hostOf(name: Name): string {
-  return printName(name).toLowerCase().replace(/\.$/, '')
+  return formatName(name).toLowerCase().replace(/\.$/, '')
 }
 
 /**

@@ -1,5 +1,5 @@
 import { ownerOf } from '../owners.ts'
-import { type DocumentPath, printPath } from '../yaml/document-path.ts'
+import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { Inherited, withInheritedValues } from './inherited-values.ts'
 import type { KeptSettings, SettingsTree } from './keep-settings.ts'
 import { showValue } from './show-value.ts'
@@ -66,11 +66,11 @@ class Comparison {
     })
     const isEdited = [was, is].some(({ parsed }) => parsed !== undefined && !(parsed instanceof Inherited))
     const lines = isEdited ? this.lines : this.inheritedLines
-    lines.push(`${printPath(path)} is ${to}, was ${from}`)
+    lines.push(`${formatPath(path)} is ${to}, was ${from}`)
   }
 
   #compareMappings(path: DocumentPath, was: Value, is: Value): void {
-    const name = printPath(path)
+    const name = formatPath(path)
     const [old, now] = [was, is].map(({ parsed }, i) => this.#orders[i]![name] ?? Object.keys(parsed as object))
     for (const key of new Set([...old!, ...now!])) this.compare([...path, key], inside(was, key), inside(is, key))
     if (!keepsOrder(old!, now!)) this.lines.push(`${name}: order changed`)
@@ -97,7 +97,7 @@ class Comparison {
       else this.compare([...path, i], inside(was, from), inside(is, i))
     }
     const order = earlier.filter((from) => from !== undefined)
-    if (order.some((from, i) => from < (order[i - 1] ?? 0))) this.lines.push(`${printPath(path)}: order changed`)
+    if (order.some((from, i) => from < (order[i - 1] ?? 0))) this.lines.push(`${formatPath(path)}: order changed`)
   }
 
   /** A list may be the short form of a mapping that has it under a key, as that of a pool is. */
@@ -119,7 +119,7 @@ class Comparison {
   }
 
   #describe(path: DocumentPath, was: Value, is: Value): void {
-    const name = printPath(path)
+    const name = formatPath(path)
     const from = show(path, was)
     const to = show(path, is)
     const isEntry = typeof path.at(-1) === 'number' || isNested(was.written) || isNested(is.written)

@@ -2,7 +2,7 @@ import { dirname, relative, resolve } from 'node:path'
 import { shared } from '@windrose/system'
 import { joinSettings, machinePathsIn } from '../owners.ts'
 import type { FileSettings } from '../read-file-settings.ts'
-import { printPath } from '../yaml/document-path.ts'
+import { formatPath } from '../yaml/document-path.ts'
 import { entriesInOrder, type SourceDocument } from '../yaml/source-document.ts'
 
 /** What a configuration was made of, kept to be compared with another one. It may hold secrets. */
@@ -53,7 +53,7 @@ function ordersIn(document: SourceDocument, root: object): SettingsTree['orders'
   const visit = (value: object): void => {
     const keys = Array.isArray(value) ? value.keys() : Object.keys(value)
     if (Array.isArray(keys) && /^\d+$/.test(keys[0] ?? '')) {
-      orders[printPath(path)] = entriesInOrder(document, path, { ...value }).map(([key]) => key)
+      orders[formatPath(path)] = entriesInOrder(document, path, { ...value }).map(([key]) => key)
     }
     for (const key of keys) {
       const inner: unknown = value[key as never]

@@ -5,13 +5,13 @@ import type { DocumentPath } from '../yaml/document-path.ts'
  * a duration or a switch from free text.
  */
 export function showValue(path: DocumentPath, written: unknown, parsed: unknown): string | undefined {
-  const text = print(path, written, parsed)
+  const text = format(path, written, parsed)
   return text !== undefined && text.length <= WIDTH ? text : undefined
 }
 
 const WIDTH = 100
 
-function print(path: DocumentPath, written: unknown, parsed: unknown): string | undefined {
+function format(path: DocumentPath, written: unknown, parsed: unknown): string | undefined {
   if (typeof written !== 'object' || written === null) {
     if (typeof written !== 'string') return String(written)
     const isFreeText = typeof parsed !== 'number' && typeof parsed !== 'boolean'
@@ -22,7 +22,7 @@ function print(path: DocumentPath, written: unknown, parsed: unknown): string | 
   if (keys.length > WIDTH / 3) return undefined
   const isList = Array.isArray(written)
   const parts = keys.map((key) => {
-    const text = print([...path, isList ? Number(key) : key], written[key as never], Object(parsed)[key])
+    const text = format([...path, isList ? Number(key) : key], written[key as never], Object(parsed)[key])
     return isList || text === undefined ? text : `${key}: ${text}`
   })
   if (parts.includes(undefined)) return undefined

@@ -1,4 +1,4 @@
-import { printRr } from '@windrose/dns'
+import { formatRr } from '@windrose/dns'
 import { anySaving, SPOILINGS, save } from '@windrose/system/testing/saved-forms'
 import { zoneRecords } from '@windrose/zone'
 import fc from 'fast-check'
@@ -32,7 +32,7 @@ async function meaningOf(files) {
     services: configuration?.services,
     networks: configuration?.geo.rules.length,
     settings: configuration?.server.settings,
-    records: zones.flatMap((zone) => [...zoneRecords(zone)].map(printRr)),
+    records: zones.flatMap((zone) => [...zoneRecords(zone)].map(formatRr)),
     steered: zones.flatMap(({ steered }) => steered.map(({ owner }) => owner)),
   }
 }

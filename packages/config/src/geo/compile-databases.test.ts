@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { composeMmdb } from '@windrose/geo'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import { readConfiguration } from '../read-configuration.ts'
 import { ZONE_FILE } from '../testing/written-configuration.ts'
 
@@ -24,7 +24,7 @@ zones: { example.org: { records: org.zone, steer: { www: web } } }`
   return {
     databases: configuration?.geo.databases.map((file) => basename(file)),
     isUpdated: configuration?.geo.updated !== undefined,
-    rules: configuration?.geo.rules.map(({ prefix, sites }) => `${printPrefix(prefix)} ${sites}`),
+    rules: configuration?.geo.rules.map(({ prefix, sites }) => `${formatPrefix(prefix)} ${sites}`),
     messages: problems.map(({ position, message }) => `${basename(position.file)}:${position.line} ${message}`),
   }
 }

@@ -1,5 +1,5 @@
 import type { Database, MapRule, NetworkRow } from '@windrose/geo'
-import { type Address, printPrefix, readPrefix } from '@windrose/ip'
+import { type Address, formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position, Problem } from '@windrose/text'
 import { type Compilation, isKnown, report, reportError } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
@@ -48,7 +48,7 @@ export function compileNetworks(
     if (listsSites(compilation, name)) addFile(compilation, known, name, ['geo', 'databases', i])
   })
   for (const { path, privateRows = [] } of databases) {
-    const rows = privateRows.filter(({ prefix }) => !known.seen.has(printPrefix(readPrefix(prefix)!.prefix)))
+    const rows = privateRows.filter(({ prefix }) => !known.seen.has(formatPrefix(readPrefix(prefix)!.prefix)))
     if (rows.length > 0) addRows(compilation, known, path, rows)
   }
   return known.rules
@@ -159,7 +159,7 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
     note('error', ['prefix'], `"${entry.prefix}" is not a prefix`, 'for example 10.20.0.0/16 or "2001:db8::/32"')
     return
   }
-  const text = printPrefix(read.prefix)
+  const text = formatPrefix(read.prefix)
   if (read.hostBitsSet) {
     note('warning', ['prefix'], `${entry.prefix} has bits set beyond its length: taken as ${text}`)
   }

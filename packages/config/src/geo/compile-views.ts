@@ -4,8 +4,8 @@ import {
   CONTINENTS,
   continentOf,
   countryCodes,
+  formatMatcher,
   type MapRule,
-  printMatcher,
   type ViewSpec,
 } from '@windrose/geo'
 import { type Compilation, reportError } from '../compilation.ts'
@@ -43,7 +43,7 @@ export function compileVantages(compilation: Compilation): Vantage[] {
 function plainName(of: AreaMatcher): string {
   if (of.kind === 'country') return of.country
   const named = of.kind === 'continent' && CONTINENTS.find((name) => CONTINENT_CODES[name] === of.continent)
-  return named || printMatcher(of)
+  return named || formatMatcher(of)
 }
 
 /** The vantages, and how clients get their views. */

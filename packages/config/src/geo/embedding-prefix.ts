@@ -1,4 +1,4 @@
-import { containsAddress, EMBEDDING_PREFIXES, embeddedIpv4, maskAddress, type Prefix, printPrefix } from '@windrose/ip'
+import { containsAddress, EMBEDDING_PREFIXES, embeddedIpv4, formatPrefix, maskAddress, type Prefix } from '@windrose/ip'
 
 /** The problem with an IPv6 prefix whose addresses contain IPv4 addresses; undefined for any other prefix. */
 export function embeddingProblem({ address, length }: Prefix): { message: string; hint: string } | undefined {
@@ -7,7 +7,7 @@ export function embeddingProblem({ address, length }: Prefix): { message: string
   const octets = new Uint8Array(4)
   const bits = Math.max(0, length - embeddedIpv4(address, 0, octets))
   return {
-    message: `matches no client: an address of ${printPrefix(around)} is looked up as the IPv4 address that it carries`,
-    hint: `write ${printPrefix({ address: maskAddress(octets, bits), length: bits })}`,
+    message: `matches no client: an address of ${formatPrefix(around)} is looked up as the IPv4 address that it carries`,
+    hint: `write ${formatPrefix({ address: maskAddress(octets, bits), length: bits })}`,
   }
 }

@@ -9,7 +9,7 @@ import {
   type TableProblem,
   withoutTableComments,
 } from '@windrose/geo'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import { decodeText } from '@windrose/system'
 import { findUnreadable } from '@windrose/text'
 import type { Compilation } from '../compilation.ts'
@@ -117,7 +117,7 @@ export function* networksOfTable(
       withoutSite.push({ line, problem: `${problem}; the line is skipped` })
       continue
     }
-    const prefix = place === undefined ? row.prefix : printPrefix(place.prefix)
+    const prefix = place === undefined ? row.prefix : formatPrefix(place.prefix)
     const written = {
       prefix,
       sites: own,

@@ -1,4 +1,4 @@
-import { buildPrefixList, type Prefix, type PrefixList, printPrefix, readPrefix } from '@windrose/ip'
+import { buildPrefixList, formatPrefix, type Prefix, type PrefixList, readPrefix } from '@windrose/ip'
 import { type Compilation, reportError, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
@@ -17,7 +17,7 @@ export function readPrefixAt(compilation: Compilation, path: DocumentPath, text:
   if (read === undefined) {
     reportError(compilation, path, `"${text}" is not a prefix`, 'for example 192.0.2.0/24 or "2001:db8::/32"')
   } else if (read.hostBitsSet) {
-    const taken = printPrefix(read.prefix)
+    const taken = formatPrefix(read.prefix)
     const message = `${text} has bits set beyond its length: taken as ${taken}`
     const hint = `write ${taken}, or ${text.slice(0, text.indexOf('/'))} for one address`
     reportMistake(compilation, { path, message, hint })

@@ -1,7 +1,7 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { type AreaMatcher, areaProblem, type Database, readAreaKey } from '@windrose/geo'
 import type { Service } from '@windrose/steering'
-import { isPoolReference, printPlainCount, serviceOfId } from '@windrose/text'
+import { formatPlainCount, isPoolReference, serviceOfId } from '@windrose/text'
 import { type Compilation, isLeftOut, reportError, reportUnchecked } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
@@ -60,7 +60,7 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
         {
           name: `guarantees[${index}]${team === undefined ? '' : ` of team ${team}`}`,
           ...(team !== undefined && { team }),
-          text: printGuarantee(written),
+          text: formatGuarantee(written),
           at,
           clients,
           services: indexes,
@@ -80,7 +80,7 @@ export function compileGuarantees(compilation: Compilation, known: Known): Pick<
 function findCopiedZones({ zones, templates }: Known, services: ReadonlySet<number>): readonly string[] {
   return zones.flatMap(({ apex, secondaries, steered }) => {
     if (secondaries === undefined) return []
-    const name = printName(apex).toLowerCase()
+    const name = formatName(apex).toLowerCase()
     const answering = [...steered, ...templates.filter(({ zone }) => zone === name)]
     return answering.some(({ service }) => services.has(service)) ? name : []
   })
@@ -173,7 +173,7 @@ function findSites({ compilation, path, sites }: Entry, names: readonly string[]
   })
 }
 
-function printGuarantee({
+function formatGuarantee({
   clients,
   service,
   served_by: sites,
@@ -186,10 +186,10 @@ function printGuarantee({
   const how = sites === undefined ? (within === undefined ? '' : ` within ${within} km`) : ` by ${sites.join(', ')}`
   const under = load === undefined ? '' : ` at a load of ${load}`
   const subject = service === undefined ? who : `${who} of ${service}`
-  return `${subject} served${how}${under}${printLoss(survives ?? lost)}`
+  return `${subject} served${how}${under}${formatLoss(survives ?? lost)}`
 }
 
-function printLoss(sites: number | undefined): string {
+function formatLoss(sites: number | undefined): string {
   if (sites === undefined) return ', whatever fails'
-  return sites === 0 ? ' with all sites up' : ` with up to ${printPlainCount(sites, 'site')} down`
+  return sites === 0 ? ' with all sites up' : ` with up to ${formatPlainCount(sites, 'site')} down`
 }

@@ -1,4 +1,4 @@
-import { isWildcard, type Name, parentName, printName } from '@windrose/dns'
+import { formatName, isWildcard, type Name, parentName } from '@windrose/dns'
 import { containsAddress, type Prefix, readAddress } from '@windrose/ip'
 
 /** What the platform's file gives to a team. */
@@ -32,10 +32,10 @@ export function teamOfName<Own extends TeamGrant>(teams: readonly Own[] | undefi
   if (teams === undefined) return undefined
   const byName = indexOf(teams)
   // A wildcard answers for the names below its parent, so only their owner has it.
-  let found = isWildcard(name) ? undefined : byName.get(printName(name).toLowerCase())
+  let found = isWildcard(name) ? undefined : byName.get(formatName(name).toLowerCase())
   for (let above = name; found === undefined && above.length > 1;) {
     above = parentName(above)
-    found = byName.get(`*.${printName(above).toLowerCase()}`)
+    found = byName.get(`*.${formatName(above).toLowerCase()}`)
   }
   return found as Own | undefined
 }

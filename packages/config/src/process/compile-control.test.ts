@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { printPrefix } from '@windrose/ip'
+import { formatPrefix } from '@windrose/ip'
 import { listProblems, readWritten } from '../testing/written-configuration.ts'
 
 const write = (control: string): string => `listen: 127.0.0.1:5300\nzones: {}\ncontrol: { ${control} }\n`
@@ -11,8 +11,8 @@ test('reads prefixes of readers and proxies, and finds the header in any case', 
   const text = write('readers: [10.0.0.0/8], proxy: { addresses: [192.0.2.80], header: X-Auth-User }')
   const { configuration } = await readWritten(text)
   const { readers, proxy } = configuration!.control
-  expect(readers.map(printPrefix)).toEqual(['10.0.0.0/8'])
-  expect(proxy!.addresses.map(printPrefix)).toEqual(['192.0.2.80/32'])
+  expect(readers.map(formatPrefix)).toEqual(['10.0.0.0/8'])
+  expect(proxy!.addresses.map(formatPrefix)).toEqual(['192.0.2.80/32'])
   expect(proxy).toMatchObject({ header: 'x-auth-user', role: 'read' })
 })
 

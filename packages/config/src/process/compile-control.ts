@@ -1,11 +1,11 @@
 import { createSecureContext } from 'node:tls'
 import {
   containsAddress,
+  formatAddress,
+  formatSocketAddress,
   isLoopback,
   isWildcard,
   type Prefix,
-  printAddress,
-  printSocketAddress,
   readAddress,
   readSocketAddress,
   type SocketAddress,
@@ -30,7 +30,7 @@ export function compileControl(compilation: Compilation, taken: readonly SocketA
     const read = readSocketAddress(text)
     if ('problem' in read) reportError(compilation, path, read.problem, read.hint)
     else if (read.port !== 0 && others.some((other) => sameSocket(other, read))) {
-      reportError(compilation, path, `${printSocketAddress(read)} is taken by "listen"`, 'choose another port')
+      reportError(compilation, path, `${formatSocketAddress(read)} is taken by "listen"`, 'choose another port')
     } else {
       others.push(read)
       return [read]
@@ -78,7 +78,7 @@ function compileProxy(
   const path = ['control', 'proxy', 'addresses']
   const addresses = readPrefixes(compilation, path, texts)
   const isOwn = (prefix: Prefix): boolean =>
-    isLoopback({ address: printAddress(prefix.address) }) || LOOPBACK.some((own) => containsAddress(prefix, own))
+    isLoopback({ address: formatAddress(prefix.address) }) || LOOPBACK.some((own) => containsAddress(prefix, own))
   if (addresses.some(isOwn)) {
     const hint = 'let the proxy connect to an address that other machines reach'
     reportError(compilation, path, 'on loopback every user of this machine could use any name', hint)

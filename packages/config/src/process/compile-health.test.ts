@@ -280,10 +280,10 @@ describe('views', () => {
 })
 
 /** `all(page, any(port, deep!))`: `!` is critical, `~` observed. */
-function print(rule: CheckRule): string {
+function format(rule: CheckRule): string {
   if (rule.kind === 'check') return `${rule.check}${rule.critical ? '!' : ''}${rule.observe ? '~' : ''}`
   const word = rule.word === 'at_least' ? `${rule.least}_of` : rule.word
-  return `${word}(${rule.of.map(print).join(', ')})`
+  return `${word}(${rule.of.map(format).join(', ')})`
 }
 
 describe('the checks of a service', () => {
@@ -298,7 +298,7 @@ describe('the checks of a service', () => {
     ['[{ any: [page, port] }]', 'any(page, port)'],
   ])('%s are %s', async (checks, expected) => {
     const { endpoints } = await compile(withHealth('{}', `checks: ${checks}`))
-    expect(print(endpoints[0]!.rule)).toBe(expected)
+    expect(format(endpoints[0]!.rule)).toBe(expected)
     expect(endpoints[0]!.targets).toHaveLength(new Set(checks.match(/page|port|deep/g)).size)
   })
 

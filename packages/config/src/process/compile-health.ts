@@ -1,4 +1,4 @@
-import { isLoopback, printSocketAddress, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import { formatSocketAddress, isLoopback, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { type FleetKeys, readFleetKeys, readPrivateKey, readRedisUrl } from '@windrose/system'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localDirOf } from '../files/local-file.ts'
@@ -81,7 +81,7 @@ function compileKeys(
 
 function compileControlServer(compilation: Compilation, text: string, i: number): string[] {
   const read = readSocketAddress(text)
-  if (!('problem' in read) && read.port > 0) return [printSocketAddress(read)]
+  if (!('problem' in read) && read.port > 0) return [formatSocketAddress(read)]
   const path = ['health', 'control', i]
   if ('problem' in read) reportError(compilation, path, read.problem, read.hint)
   else reportError(compilation, path, 'needs a port other than 0')

@@ -1,4 +1,4 @@
-import { printSocketAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import { formatSocketAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { type Compilation, type ConfigurationOptions, reportError } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
@@ -26,7 +26,7 @@ export function compileListen(
     const read = readSocketAddress(text)
     if ('problem' in read) refuse(read.problem, read.hint)
     else if (read.port !== 0 && listen.some((other) => sameSocket(other, read))) {
-      refuse(`${printSocketAddress(read)} is listed twice`)
+      refuse(`${formatSocketAddress(read)} is listed twice`)
     } else listen.push(read)
   })
   return listen

@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs'
 import { resolve } from 'node:path'
 import { reasonOf } from '@windrose/system'
-import { matchGlob, printFirst } from '@windrose/text'
+import { formatFirst, matchGlob } from '@windrose/text'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { Configuration, NotifyTarget, ReceiverFile, ReceiverUrl } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
@@ -147,7 +147,7 @@ function warnOfUnmatched(
   for (const [i, pattern] of patterns.entries()) {
     if (matchesService(pattern, team, known)) continue
     const hint = 'name a service of "services"; "*" stands for any characters'
-    const message = `"${pattern}" matches no service${printOwner(team)}`
+    const message = `"${pattern}" matches no service${formatOwner(team)}`
     report(compilation, { severity: 'warning', path: [...path, 'services', i], message, hint })
   }
 }
@@ -158,14 +158,14 @@ export function findServicesProblem({ services = [], team }: NotifyTarget, known
   const unknown = services.filter((pattern) => !matchesService(pattern, team, known)).map((one) => `"${one}"`)
   return unknown.length === 0
     ? undefined
-    : `no service${printOwner(team)} matches ${printFirst(unknown, 3)} in "services" of the receiver`
+    : `no service${formatOwner(team)} matches ${formatFirst(unknown, 3)} in "services" of the receiver`
 }
 
 function lacksTeam(team: string | undefined, { teams = [] }: Known): boolean {
   return team !== undefined && !teams.some(({ name }) => name === team)
 }
 
-function printOwner(team: string | undefined): string {
+function formatOwner(team: string | undefined): string {
   return team === undefined ? '' : ` of team ${team}`
 }
 

@@ -1,4 +1,4 @@
-import { printPrefix } from '@windrose/ip'
+import { formatPrefix } from '@windrose/ip'
 import { listProblems, readWritten } from '../testing/written-configuration.ts'
 import { ROOT_SERVERS } from './root-servers.ts'
 
@@ -13,7 +13,7 @@ test('listeners for the PROXY protocol come beside the ordinary ones', async () 
   const { configuration } = await readWritten(withProxy('[127.0.0.1:5301]', '[127.0.0.1, "2001:db8::/32"]'))
   expect(configuration!.listen).toHaveLength(2)
   expect(configuration!.proxyProtocol!.listen).toEqual([{ address: '127.0.0.1', family: 4, port: 5301 }])
-  expect(configuration!.proxyProtocol!.from.map(printPrefix)).toEqual(['127.0.0.1/32', '2001:db8::/32'])
+  expect(configuration!.proxyProtocol!.from.map(formatPrefix)).toEqual(['127.0.0.1/32', '2001:db8::/32'])
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import { isLoopback, isWildcard, printSocketAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import { formatSocketAddress, isLoopback, isWildcard, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { type Compilation, report, reportError, reportMistake } from '../compilation.ts'
 import type { ProxyProtocol } from '../configuration.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
@@ -20,12 +20,12 @@ export function compileProxyProtocol(
     else if (read.port === 0) reportError(compilation, path, 'needs a port other than 0')
     else if (ordinary.some((other) => overlaps(other, read))) {
       const hint = 'choose another port: a listener takes queries either with the header or without it'
-      reportError(compilation, path, `${printSocketAddress(read)} is taken by "listen"`, hint)
+      reportError(compilation, path, `${formatSocketAddress(read)} is taken by "listen"`, hint)
     } else if (listen.some((other) => overlaps(other, read))) {
       reportError(
         compilation,
         path,
-        `${printSocketAddress(read)} overlaps with an earlier address`,
+        `${formatSocketAddress(read)} overlaps with an earlier address`,
         'remove one of them',
       )
     } else listen.push(read)
@@ -43,7 +43,7 @@ export function compileProxyProtocol(
   const isWhole = from.length === settings.from.length && listen.length === settings.listen.length
   for (const [i, listener] of isWhole ? listen.entries() : []) {
     if (from.some(({ address }) => (address.length === 4 ? 4 : 6) === listener.family)) continue
-    const message = `${printSocketAddress(listener)} drops every query: "from" has no IPv${listener.family} network`
+    const message = `${formatSocketAddress(listener)} drops every query: "from" has no IPv${listener.family} network`
     const hint = 'add the address of your proxy to "from", or remove this listener'
     reportMistake(compilation, { path: [...PATH, 'listen', i], message, hint })
   }

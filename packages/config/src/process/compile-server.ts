@@ -2,8 +2,8 @@ import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import {
   buildPrefixList,
+  formatSocketAddress,
   isLoopback,
-  printSocketAddress,
   readPrefix,
   readServerAddress,
   SERVER_EXAMPLE,
@@ -109,7 +109,7 @@ function compileCookieSecret(compilation: Compilation, name: string, i: number):
 function compileResolvers(compilation: Compilation, resolvers: ServerSettings['resolvers']): readonly string[] {
   return resolvers.flatMap((text, i) => {
     const read = readServerAddress(text)
-    if (read !== undefined) return [printSocketAddress(read)]
+    if (read !== undefined) return [formatSocketAddress(read)]
     const message = `"${text}" is not the address of a resolver`
     reportError(compilation, ['server', 'resolvers', i], message, SERVER_EXAMPLE)
     return []

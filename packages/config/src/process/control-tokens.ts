@@ -108,7 +108,7 @@ const schema = z.record(
 
 const ISSUED = /sha256: ["']?([0-9a-f]{64})["']? +# issued (\d{4}-\d\d-\d\dT[\d:]{8}Z)/g
 
-/** Reads what `printTokens` wrote. */
+/** Reads what `formatTokens` wrote. */
 export function readTokens(text: string): readonly KeptToken[] | { readonly problem: string } {
   const unreadable = findTextProblem(text)
   if (unreadable !== undefined) return { problem: unreadable }
@@ -142,7 +142,7 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
   }
 }
 
-export function printTokens(tokens: readonly KeptToken[]): string {
+export function formatTokens(tokens: readonly KeptToken[]): string {
   const entries = tokens.map(({ name, issued, ...token }) => {
     const sha256 = new Scalar(token.sha256)
     if (issued !== undefined) sha256.comment = ` issued ${issued}`

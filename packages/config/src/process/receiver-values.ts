@@ -73,13 +73,13 @@ const LINE_MAX = 16_384
 /** Reads certificates in PEM (RFC 7468). Node.js would take any text, and then trust nobody. */
 export function readAuthorities(text: string): ReceiverValue {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)]
-  const value = blocks.map(([, base64]) => printCertificate(base64!)).join('')
+  const value = blocks.map(([, base64]) => formatCertificate(base64!)).join('')
   return value === ''
     ? { problem: 'no valid certificate: expected PEM, with "-----BEGIN CERTIFICATE-----"' }
     : { value }
 }
 
-function printCertificate(base64: string): string {
+function formatCertificate(base64: string): string {
   try {
     return new X509Certificate(Buffer.from(base64, 'base64')).toString()
   } catch {

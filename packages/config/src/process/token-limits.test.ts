@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { parse } from 'yaml'
-import { printTokens, readTokens } from './control-tokens.ts'
+import { formatTokens, readTokens } from './control-tokens.ts'
 
 const read = (more: object) =>
-  readTokens(printTokens([{ name: 'a', role: 'register', sha256: 'a'.repeat(64), ...more }]))
+  readTokens(formatTokens([{ name: 'a', role: 'register', sha256: 'a'.repeat(64), ...more }]))
 
 test('the token file keeps the limits of a token', () => {
   const limits = { sites: ['fra'], services: ['*.example.com'], sources: ['endpoint:*'], networks: ['2001:db8::/32'] }
@@ -37,7 +37,7 @@ test.each([
 test.each(['a', '1'])('the start of a token is a comment (hash of %s)', (digit) => {
   const earlier = { role: 'read', sha256: digit.repeat(64), expires: '2027-04-01T00:00:00Z' }
   const token = { name: 'a', ...earlier, issued: '2027-01-01T00:00:00Z' }
-  const text = printTokens([token])
+  const text = formatTokens([token])
   expect(parse(text)).toEqual({ a: earlier })
   expect(readTokens(text.replaceAll('\n', '\r\n'))).toEqual([token])
   expect(readTokens(text.replace('2027-01', '2027-13'))).toEqual([{ name: 'a', ...earlier }])
@@ -50,7 +50,7 @@ test('each token of a file keeps its own start, or its lack of one', async () =>
   await fc.assert(
     fc.property(fc.uniqueArray(token, { selector: (one) => one.sha256 }), (drawn) => {
       const tokens = drawn.map((one, i) => ({ name: `t${i}`, role: 'read', ...one }))
-      expect(readTokens(printTokens(tokens))).toEqual(tokens)
+      expect(readTokens(formatTokens(tokens))).toEqual(tokens)
     }),
   )
 })

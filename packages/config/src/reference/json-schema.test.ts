@@ -8,7 +8,7 @@ import { teamFileSchema } from '../schema/team.ts'
 import { listSchemaKeys } from '../testing/schema-keys.ts'
 import { configurationJsonSchema } from './json-schema.ts'
 import { listKeys } from './list-keys.ts'
-import { printType } from './print-type.ts'
+import { formatType } from './print-type.ts'
 
 interface Node {
   readonly description?: string
@@ -68,7 +68,7 @@ describe('the reference of the keys', () => {
   })
 
   test('a type that the page does not define is refused', () => {
-    expect(() => printType({ type: 'string', title: 'colour' }, {})).toThrow('unknown type "colour"')
+    expect(() => formatType({ type: 'string', title: 'colour' }, {})).toThrow('unknown type "colour"')
   })
 
   test('the reference has the description of every key that the schema accepts', () => {

@@ -49,7 +49,7 @@ export function listKeys(root: JsonSchema): readonly ListedKey[] {
 
 function describeKey(node: JsonSchema, path: string, way: readonly string[], isInRequired: boolean): ListedKey {
   const [meaning = '', stated] = (node.description ?? '').split(' Default: ')
-  const defaultText = stated?.replace(/\.$/, '') ?? printDefault(node)
+  const defaultText = stated?.replace(/\.$/, '') ?? formatDefault(node)
   const [, checkKey = ''] = path.split(/^checks\.\*\./)
   const checkTypes =
     KEY_TYPES[checkKey] ?? KEY_TYPES[checkKey.split('.', 2).join('.')] ?? KEY_TYPES[checkKey.split('.')[0]!]
@@ -60,7 +60,7 @@ function describeKey(node: JsonSchema, path: string, way: readonly string[], isI
   return { path, section: path.split(/[.[]/)[0]!, way, node, meaning, defaultText, isRequired, checkTypes, neededBy }
 }
 
-function printDefault({ default: value, properties }: JsonSchema): string | undefined {
+function formatDefault({ default: value, properties }: JsonSchema): string | undefined {
   if (value === undefined) return undefined
   if (typeof value === 'boolean') return value ? '`on`' : '`off`'
   if (typeof value !== 'object' || value === null) return `\`${value}\``

@@ -5,7 +5,7 @@ import { CHECK_TYPES } from '../schema/check.ts'
 import { configurationSchema } from '../schema/settings.ts'
 import { teamFileSchema } from '../schema/team.ts'
 import { type ListedKey, listKeys } from './list-keys.ts'
-import { printType, TYPES } from './print-type.ts'
+import { formatType, TYPES } from './print-type.ts'
 
 /** A key that needs a restart, with all keys below it. The package `snapshot` decides that, and comes after this one. */
 export interface Restart {
@@ -25,16 +25,16 @@ const TITLED: Readonly<Record<string, string>> = {
 }
 
 /** The generated part of docs/configuration-keys.md. Throws if a key has no default and is not required. */
-export function printReference(restarts: readonly Restart[]): string {
+export function formatReference(restarts: readonly Restart[]): string {
   const root = jsonSchemaOf(configurationSchema)
   const keys = listKeys(root)
   const sections = [...new Set(keys.map(({ section }) => section))]
   // A key states how a change takes effect only if that differs from the nearest key above it.
   const changeOf = (key: ListedKey): string | undefined => {
     const above = keys.filter(({ way }) => way.length < key.way.length && way.every((step, i) => step === key.way[i]))
-    const own = printChange(key, restarts)
+    const own = formatChange(key, restarts)
     const parent = above.at(-1)
-    return parent !== undefined && printChange(parent, restarts) === own ? undefined : own
+    return parent !== undefined && formatChange(parent, restarts) === own ? undefined : own
   }
   const blocks = [
     wrap(`Sections: ${sections.map((name) => link(name)).join(', ')}, and [a team's file](#a-teams-file).`),
@@ -47,21 +47,21 @@ export function printReference(restarts: readonly Restart[]): string {
         .filter((key) => key.section === section)
         .flatMap((key) => [
           `${key.path === section ? '##' : '###'} \`${key.path}\``,
-          ...printKey(key, root, changeOf(key)),
-          ...(key.path === 'checks' ? printCheckTypes(keys) : []),
+          ...formatKey(key, root, changeOf(key)),
+          ...(key.path === 'checks' ? formatCheckTypes(keys) : []),
         ]),
     ]),
-    ...printTeamFile(keys),
+    ...formatTeamFile(keys),
   ]
   return blocks.join('\n\n')
 }
 
-function printKey(key: ListedKey, root: JsonSchema, change?: string): readonly string[] {
+function formatKey(key: ListedKey, root: JsonSchema, change?: string): readonly string[] {
   const { node, meaning, checkTypes } = key
   const facts = [
-    `Type: ${printType(node, root)}`,
-    printDefault(key),
-    checkTypes && `Types of check: ${isCommon(key) ? 'all but `push`' : printWords(checkTypes)}`,
+    `Type: ${formatType(node, root)}`,
+    formatDefault(key),
+    checkTypes && `Types of check: ${isCommon(key) ? 'all but `push`' : formatWords(checkTypes)}`,
     change,
   ].filter(Boolean)
   const linked = meaning.replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, '[$1]($1)')
@@ -69,19 +69,19 @@ function printKey(key: ListedKey, root: JsonSchema, change?: string): readonly s
 }
 
 /** What holds if the key is left out. Empty for an optional key without a default. */
-function printDefault({ path, defaultText, isRequired, neededBy }: ListedKey): string {
+function formatDefault({ path, defaultText, isRequired, neededBy }: ListedKey): string {
   if (isRequired) return 'Required'
   if (defaultText === undefined)
     throw new Error(`${path} is optional and has no default: end its description with "Default: none." or the default`)
   return [
     defaultText !== 'none' && `Default: ${defaultText}`,
-    neededBy.length > 0 && `Required for ${printWords(neededBy)}`,
+    neededBy.length > 0 && `Required for ${formatWords(neededBy)}`,
   ]
     .filter(Boolean)
     .join('. ')
 }
 
-function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
+function formatChange({ way }: ListedKey, restarts: readonly Restart[]): string {
   const owner = ownerOf(way)
   if (owner === 'both')
     return 'Some keys in this section are fleet settings, and others are machine settings: see each key'
@@ -97,7 +97,7 @@ function printChange({ way }: ListedKey, restarts: readonly Restart[]): string {
 }
 
 /** Which keys each type of check takes. */
-function printCheckTypes(keys: readonly ListedKey[]): readonly string[] {
+function formatCheckTypes(keys: readonly ListedKey[]): readonly string[] {
   const ofChecks = keys.filter(({ checkTypes, way }) => checkTypes !== undefined && way.length === 2)
   const links = (some: readonly ListedKey[]): string => some.map(({ path, way }) => link(path, way.at(-1))).join(', ')
   const items = CHECK_TYPES.map((type) => {
@@ -120,7 +120,7 @@ function isCommon({ checkTypes }: ListedKey): boolean {
 }
 
 /** Sections that equal those of the platform's file link to them, and do not repeat their keys. */
-function printTeamFile(platform: readonly ListedKey[]): readonly string[] {
+function formatTeamFile(platform: readonly ListedKey[]): readonly string[] {
   const root = jsonSchemaOf(teamFileSchema)
   const keys = listKeys(root)
   const isShared = ({ path, node }: ListedKey): boolean =>
@@ -135,7 +135,7 @@ function printTeamFile(platform: readonly ListedKey[]): readonly string[] {
         const same = shared.includes(key)
           ? ` A team writes this section with the same keys as the platform: see ${link(key.path)}.`
           : ''
-        return [`### ${TEAM}\`${key.path}\``, ...printKey({ ...key, meaning: key.meaning + same }, root)]
+        return [`### ${TEAM}\`${key.path}\``, ...formatKey({ ...key, meaning: key.meaning + same }, root)]
       }),
   ]
 }
@@ -145,13 +145,13 @@ function link(path: string, text: string = path): string {
   return `[\`${text}\`](#${path.replace(/\W/g, '')})`
 }
 
-function printWords(words: readonly string[]): string {
+function formatWords(words: readonly string[]): string {
   return words.map((word) => `\`${word}\``).join(', ')
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const print = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
-  return [print(head), `|${'---|'.repeat(head.length)}`, ...rows.map(print)].join('\n')
+  const format = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+  return [format(head), `|${'---|'.repeat(head.length)}`, ...rows.map(format)].join('\n')
 }
 
 /** Breaks lines between words, but not within `code`. */

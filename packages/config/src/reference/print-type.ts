@@ -1,4 +1,4 @@
-import { printNumber } from '@windrose/text'
+import { formatNumber } from '@windrose/text'
 import type { JsonSchema } from '../schema/allowed-keys.ts'
 
 /** The notation of types. A schema chooses one by its title, which may go on with a range: `duration from 1s to 1h`. */
@@ -29,8 +29,8 @@ export const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** The type of a value, in Markdown. Throws if a title is not in the notation. */
-export function printType(node: JsonSchema, root: JsonSchema): string {
-  return joinForms(printForms(node, root))
+export function formatType(node: JsonSchema, root: JsonSchema): string {
+  return joinForms(formatForms(node, root))
 }
 
 function joinForms(forms: readonly string[]): string {
@@ -38,24 +38,24 @@ function joinForms(forms: readonly string[]): string {
   return areWords ? `one of ${forms.join(', ')}` : forms.join(' or ')
 }
 
-function printForms(node: JsonSchema, root: JsonSchema): readonly string[] {
+function formatForms(node: JsonSchema, root: JsonSchema): readonly string[] {
   const { title, $ref, anyOf } = node
   if (title !== undefined && node.properties !== undefined) return [`[${title}](#${title})`]
   if (title !== undefined) {
     if (!Object.hasOwn(TYPES, title.split(' from ')[0]!)) throw new Error(`unknown type "${title}": add it to TYPES`)
     return [title]
   }
-  if ($ref !== undefined) return printForms(root.$defs![$ref.replace('#/$defs/', '')]!, root)
-  if (anyOf !== undefined) return [...new Set(anyOf.flatMap((form) => printForms(form, root)))]
+  if ($ref !== undefined) return formatForms(root.$defs![$ref.replace('#/$defs/', '')]!, root)
+  if (anyOf !== undefined) return [...new Set(anyOf.flatMap((form) => formatForms(form, root)))]
   const words = node.enum ?? (node.const === undefined ? undefined : [node.const])
   if (words !== undefined) return [...new Set(words.map((word) => `\`${word === false ? 'off' : word}\``))]
-  return [printPlain(node, root)]
+  return [formatPlain(node, root)]
 }
 
-function printPlain(node: JsonSchema, root: JsonSchema): string {
+function formatPlain(node: JsonSchema, root: JsonSchema): string {
   const { type, items, prefixItems = [], additionalProperties: named, maxLength, minItems, maxItems } = node
   const inner = (of: JsonSchema): string => {
-    const forms = printForms(of, root)
+    const forms = formatForms(of, root)
     return forms.length === 1 ? forms[0]! : `(${joinForms(forms)})`
   }
   switch (type) {
@@ -63,13 +63,13 @@ function printPlain(node: JsonSchema, root: JsonSchema): string {
       return maxLength === undefined ? 'text' : `text of up to ${maxLength} characters`
     case 'integer':
     case 'number':
-      return `${type} ${printRange(node)}`
+      return `${type} ${formatRange(node)}`
     case 'object':
       return typeof named === 'object' ? `mapping from names to ${inner(named)}` : 'mapping'
     case 'array': {
       if (prefixItems.length > 0)
         return `list of one ${prefixItems.map(inner).join(', one ')}, followed by any number of ${inner(items!)} items`
-      const most = maxItems === undefined ? '' : ` (at most ${printNumber(maxItems)} items)`
+      const most = maxItems === undefined ? '' : ` (at most ${formatNumber(maxItems)} items)`
       return `${minItems ? 'non-empty ' : ''}list of ${inner(items!)}${most}`
     }
     default:
@@ -77,7 +77,7 @@ function printPlain(node: JsonSchema, root: JsonSchema): string {
   }
 }
 
-function printRange({ minimum, exclusiveMinimum, maximum }: JsonSchema): string {
+function formatRange({ minimum, exclusiveMinimum, maximum }: JsonSchema): string {
   if (exclusiveMinimum === undefined) return `from ${minimum} to ${maximum}`
   return `above ${exclusiveMinimum}${maximum === undefined ? '' : `, up to ${maximum}`}`
 }

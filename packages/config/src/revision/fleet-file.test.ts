@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { FILES_FORMAT } from '@windrose/migrations'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import { readConfiguration } from '../read-configuration.ts'
 import { listProblems, readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 import { layOutRevision } from './lay-out-revision.ts'
@@ -107,7 +107,7 @@ zones:
       'zones["example.org"].updates[0].tsig',
     ])
     expect(configuration.guarantees).toBeUndefined()
-    expect(printProblems((await read('gslb.yaml', NEEDS.replace('[db]', '[dbb]'), true)).problems)).toContain('dbb')
+    expect(formatProblems((await read('gslb.yaml', NEEDS.replace('[db]', '[dbb]'), true)).problems)).toContain('dbb')
   })
 
   test.each([

@@ -6,7 +6,7 @@ import { textOf } from '../files/file-content.ts'
 import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
 import { digestOfContents, readAgain } from '../files/read-again.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
-import { joinSettings, printFleetSettings } from '../owners.ts'
+import { formatFleetSettings, joinSettings } from '../owners.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { isError } from '../problems/is-error.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
@@ -151,5 +151,5 @@ export function hasSettingsOf(revision: RevisionFiles, { file, settings }: FileS
   const problems: Problem[] = []
   const again = readFileSettings(file, { reader, problems })
   if (again === undefined || problems.some(isError)) return false
-  return printFleetSettings(joinSettings(again.settings, settings)) === printFleetSettings(settings)
+  return formatFleetSettings(joinSettings(again.settings, settings)) === formatFleetSettings(settings)
 }

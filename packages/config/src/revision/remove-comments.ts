@@ -3,7 +3,7 @@ import { withoutTableComments } from '@windrose/geo'
 import { digestOf, masterTextOf, textOf } from '../files/file-content.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { isYamlName, siteTest } from '../geo/read-network-csv.ts'
-import { printFleetSettings } from '../owners.ts'
+import { formatFleetSettings } from '../owners.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -98,7 +98,7 @@ function hashEdited(
   skipsLocal = false,
 ): string {
   const isLocal = localFileTest(read)
-  const settings = printFleetSettings(read.settings)
+  const settings = formatFleetSettings(read.settings)
   return reader.revision(read.file, settings, (path, own) => {
     if (!isLocal(path)) return edit(path, own)
     return skipsLocal ? undefined : own

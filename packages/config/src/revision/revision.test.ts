@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import fc from 'fast-check'
 import { parse } from 'yaml'
 import { ownerOf } from '../owners.ts'
@@ -36,7 +36,7 @@ async function errorsOf(text, own = MACHINE, files = {}) {
   const file = write({ 'ns1.yaml': own, 'disk.zone': ZONE_FILE })
   const revision = { files: { 'windrose.yaml': text, z: ZONE_FILE, ...files } }
   const { problems } = await readConfiguration(file, { revision })
-  return printProblems(problems.filter(({ severity }) => severity === 'error')).replaceAll(`${dirname(file)}/`, '')
+  return formatProblems(problems.filter(({ severity }) => severity === 'error')).replaceAll(`${dirname(file)}/`, '')
 }
 
 test('every key of the schema is a fleet setting or a machine setting', () => {
@@ -107,7 +107,7 @@ test('any octets survive as a text', async () => {
 async function send(files) {
   const file = write({ 'ns1.yaml': MACHINE })
   const { configuration, contents, problems } = await readConfiguration(file, { revision: { files }, isSent: true })
-  return { configuration, stored: revisionIn(contents, file), printed: printProblems(problems, { color: false }) }
+  return { configuration, stored: revisionIn(contents, file), printed: formatProblems(problems, { color: false }) }
 }
 
 const BASE = 'x-base: &base { type: http, headers: { Authorization: SECRET }, path: /a }\n'
@@ -135,7 +135,7 @@ test.each([
     const files = { 'windrose.yaml': text }
     const packed = await packRevision(write(files))
     const sent = await send(files)
-    for (const printed of [printProblems(packed.problems, { color: false }), sent.printed]) {
+    for (const printed of [formatProblems(packed.problems, { color: false }), sent.printed]) {
       expect(printed).toMatch(/windrose.yaml:\d+:\d+: .*a revision cannot hold a secret/)
       expect(printed).not.toContain('SECRET')
     }
@@ -252,7 +252,7 @@ test.each([
   [`${FLEET}sits: {}`, 'sits'],
 ])('packing refuses %j', async (text, message) => {
   writeFileSync(join(root, 'outside.zone'), ZONE_FILE)
-  const printed = printProblems((await packRevision(write({ 'new.yaml': text, 'windrose.yaml': ZONE_FILE }))).problems)
+  const printed = formatProblems((await packRevision(write({ 'new.yaml': text, 'windrose.yaml': ZONE_FILE }))).problems)
   expect(printed).toContain(message)
   expect(printed).not.toContain('SECRET')
 })

@@ -10,7 +10,7 @@ import {
   EXPIRY_CONCERN_DAYS,
   HTTP_DEFAULTS,
 } from '@windrose/health'
-import { printDuration } from '@windrose/text'
+import { formatDuration } from '@windrose/text'
 import * as z from 'zod'
 import { expectSchema, headerNameSchema, statusesSchema } from './check-expect.ts'
 import { durationBetween } from './duration.ts'
@@ -225,12 +225,12 @@ const checkSchema = z.strictObject({
   interval: durationBetween(100, 86_400_000)
     .optional()
     .describe(
-      `The time from the start of one probe to the start of the next. Default: \`${printDuration(CHECK_DEFAULTS.intervalMs)}\`, or twice \`timeout\` or \`fast_interval\` if that is longer.`,
+      `The time from the start of one probe to the start of the next. Default: \`${formatDuration(CHECK_DEFAULTS.intervalMs)}\`, or twice \`timeout\` or \`fast_interval\` if that is longer.`,
     ),
   timeout: durationBetween(10, 3_600_000)
     .optional()
     .describe(
-      `How long a whole probe may take. The timeout must be shorter than \`interval\`. Default: half of \`interval\`, but at most \`${printDuration(defaultTimeoutMs(Infinity))}\`.`,
+      `How long a whole probe may take. The timeout must be shorter than \`interval\`. Default: half of \`interval\`, but at most \`${formatDuration(defaultTimeoutMs(Infinity))}\`.`,
     ),
   jitter: z
     .number()
@@ -258,7 +258,7 @@ const checkSchema = z.strictObject({
   keep_connection: durationOrOff(1000, 3_600_000, '10m')
     .optional()
     .describe(
-      `How long probes may reuse one connection. Reuse saves TLS handshakes. The time must be longer than \`interval\`. You cannot combine this key with a number of \`redirects\`. With \`off\`, each probe opens a new connection. See docs/checks.md#keep_connection. Default: \`${printDuration(KEEP_CONNECTION_MS)}\` where that is possible.`,
+      `How long probes may reuse one connection. Reuse saves TLS handshakes. The time must be longer than \`interval\`. You cannot combine this key with a number of \`redirects\`. With \`off\`, each probe opens a new connection. See docs/checks.md#keep_connection. Default: \`${formatDuration(KEEP_CONNECTION_MS)}\` where that is possible.`,
     ),
   tolerant: integerBetween(1, 100)
     .optional()

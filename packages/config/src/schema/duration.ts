@@ -1,4 +1,4 @@
-import { DURATION_PATTERN, printDuration, readDuration } from '@windrose/text'
+import { DURATION_PATTERN, formatDuration, readDuration } from '@windrose/text'
 import * as z from 'zod'
 
 /** The line after the first is the hint. */
@@ -11,17 +11,17 @@ export function durationBetween(minMs: number, maxMs: number): z.ZodType<number>
     .regex(DURATION_PATTERN, { error: NOT_A_DURATION })
     .transform((text, context) => {
       const durationMs = readDuration(text) ?? 0
-      if (durationMs < minMs) context.addIssue(`must be at least ${printDuration(minMs)}`)
-      if (durationMs > maxMs) context.addIssue(`must be at most ${printDuration(maxMs)}`)
+      if (durationMs < minMs) context.addIssue(`must be at least ${formatDuration(minMs)}`)
+      if (durationMs > maxMs) context.addIssue(`must be at most ${formatDuration(maxMs)}`)
       return durationMs
     })
-    .meta({ title: `duration from ${printDuration(minMs)} to ${printDuration(maxMs)}` })
+    .meta({ title: `duration from ${formatDuration(minMs)} to ${formatDuration(maxMs)}` })
 }
 
 /** How often something is done, within bounds in milliseconds, or `off`. */
 export function intervalOrOff(minMs: number, maxMs: number): z.ZodType<number | 'off' | false> {
   return z.union([z.literal(['off', false]), durationBetween(minMs, maxMs)], {
-    error: `expected off, or a duration from ${printDuration(minMs)} to ${printDuration(maxMs)}`,
+    error: `expected off, or a duration from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`,
   })
 }
 

@@ -4,12 +4,12 @@ import {
   type AreaTable,
   areaProblem,
   type Database,
+  formatMatcher,
   matcherKey,
-  printMatcher,
   readAreaKey,
 } from '@windrose/geo'
 import type { GeoArea, Step } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { type Compilation, report, reportAtKey } from '../compilation.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { listAreaGroups, membersOfArea } from '../geo/named-areas.ts'
@@ -71,7 +71,7 @@ export function compileGeoStep(compilation: Compilation, source: GeoStepSource):
     const members = membersOfArea(compilation.settings, key)
     if (members === undefined) {
       const of = readMatcher(compilation, key, { source, path: position })
-      return [{ of, gets, path: position, label: of === undefined || of === 'default' ? 'default' : printMatcher(of) }]
+      return [{ of, gets, path: position, label: of === undefined || of === 'default' ? 'default' : formatMatcher(of) }]
     }
     for (const of of members) refuseUnknowable(compilation, of, { source, path: position })
     return members.map((of): WrittenArea => ({ of, gets, path: position, label: key, isMember: true }))
@@ -120,7 +120,7 @@ function readMatcher(compilation: Compilation, key: string, { source, path }: Ar
     }
     case 'clients': {
       if (read.hostBitsSet === true) {
-        const message = `${key} has bits set beyond its length: taken as ${printMatcher(read.of)}`
+        const message = `${key} has bits set beyond its length: taken as ${formatMatcher(read.of)}`
         reportAtKey(compilation, { severity: 'warning', path, message })
       }
       refuseUnknowable(compilation, read.of, { source, path })
@@ -172,7 +172,7 @@ function refuseTwice(compilation: Compilation, written: readonly WrittenArea[]):
     else {
       const { file, line, column } = positionOf(compilation.document, first, 'key')
       const hint = `first at ${file}:${line}:${column}`
-      reportAtKey(compilation, { severity: 'error', path, message: `${printMatcher(of)} is listed twice`, hint })
+      reportAtKey(compilation, { severity: 'error', path, message: `${formatMatcher(of)} is listed twice`, hint })
     }
   }
 }
@@ -192,7 +192,7 @@ function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
     named.push({ of, path, label, isList: !gets.fence && gets.steps === undefined })
   }
   const areas = [...merged.values()].map(
-    ({ gets, labels }): GeoArea => ({ label: printFirst([...labels], LISTED), ...gets }),
+    ({ gets, labels }): GeoArea => ({ label: formatFirst([...labels], LISTED), ...gets }),
   )
   const firstLabels = [...merged.values()].map(({ labels: [first] }) => first)
   const withHeads = named.map((one, i) => {

@@ -1,8 +1,8 @@
-import { printName, readName } from '@windrose/dns'
+import { formatName, readName } from '@windrose/dns'
 import { type Check, type CheckLeaf, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import type { Endpoint, Pool } from '@windrose/steering'
-import { formatEndpointId, printFirst } from '@windrose/text'
+import { formatEndpointId, formatFirst } from '@windrose/text'
 import { checkForAddress } from '../checks/inherit-defaults.ts'
 import { compileCheckRules, refuseBadChecks } from '../checks/rules.ts'
 import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
@@ -61,7 +61,7 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
       const sites = inventory.sites.map(({ name }) => name)
       // A team cannot add a site.
       const remedy =
-        compilation.teams === undefined ? 'give it an entry in "sites"' : `the sites are ${printFirst(sites, 10)}`
+        compilation.teams === undefined ? 'give it an entry in "sites"' : `the sites are ${formatFirst(sites, 10)}`
       const hint = suggest(siteName, () => sites, remedy)
       reportAtKey(compilation, { severity: 'error', path: poolPath, message: `there is no site "${siteName}"`, hint })
     }
@@ -169,7 +169,7 @@ function compileEndpoint(
     const isAlias = settings.alias !== undefined
     const name = readName(asciiName(named.endsWith('.') ? named : `${named}.`))
     refuseHostSlip(compilation, [...path, isAlias ? 'alias' : 'cname'], named)
-    if (!('problem' in name)) return { kind: 'name', target: name, text: printName(name), isAlias }
+    if (!('problem' in name)) return { kind: 'name', target: name, text: formatName(name), isAlias }
     reportError(compilation, [...path, isAlias ? 'alias' : 'cname'], `"${named}" is not a name: ${name.problem}`)
     return undefined
   }
@@ -178,7 +178,7 @@ function compileEndpoint(
     return {
       kind: address.length === 16 ? 'ipv6' : 'ipv4',
       target: address,
-      text: printAddress(address),
+      text: formatAddress(address),
       isAlias: false,
     }
   }
@@ -196,7 +196,7 @@ function compileCheckAddress(
 ): string | undefined {
   if (text === undefined) return undefined
   const address = readAddress(text)
-  if (address !== undefined) return printAddress(address)
+  if (address !== undefined) return formatAddress(address)
   reportError(
     compilation,
     path,

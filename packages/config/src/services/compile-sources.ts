@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
-import { printName, readName } from '@windrose/dns'
-import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
+import { formatName, readName } from '@windrose/dns'
+import { formatSocketAddress, readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import type { SourceSettings } from '../schema/source.ts'
 import { asciiName } from '../values/ascii-host.ts'
@@ -90,12 +90,12 @@ function compileSrv(
   if ('problem' in read) reportError(compilation, [...path, 'srv'], `"${srv}" is not a name: ${read.problem}`)
   const resolvers = [resolver].flat().flatMap((text, i) => {
     const address = readServerAddress(text)
-    if (address !== undefined) return [printSocketAddress(address)]
+    if (address !== undefined) return [formatSocketAddress(address)]
     const at = [...path, 'resolver', ...(typeof resolver === 'string' ? [] : [i])]
     reportError(compilation, at, `"${text}" is not an address`, SERVER_EXAMPLE)
     return []
   })
-  const name = 'problem' in read ? '' : printName(read)
+  const name = 'problem' in read ? '' : formatName(read)
   return { kind: 'srv', origin: name, name, resolvers }
 }
 

@@ -1,4 +1,4 @@
-import { equalNames, type Name, printName, printRtype, Rtype } from '@windrose/dns'
+import { equalNames, formatName, formatRtype, type Name, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
 import type { Problem } from '@windrose/text'
 import type { BuiltZone } from '@windrose/zone'
@@ -33,7 +33,7 @@ export function refuseMisplacedCnames(
     if (!isApex && other === undefined) return []
     const reason = isApex
       ? 'the apex has an SOA record'
-      : `${printName(owner)} has a record of type ${printRtype(other?.rtype ?? 0)} (${other?.position.file}:${other?.position.line})`
+      : `${formatName(owner)} has a record of type ${formatRtype(other?.rtype ?? 0)} (${other?.position.file}:${other?.position.line})`
     const message = `"${services[service]?.name}" has a CNAME endpoint, and ${reason}: a CNAME cannot coexist with other records`
     const hint = isApex
       ? 'write alias: in place of cname:, or steer a name below the apex'

@@ -1,4 +1,4 @@
-import { type Name, printName, Rtype } from '@windrose/dns'
+import { formatName, type Name, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
 import { isPoolReference } from '@windrose/text'
 import { Found, linkZones, lookupName, rdataOf, type Zone, type ZoneSet } from '@windrose/zone'
@@ -25,7 +25,7 @@ export function reportCircles(compilation: Compilation, services: readonly Servi
     const name = alias ?? endpoints[i]!.find(({ target }) => isLongName(target, CNAMES_MAX))
     if (name === undefined) continue
     const max = alias === undefined ? CNAMES_MAX : ALIASES_MAX
-    const message = `${printName(name.target)} leads back to itself, or through more than ${max} others`
+    const message = `${formatName(name.target)} leads back to itself, or through more than ${max} others`
     const hint = 'name a host that has addresses, or one outside these zones'
     const severity = alias === undefined ? 'warning' : 'error'
     reportAtKey(compilation, { severity, path: ['services', service, 'pools'], message, hint })

@@ -1,4 +1,4 @@
-import { equalNames, isWithin, printName } from '@windrose/dns'
+import { equalNames, formatName, isWithin } from '@windrose/dns'
 import { Found, linkZones } from '@windrose/zone'
 import type { Configuration } from '../configuration.ts'
 import { templateOf } from '../values/template.ts'
@@ -11,7 +11,7 @@ export function findWaysToServices(
   zones: readonly ConfiguredZone[],
 ): Pick<Configuration, 'unsteered' | 'steeredNames' | 'steeredTargets' | 'missingTargets'> {
   const steeredNames = services.map((): string | undefined => undefined)
-  for (const { steered } of zones) for (const { service, owner } of steered) steeredNames[service] ??= printName(owner)
+  for (const { steered } of zones) for (const { service, owner } of steered) steeredNames[service] ??= formatName(owner)
   const unsteered = [...services.keys()].filter((service) => steeredNames[service] === undefined)
 
   const steeredTargets = new Map<string, string | undefined>()

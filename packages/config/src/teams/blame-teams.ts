@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { isWildcard, parentName, printName, readName } from '@windrose/dns'
+import { formatName, isWildcard, parentName, readName } from '@windrose/dns'
 import type { Position, Problem } from '@windrose/text'
 import { asciiName } from '../values/ascii-host.ts'
 import { readChallengeName } from '../values/challenge-name.ts'
@@ -69,6 +69,6 @@ function listNamed({ read: { document, settings, records }, keeps }: ServedTeam)
     const names = [owner]
     for (let above = parentName(owner); above.length > 1; above = parentName(above))
       if (isWildcard(above)) names.push(above)
-    return names.map((name) => ({ name: printName(name).toLowerCase(), position }))
+    return names.map((name) => ({ name: formatName(name).toLowerCase(), position }))
   })
 }

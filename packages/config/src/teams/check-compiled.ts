@@ -1,4 +1,4 @@
-import { concatNames, isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import { concatNames, formatName, isWithin, type Name, nameKey, parentName, readName } from '@windrose/dns'
 import type { Position } from '@windrose/text'
 import { findName, linkZones, nodeCount, nodeName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
@@ -52,8 +52,8 @@ export function refuseHidingWildcards(
       const wildcard = concatNames(ASTERISK, parentName(above))!
       if (teamOfName(teams, above) === team || (findName(linked, wildcard)?.node ?? -1) < 0) continue
       if (existsWithout(linked, above, (name) => teamOfName(teams, name) === team)) continue
-      const message = `with ${printName(owner)}, the wildcard ${printName(wildcard)} would no longer answer for ${printName(above)}`
-      const hint = `ask the platform to give ${printName(above)} records of its own, or to grant it`
+      const message = `with ${formatName(owner)}, the wildcard ${formatName(wildcard)} would no longer answer for ${formatName(above)}`
+      const hint = `ask the platform to give ${formatName(above)} records of its own, or to grant it`
       compilation.problems.push({ severity: 'error', position, message, hint })
     }
   }

@@ -1,4 +1,4 @@
-import { type Name, parentName, printName, readName } from '@windrose/dns'
+import { formatName, type Name, parentName, readName } from '@windrose/dns'
 import { type Compilation, isKnown, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import type { TeamGrant } from '../ownership/team.ts'
@@ -43,7 +43,7 @@ function readGranted(
   written: string,
 ): GrantedName | undefined {
   const name = readName(asciiName(written.replace(/\.?$/, '.')))
-  const text = 'problem' in name ? '' : printName(name).toLowerCase()
+  const text = 'problem' in name ? '' : formatName(name).toLowerCase()
   if (!('problem' in name) && /^(\*\.)?([^*.]+\.)+$/.test(text)) return { team, path, name, text }
   const hint = 'write a full name, such as shop.example.com, or "*.shop.example.com" for all names below it'
   reportError(
@@ -60,7 +60,7 @@ function refuseOverlaps(compilation: Compilation, granted: readonly GrantedName[
   for (const { team, path, name, text } of granted) {
     const covering = [text]
     for (let above = parentName(name); above.length > 1; above = parentName(above)) {
-      covering.push(`*.${printName(above).toLowerCase()}`)
+      covering.push(`*.${formatName(above).toLowerCase()}`)
     }
     const other = covering.map((one) => first.get(one)).find((one) => one !== undefined && one.team !== team)
     if (other === undefined) continue

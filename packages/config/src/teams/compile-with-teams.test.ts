@@ -1,4 +1,4 @@
-import { printRr } from '@windrose/dns'
+import { formatRr } from '@windrose/dns'
 import { BuildCache, zoneRecords } from '@windrose/zone'
 import { teamOfService } from '../ownership/team-of-service.ts'
 import { PLATFORM, PLATFORM_ZONE, readWithTeams, SHOP } from '../testing/teams.ts'
@@ -31,7 +31,7 @@ test("a team's services, names and records join the platform's", async () => {
     'shop',
     'shop',
   ])
-  expect([...zoneRecords(zones[0])].map(printRr).join()).toMatch(/a\.shop\.example\.org\.\s+60\s+IN\s+TXT/)
+  expect([...zoneRecords(zones[0])].map(formatRr).join()).toMatch(/a\.shop\.example\.org\.\s+60\s+IN\s+TXT/)
   expect([...contents.values()].map((one) => Buffer.from(one).toString()).join()).not.toContain('; secret')
 })
 

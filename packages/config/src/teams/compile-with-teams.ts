@@ -4,7 +4,7 @@ import type { compileConfiguration } from '../compile-configuration.ts'
 import type { LeftOutEntry, Team, TeamGrant } from '../ownership/team.ts'
 import { isError } from '../problems/is-error.ts'
 import type { FileSettings } from '../read-file-settings.ts'
-import { type DocumentPath, printPath } from '../yaml/document-path.ts'
+import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import { blameTeams, type ServedTeam } from './blame-teams.ts'
 import { checkCompiledTeam, refuseHidingWildcards } from './check-compiled.ts'
@@ -88,7 +88,7 @@ function readMember(
   const closedFences = closed.map(({ service, area }) => {
     const why = `the fence of ${area} has lost its last site, and its clients get no address`
     warn(['services', service, 'policy'], why, 'give the area another site')
-    return { entry: `${printPath(['services', service])}, area ${area}`, why }
+    return { entry: `${formatPath(['services', service])}, area ${area}`, why }
   })
   const read = { ...written, settings }
   return {

@@ -1,6 +1,6 @@
 import type { Position, Problem } from '@windrose/text'
 import { factsOf } from '../problems/problem-facts.ts'
-import { type DocumentPath, printPath } from '../yaml/document-path.ts'
+import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
 import type { ReadTeam } from './read-team.ts'
 import { readTeamFileName, TEAM_FILE } from './team-files.ts'
@@ -34,7 +34,7 @@ export class LeftOut {
 
   /** Whether the entry at a path of the team's file is served. */
   keeps(path: DocumentPath): boolean {
-    return !this.entries.has(ALL) && path.every((_, i) => !this.entries.has(printPath(path.slice(0, i + 1))))
+    return !this.entries.has(ALL) && path.every((_, i) => !this.entries.has(formatPath(path.slice(0, i + 1))))
   }
 
   /** The team without its checks, services, zones and records that are out. Other entries keep their positions: ask `keeps`. */
@@ -44,7 +44,7 @@ export class LeftOut {
       Object.fromEntries(Object.entries(entries).filter(([key]) => this.keeps([section, key])))
     const records = [...read.records].flatMap(([zone, all]) =>
       this.keeps(['zones', zone, 'records'])
-        ? [[zone, all.filter(({ position }) => !this.entries.has(printLine(position)))] as const]
+        ? [[zone, all.filter(({ position }) => !this.entries.has(formatLine(position)))] as const]
         : [],
     )
     const sections = {
@@ -57,22 +57,22 @@ export class LeftOut {
 
   #entryOf(problem: Problem): string {
     const { position } = problem
-    if (readTeamFileName(position.file)?.path !== TEAM_FILE) return printLine(position)
+    if (readTeamFileName(position.file)?.path !== TEAM_FILE) return formatLine(position)
     // The position of a merged value is that of its anchor, which may be in another entry.
     const [section, name] = factsOf(problem).entry?.path ?? []
-    if ((section === 'services' || section === 'checks') && name !== undefined) return printPath([section, name])
+    if ((section === 'services' || section === 'checks') && name !== undefined) return formatPath([section, name])
     const isBefore = ({ line, column }: Position): boolean => (line - position.line || column - position.column) <= 0
     const [last] = listEntries(this.#read)
       .map((path) => ({ path, ...positionOf(this.#read.document, path, 'key') }))
       .filter(isBefore)
       .sort((a, b) => b.line - a.line || b.column - a.column)
-    return last === undefined ? ALL : printPath(last.path)
+    return last === undefined ? ALL : formatPath(last.path)
   }
 }
 
 const ALL = 'all files'
 
-function printLine({ file, line }: Position): string {
+function formatLine({ file, line }: Position): string {
   return `${readTeamFileName(file)?.path}:${line}`
 }
 

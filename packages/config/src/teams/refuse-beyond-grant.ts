@@ -1,7 +1,7 @@
-import { isMadeBySigner, type Name, printName, printRtype, Rtype, readName } from '@windrose/dns'
-import { printPrefix, readAddress, readServerAddress } from '@windrose/ip'
+import { formatName, formatRtype, isMadeBySigner, type Name, Rtype, readName } from '@windrose/dns'
+import { formatPrefix, readAddress, readServerAddress } from '@windrose/ip'
 import type { Problem } from '@windrose/text'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { isInNetworks, type TeamGrant, teamOfName } from '../ownership/team.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
 import { findLocalThings } from '../revision/local-things.ts'
@@ -107,8 +107,8 @@ function refuseLocalThings({ read: { document, settings }, platform, refuse }: J
 
 /** The addresses of aliases and sources are known only at run time, and are held against the networks then. */
 function refuseProbes({ read, grant, refuse }: Judged): void {
-  const networks = printFirst(
-    grant.networks.map((prefix) => printPrefix(prefix)),
+  const networks = formatFirst(
+    grant.networks.map((prefix) => formatPrefix(prefix)),
     5,
   )
   const refuseOutside = (path: DocumentPath, address: string | undefined): void => {
@@ -189,7 +189,7 @@ function refuseNames(judged: Judged): void {
 
 function refuseRecords(judged: Judged): readonly Problem[] {
   return [...judged.read.records.values()].flat().flatMap(({ owner, rtype, position }): Problem[] => {
-    const message = `a team cannot have ${printRtype(rtype)} records`
+    const message = `a team cannot have ${formatRtype(rtype)} records`
     const isReserved = RESERVED.has(rtype) || isMadeBySigner(rtype)
     const excess = isReserved
       ? { message, hint: "they belong into the platform's zone file" }
@@ -217,7 +217,7 @@ function findExcess(
 ): { readonly message: string; readonly hint: string } | undefined {
   if (teamOfName(platform.grants, name) === grant) return undefined
   return {
-    message: `${printName(name)} is not a name of team ${grant.name}, which has ${printFirst(grant.names, 5)}`,
+    message: `${formatName(name)} is not a name of team ${grant.name}, which has ${formatFirst(grant.names, 5)}`,
     hint: `ask the platform to add it to teams.${grant.name}.names`,
   }
 }

@@ -1,4 +1,4 @@
-import { type Problem, printDuration, printNumber, serviceOfId } from '@windrose/text'
+import { formatDuration, formatNumber, type Problem, serviceOfId } from '@windrose/text'
 import { checkNamesIn } from '../schema/check-rule.ts'
 import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -33,14 +33,14 @@ export function refuseOverLimits({ document, settings }: ReadTeam): readonly Pro
   for (const [key, words] of Object.entries(COUNTED) as [keyof typeof COUNTED, string][]) {
     if (counts[key] <= TEAM_LIMITS[key]) continue
     const hint = 'use fewer, or ask the platform for a second team'
-    refuse(['services'], `more than ${printNumber(TEAM_LIMITS[key])} ${words}, which is the limit of a team`, hint)
+    refuse(['services'], `more than ${formatNumber(TEAM_LIMITS[key])} ${words}, which is the limit of a team`, hint)
   }
   for (const [name, check] of Object.entries(settings.checks)) {
     // The last two make the first probes of many endpoints wait for each other.
     for (const key of ['initial_delay', 'timeout', 'max_rate', 'max_concurrent'] as const) {
       const isWait = key === 'initial_delay' || key === 'timeout'
       if (check[key] === undefined || (isWait && check[key] <= TEAM_LIMITS.waitMs)) continue
-      const hint = `${isWait ? `write at most ${printDuration(TEAM_LIMITS.waitMs)}` : 'remove it'}, or use a check of the platform's file`
+      const hint = `${isWait ? `write at most ${formatDuration(TEAM_LIMITS.waitMs)}` : 'remove it'}, or use a check of the platform's file`
       refuse(['checks', name, key], 'the rollouts of all teams would wait for this check', hint)
     }
   }

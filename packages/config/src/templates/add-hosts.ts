@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { type BuildCache, dropHints, linkZones, rebuildZone, type SteeredName, zoneRecords } from '@windrose/zone'
 import type { Configuration, LeftOutHost } from '../configuration.ts'
 import { buildKey } from '../files/build-key.ts'
@@ -24,7 +24,7 @@ export function addHosts(compiled: Compiled, names: readonly string[], cache: Bu
   const linked = linkZones(compiled.zones)
   const byApex = new Map(
     compiled.zones.map((zone) => [
-      printName(zone.apex).toLowerCase(),
+      formatName(zone.apex).toLowerCase(),
       { zone, steered: [] as SteeredName[], leftOut: [] as LeftOutHost[] },
     ]),
   )
@@ -53,7 +53,7 @@ export function addHosts(compiled: Compiled, names: readonly string[], cache: Bu
 
 function withSteered(zone: ConfiguredZone, added: readonly SteeredName[], cache: BuildCache): ConfiguredZone {
   if (added.length === 0) return zone
-  const key = `${zone.key} with hosts ${buildKey(added.map(({ owner, service }) => `${service} ${printName(owner)}`))}`
+  const key = `${zone.key} with hosts ${buildKey(added.map(({ owner, service }) => `${service} ${formatName(owner)}`))}`
   const next = { ...zone, key, steered: [...zone.steered, ...added] }
   return { ...next, ...cache.take(key, () => ({ image: rebuildZone(next, zoneRecords(zone)).image })) }
 }

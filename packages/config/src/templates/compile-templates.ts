@@ -1,4 +1,4 @@
-import { isWithin, parentName, printName, readName } from '@windrose/dns'
+import { formatName, isWithin, parentName, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import { noService } from '../services/draft-service.ts'
@@ -28,7 +28,7 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
       } else if (!isWithin(parentName(owner), apex)) {
         refuse(`${text} is outside the zone`, 'write it relative to the zone, such as "*.apps"')
       } else if (templates.has(suffix)) refuse(`${text} has a template already`, 'keep one of them')
-      else if (service !== undefined) templates.set(suffix, { suffix, zone: printName(apex).toLowerCase(), service })
+      else if (service !== undefined) templates.set(suffix, { suffix, zone: formatName(apex).toLowerCase(), service })
     }
   }
   return [...templates.values()]

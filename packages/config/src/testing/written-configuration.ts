@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { printProblems } from '@windrose/system'
+import { formatProblems } from '@windrose/system'
 import { type ReadConfiguration, readConfiguration } from '../read-configuration.ts'
 
 /** Files by their path relative to the folder of windrose.yaml; a text alone is windrose.yaml. */
@@ -19,7 +19,7 @@ export async function listProblems(files: WrittenFiles, listen?: readonly string
   return inFolder(files, async (folder) => {
     const options = listen === undefined ? {} : { listen }
     const { problems } = await readConfiguration(join(folder, 'windrose.yaml'), options)
-    return printProblems(problems).replaceAll(`${folder}/`, '')
+    return formatProblems(problems).replaceAll(`${folder}/`, '')
   })
 }
 

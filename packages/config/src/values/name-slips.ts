@@ -1,4 +1,4 @@
-import { lacksFinalDot, type Name, printName } from '@windrose/dns'
+import { formatName, lacksFinalDot, type Name } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { type Compilation, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -23,13 +23,13 @@ export function refuseNameSlip(
 
 export function findNameSlip({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
   if (/[,; ]/.test(text) && !text.includes('\\')) {
-    return { message: `"${text}" is one name, ${printName(name)}`, hint: 'give each name an entry of its own' }
+    return { message: `"${text}" is one name, ${formatName(name)}`, hint: 'give each name an entry of its own' }
   }
   if (text.includes('://'))
     return { message: `"${text}" is a URL, not a name`, hint: 'write the name relative to the zone' }
   if (!lacksFinalDot(text, apex)) return undefined
-  const relative = text.slice(0, -printName(apex).length) || '@'
-  return { message: `"${text}" is relative and becomes ${printName(name)}`, hint: `write "${relative}" or "${text}."` }
+  const relative = text.slice(0, -formatName(apex).length) || '@'
+  return { message: `"${text}" is relative and becomes ${formatName(name)}`, hint: `write "${relative}" or "${text}."` }
 }
 
 /** Refuses a `cname` or `alias` that is a legal name, but no host has it. */

@@ -1,4 +1,4 @@
-import { type Name, printName, Rtype, readName } from '@windrose/dns'
+import { formatName, type Name, Rtype, readName } from '@windrose/dns'
 import { Found, findName, lookupName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
 import { asciiName } from './ascii-host.ts'
 
@@ -25,7 +25,7 @@ export function readPattern(
 ): { readonly owner: Name; readonly suffix: string } | undefined {
   const owner = readName(asciiName(pattern), apex)
   if ('problem' in owner) return undefined
-  const text = printName(owner).toLowerCase()
+  const text = formatName(owner).toLowerCase()
   return /^\*(\.[\w-]+)+\.$/.test(text) ? { owner, suffix: text.slice(1, -1) } : undefined
 }
 

@@ -1,5 +1,5 @@
 import { type Database, foldName, type KnownNames, knownNames, type MapRule, nameAreas } from '@windrose/geo'
-import { maskAddress, printPrefix } from '@windrose/ip'
+import { formatPrefix, maskAddress } from '@windrose/ip'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
 import type { NamedArea } from '../services/compile-geo-step.ts'
@@ -49,14 +49,14 @@ export function warnOfOverruledAreas(
 ): void {
   if (!areas.some(({ of }) => of.kind === 'prefix')) return
   const lasting = rules.filter(({ until }) => until === undefined)
-  const placed = new Set(lasting.map(({ prefix }) => printPrefix(prefix)))
+  const placed = new Set(lasting.map(({ prefix }) => formatPrefix(prefix)))
   const lengths = new Set(lasting.map(({ prefix }) => prefix.length))
   for (const { of, label, path, isList } of areas) {
-    if (of.kind !== 'prefix' || !isList || label !== printPrefix(of.prefix)) continue
+    if (of.kind !== 'prefix' || !isList || label !== formatPrefix(of.prefix)) continue
     const { address, length } = of.prefix
     const rule = [...lengths]
       .filter((shorter) => shorter <= length)
-      .map((shorter) => printPrefix({ address: maskAddress(address, shorter), length: shorter }))
+      .map((shorter) => formatPrefix({ address: maskAddress(address, shorter), length: shorter }))
       .find((prefix) => placed.has(prefix))
     if (rule === undefined) continue
     const message = `no effect: geo.networks places ${rule} for all services`

@@ -1,5 +1,5 @@
 import type { Check, ProbeTarget } from '@windrose/health'
-import { printDuration } from '@windrose/text'
+import { formatDuration } from '@windrose/text'
 import { type Compilation, report, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { scalarSource } from '../yaml/source-document.ts'
@@ -15,8 +15,8 @@ export function warnOfLowRates(
     const targets = probeTargets.filter(({ check }) => check.name === name).length
     const due = (targets / intervalMs) * 1000
     if (due <= maxRate) continue
-    const message = `${targets} endpoints, each every ${printDuration(intervalMs)}, are ${round(due)} probes per second: some will be skipped`
-    const hint = `at least ${Math.ceil(due)}, or an interval of ${printDuration(Math.ceil((targets / maxRate) * 1000))}`
+    const message = `${targets} endpoints, each every ${formatDuration(intervalMs)}, are ${round(due)} probes per second: some will be skipped`
+    const hint = `at least ${Math.ceil(due)}, or an interval of ${formatDuration(Math.ceil((targets / maxRate) * 1000))}`
     report(compilation, { severity: 'warning', path: ['checks', name, 'max_rate'], message, hint })
   }
 }

@@ -1,5 +1,5 @@
 import { allSteps, type Pool, type Service } from '@windrose/steering'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import { type Compilation, reportAtKey, reportMistake } from '../compilation.ts'
 import { hasFamily } from '../services/implied-settings.ts'
 import { valueAt } from '../yaml/source-document.ts'
@@ -79,7 +79,7 @@ export function warnOfSmallPools(compilation: Compilation, services: readonly Se
       })
       const small = counts.find(({ count }) => count < minHealthy)
       if (small === undefined) continue
-      const has = printPlainCount(small.count, small.family === 'ipv4' ? 'IPv4 endpoint' : 'IPv6 endpoint')
+      const has = formatPlainCount(small.count, small.family === 'ipv4' ? 'IPv4 endpoint' : 'IPv6 endpoint')
       reportAtKey(compilation, {
         severity: 'warning',
         path: [...path, 'min_healthy'],

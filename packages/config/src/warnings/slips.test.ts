@@ -1,4 +1,4 @@
-import { printName, printRr } from '@windrose/dns'
+import { formatName, formatRr } from '@windrose/dns'
 import { zoneRecords } from '@windrose/zone'
 import { readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 
@@ -100,7 +100,7 @@ test.each([
 
 test('a text that only looks like the signature of a transfer is served', async () => {
   const { zones } = await read(YAML, 'a TXT "ANY" "TSIG"')
-  expect([...zoneRecords(zones[0])].map(printRr)).toContain('a.example.org. 3600 IN TXT "ANY" "TSIG"')
+  expect([...zoneRecords(zones[0])].map(formatRr)).toContain('a.example.org. 3600 IN TXT "ANY" "TSIG"')
 })
 
 test('an export of Cloudflare gets one warning for all its automatic TTLs', async () => {
@@ -114,8 +114,8 @@ test('names in Unicode are converted, except those of services', async () => {
   const yaml = YAML.replace(...cname('bücher.example')).replace('www: web', 'Über: web')
   const result = await read(yaml, 'bücher CNAME müller.example.\nBüro._ipp._tcp TXT "x"')
   expect(result.configuration.endpoints[0].endpoint.label).toBe('xn--bcher-kva.example.')
-  expect(printName(result.zones[0].steered[0].owner)).toBe('xn--ber-goa.example.org.')
-  expect([...zoneRecords(result.zones[0])].map(printRr)).toEqual(
+  expect(formatName(result.zones[0].steered[0].owner)).toBe('xn--ber-goa.example.org.')
+  expect([...zoneRecords(result.zones[0])].map(formatRr)).toEqual(
     expect.arrayContaining([
       'xn--bcher-kva.example.org. 3600 IN CNAME xn--mller-kva.example.',
       'B\\195\\188ro._ipp._tcp.example.org. 3600 IN TXT "x"',

@@ -2,7 +2,7 @@
 export type DocumentPath = readonly (string | number)[]
 
 /** `services.web.pools.fra[1]`; a key that is not a plain word stands in brackets: `zones["example.com"]`. */
-export function printPath(path: DocumentPath): string {
+export function formatPath(path: DocumentPath): string {
   let text = ''
   for (const segment of path) {
     if (typeof segment === 'number') text += `[${segment}]`

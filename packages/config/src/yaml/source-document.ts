@@ -3,7 +3,7 @@ import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Pair, type
 import { type Hint, hintFields } from '../problems/hint.ts'
 import { withFacts } from '../problems/problem-facts.ts'
 import type { AliasTargets } from './alias-targets.ts'
-import { type DocumentPath, printPath } from './document-path.ts'
+import { type DocumentPath, formatPath } from './document-path.ts'
 import { type KnownPairs, mappingPairs, pairAt } from './mapping-pairs.ts'
 import type { TextRange } from './parse-quickly.ts'
 import { lineAt, positionAt, type SourceText } from './source-text.ts'
@@ -50,7 +50,7 @@ export interface DocumentFinding {
 /** Adds position and source line to a finding. The message starts with the path. */
 export function problemAt(document: SourceDocument, finding: DocumentFinding): Problem {
   const position = positionOf(document, finding.at?.path ?? finding.path, finding.at?.part ?? 'value')
-  const where = printPath(finding.path)
+  const where = formatPath(finding.path)
   const problem = {
     severity: finding.severity,
     position,

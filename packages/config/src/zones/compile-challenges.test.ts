@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { listProblems, readWritten } from '../testing/written-configuration.ts'
 
 const ZONE = `
@@ -28,7 +28,7 @@ test('a wildcard shares the challenge record of the name above it', async () => 
   const { zones, problems } = await readWritten(filesOf(names))
   expect(problems).toEqual([])
   const steered = zones[0]!.steered.filter(({ answers }) => answers?.join() === '16')
-  expect(steered.map(({ owner }) => printName(owner).toLowerCase())).toEqual([
+  expect(steered.map(({ owner }) => formatName(owner).toLowerCase())).toEqual([
     '_acme-challenge.example.org.',
     '_acme-challenge.www.example.org.',
     '_acme-challenge.app.example.org.',
@@ -62,7 +62,7 @@ ${`${'a'.repeat(56)}.`.repeat(4)}example.org. IN A 192.0.2.2
     expect(problems).toEqual([])
     return zones[0].steered
       .filter(({ answers }) => answers?.join() === '16')
-      .map(({ owner }) => printName(owner).replace(/^_acme-challenge\.|\.?example\.org\.$/g, ''))
+      .map(({ owner }) => formatName(owner).replace(/^_acme-challenge\.|\.?example\.org\.$/g, ''))
       .filter((name) => !name.startsWith('aaa'))
       .sort()
   }

@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import fc from 'fast-check'
 import { listProblems, readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 import { readSteerFile } from './read-steer-file.ts'
@@ -19,7 +19,7 @@ test('the names of a steer_file follow those of steer, and their services count 
   const { configuration, zones, problems } = await readWritten(files('# shops\r\n@ api # apex\r\n\r\n  *.app\tweb/fra'))
   expect(problems).toEqual([])
   const { services } = configuration
-  expect(zones[0].steered.map(({ owner, service }) => `${printName(owner)} ${services[service].name}`)).toEqual([
+  expect(zones[0].steered.map(({ owner, service }) => `${formatName(owner)} ${services[service].name}`)).toEqual([
     'www.example.org. web',
     'example.org. api',
     '*.app.example.org. web/fra',

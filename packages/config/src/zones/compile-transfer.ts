@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { type Name, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
+import { formatName, type Name, nameKey, type Rr, Rtype } from '@windrose/dns'
 import type { ServerAddress } from '@windrose/dns-client'
 import { readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
@@ -36,7 +36,7 @@ export function compileTransfer(
     reportError(compilation, [...path, 'records', 'primaries', i], message, SERVER_EXAMPLE)
     return []
   })
-  const copy = `${encodeURIComponent(printName(apex).slice(0, -1)) || 'root'}.zone`
+  const copy = `${encodeURIComponent(formatName(apex).slice(0, -1)) || 'root'}.zone`
   const transfer = { apex, primaries, file: join(stateDirOf(compilation), 'zones', copy) }
   if (records.tsig === undefined) return transfer
   const { file, key } = readTsig(compilation, [...path, 'records', 'tsig'], records.tsig, 'warning')

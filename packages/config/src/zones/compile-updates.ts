@@ -1,4 +1,4 @@
-import { equalNames, isWithin, type Name, nameKey, printName, readName } from '@windrose/dns'
+import { equalNames, formatName, isWithin, type Name, nameKey, readName } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
 import type { SiteKey, TsigKey } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
@@ -55,7 +55,7 @@ export function compileUpdates(compilation: Compilation, zone: UpdatedZone): rea
       readOwner(compilation, [...path, 'names', n], text, site, zone),
     )
     if (key === undefined) continue
-    const name = printName(key.name).slice(0, -1)
+    const name = formatName(key.name).slice(0, -1)
     if (!/^[\w.-]{1,190}$/.test(name)) {
       const message = `invalid key name "${name}": expected at most 190 letters, digits, "_", "-" and "."`
       reportError(compilation, [...path, 'tsig'], message, 'make a new key: windrose keys tsig NAME')

@@ -1,4 +1,4 @@
-import { printName, printRr } from '@windrose/dns'
+import { formatName, formatRr } from '@windrose/dns'
 import { WHOAMI_SERVICE } from '@windrose/nameserver'
 import { zoneRecords } from '@windrose/zone'
 import { listProblems, readWritten, type WrittenFiles, ZONE_FILE } from '../testing/written-configuration.ts'
@@ -146,9 +146,9 @@ describe('a zone', () => {
     })
     expect(problems).toEqual([])
     const [zone] = zones
-    expect(printName(zone!.apex)).toBe('Example.org.')
+    expect(formatName(zone!.apex)).toBe('Example.org.')
     expect(zone?.records).toBe(6)
-    expect(zone?.steered.map(({ owner, service, position }) => [printName(owner), service, position.column])).toEqual([
+    expect(zone?.steered.map(({ owner, service, position }) => [formatName(owner), service, position.column])).toEqual([
       ['Example.org.', 0, position('"@"')],
       ['www.Example.org.', 0, position('www')],
       ['*.app.Example.org.', 0, position('"*.app"')],
@@ -216,7 +216,7 @@ describe('a zone', () => {
     const files = { 'windrose.yaml': yaml, [file]: text }
     expect(await listProblems(files)).toBe('')
     const { zones } = await readWritten(files)
-    expect(printRr([...zoneRecords(zones[0]!)].at(-1)!)).toBe('www.example.org. 3600 IN HTTPS 1 .')
+    expect(formatRr([...zoneRecords(zones[0]!)].at(-1)!)).toBe('www.example.org. 3600 IN HTTPS 1 .')
   })
 
   test('a transferred zone whose saved copy has an error is left out with a warning, and the others are served', async () => {
@@ -229,7 +229,7 @@ zones: { example.org: { records: org.zone }, example.net: { records: { primaries
     }
     expect(await listProblems(files)).toMatch(/warning: .*the saved copy has an error in line 2: invalid digest "AB"/)
     const { zones } = await readWritten(files)
-    expect(zones.map(({ apex }) => printName(apex))).toEqual(['example.org.'])
+    expect(zones.map(({ apex }) => formatName(apex))).toEqual(['example.org.'])
   })
 
   test('warns of a zone inside another one that does not delegate it', async () => {

@@ -1,4 +1,4 @@
-import { type Name, nameKey, printName, readName, readSoaTimes } from '@windrose/dns'
+import { formatName, type Name, nameKey, readName, readSoaTimes } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import { checkZones, childApexes, dropHints } from '@windrose/zone'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
@@ -39,7 +39,7 @@ export function compileZones(
   const transfers = listed.map((zone) => compileTransfer(compilation, zone))
   const updates: UpdateRule[] = []
   const zones = listed.flatMap((zone, i) => {
-    if (only !== undefined && printName(zone.apex).toLowerCase() !== only) return []
+    if (only !== undefined && formatName(zone.apex).toLowerCase() !== only) return []
     return (
       compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering, updates) ?? []
     )
@@ -75,7 +75,7 @@ function listZones(compilation: Compilation): readonly ListedZone[] {
     const apex = readName(asciiName(text.endsWith('.') ? text : `${text}.`))
     if ('problem' in apex) reportAtKey(compilation, { severity: 'error', path, message: `not a name: ${apex.problem}` })
     else if (zones.has(nameKey(apex))) {
-      const message = `the zone ${printName(apex)} is listed twice`
+      const message = `the zone ${formatName(apex)} is listed twice`
       reportAtKey(compilation, { severity: 'error', path, message, hint: 'keep one of them' })
     } else zones.set(nameKey(apex), { path, apex, settings })
   }

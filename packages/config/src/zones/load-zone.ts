@@ -1,11 +1,11 @@
 import {
   copyRecord,
   type FileRr,
+  formatName,
+  formatRr,
   isMadeBySigner,
   isWildcard,
   nameKey,
-  printName,
-  printRr,
   Rtype,
   scanMasterFile,
 } from '@windrose/dns'
@@ -103,13 +103,13 @@ const WARNINGS_MAX = 10_000
 function keyOf(inputs: ZoneInputs): string {
   const { apex, steered, isSigned, children, file, teamRecords, isTransferred, signing, check } = inputs
   return buildKey([
-    [printName(apex), file.digest, isTransferred, isSigned, inputs.everyChallenge !== undefined],
-    steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
+    [formatName(apex), file.digest, isTransferred, isSigned, inputs.everyChallenge !== undefined],
+    steered.map(({ owner, service }) => `${service} ${formatName(owner)}`),
     children.map(nameKey),
-    signing?.records.map(printRr),
+    signing?.records.map(formatRr),
     check.inputs,
     isTransferred && steered.map(({ position }) => position),
-    ...teamRecords.map((record) => `${printPosition(record.position)} ${printRr(record)}`),
+    ...teamRecords.map((record) => `${formatPosition(record.position)} ${formatRr(record)}`),
   ])
 }
 
@@ -120,12 +120,12 @@ function keyOf(inputs: ZoneInputs): string {
 function buildAround(compilation: Pick<Compilation, 'reader'>, inputs: ZoneInputs): KeptZone | LoadedZone {
   const built = buildZone(compilation, inputs)
   if ('image' in built || !inputs.isTransferred) return built
-  const ours = new Map(inputs.steered.map(({ position }, i) => [printPosition(position), i]))
+  const ours = new Map(inputs.steered.map(({ position }, i) => [formatPosition(position), i]))
   const clashes = built.problems.filter(
-    ({ severity, position }) => severity === 'error' && ours.has(printPosition(position)),
+    ({ severity, position }) => severity === 'error' && ours.has(formatPosition(position)),
   )
   if (clashes.length === 0) return built
-  const givenUp = clashes.map(({ position }) => ours.get(printPosition(position))!)
+  const givenUp = clashes.map(({ position }) => ours.get(formatPosition(position))!)
   const again = buildZone(compilation, { ...inputs, steered: inputs.steered.filter((_, i) => !givenUp.includes(i)) })
   if (!('image' in again)) return again
   const warnings = clashes.map(
@@ -138,7 +138,7 @@ function buildAround(compilation: Pick<Compilation, 'reader'>, inputs: ZoneInput
   return { ...again, givenUp, warnings: [...warnings, ...again.warnings] }
 }
 
-function printPosition({ file, line, column }: Position): string {
+function formatPosition({ file, line, column }: Position): string {
   return `${file}:${line}:${column}`
 }
 
@@ -201,7 +201,7 @@ class LeftOutRecords {
   takes(record: FileRr): boolean {
     const { rtype, owner } = record
     if (rtype === Rtype.NS && this.#isTransferred && isWildcard(owner)) {
-      const message = `the NS records of ${printName(owner)} are left out: a wildcard cannot delegate (RFC 4592 section 4.2)`
+      const message = `the NS records of ${formatName(owner)} are left out: a wildcard cannot delegate (RFC 4592 section 4.2)`
       return this.#warn('wildcard', record, message, 'delegate each name separately')
     }
     // A file that is signed, in a zone without keys, is refused by the checks: its owner can choose.

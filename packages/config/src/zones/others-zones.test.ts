@@ -1,5 +1,5 @@
 import { createECDH } from 'node:crypto'
-import { printName, printRr, printRtype } from '@windrose/dns'
+import { formatName, formatRr, formatRtype } from '@windrose/dns'
 import { readZoneKey } from '@windrose/dnssec'
 import { zoneRecords } from '@windrose/zone'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
@@ -29,8 +29,8 @@ test.each([
 ])('a name that the record %j of a primary does not allow is given up, with a warning', async (lines, why, steered) => {
   const { zones, problems } = await readCopy(lines)
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(why) }])
-  expect(zones[0].steered.map(({ owner }) => printName(owner))).toEqual(steered)
-  expect([...zoneRecords(zones[0])].map(printRr)).toHaveLength(2 + lines.split('\n').length)
+  expect(zones[0].steered.map(({ owner }) => formatName(owner))).toEqual(steered)
+  expect([...zoneRecords(zones[0])].map(formatRr)).toHaveLength(2 + lines.split('\n').length)
 })
 
 test.each([
@@ -42,7 +42,7 @@ test.each([
 ])('records of a primary that cannot be served are left out, with one warning: %j', async (lines, why) => {
   const { zones, problems } = await readCopy(lines)
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(why) }])
-  expect([...zoneRecords(zones[0])].map(({ rtype }) => printRtype(rtype)).sort()).toEqual(['NS', 'SOA'])
+  expect([...zoneRecords(zones[0])].map(({ rtype }) => formatRtype(rtype)).sort()).toEqual(['NS', 'SOA'])
 })
 
 test('a TSIG key with SHA-1 is used, with a warning', async () => {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type FileRr, type Name, printName, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
+import { type FileRr, formatName, type Name, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import type { ZoneKey } from '@windrose/dnssec'
 import { DNSKEY_TTL, holdKeys, type KeyProblem, readKeyFolder, signingOf, type ZoneSigning } from '@windrose/dnssec'
 import type { Position } from '@windrose/text'
@@ -34,7 +34,7 @@ export function signZone(
   folder: string | undefined,
 ): Signed | 'unsigned' | undefined {
   if (compilation.reader.sandbox !== undefined) return 'unsigned'
-  const zone = printName(apex)
+  const zone = formatName(apex)
   const now = Date.now() / 1000
   const directory = folder === undefined ? '' : relativeFile(sourceOf(compilation.document, path).file, folder)
   const keys = folder === undefined ? [] : readKeys(compilation, path, apex, { folder, directory })
@@ -70,7 +70,7 @@ function readKeys(
   { folder, directory }: { readonly folder: string; readonly directory: string },
 ): readonly ZoneKey[] | KeyProblem {
   // Zones may share a folder.
-  const pattern = resolve(directory, `K${printName(apex)}*`)
+  const pattern = resolve(directory, `K${formatName(apex)}*`)
   const known = compilation.knownKeys?.get(pattern)
   const keys = known ?? readKeyFolder(directory, apex)
   if ('problem' in keys) return keys

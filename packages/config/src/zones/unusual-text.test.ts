@@ -1,4 +1,4 @@
-import { printRr } from '@windrose/dns'
+import { formatRr } from '@windrose/dns'
 import { zoneRecords } from '@windrose/zone'
 import { readWritten, ZONE_FILE } from '../testing/written-configuration.ts'
 
@@ -6,7 +6,7 @@ const YAML = 'zones: { example.org: { records: zone } }\n'
 
 async function recordsOf(text: string, more = ''): Promise<string[]> {
   const { zones } = await readWritten({ 'windrose.yaml': YAML, zone: `${ZONE_FILE}${text}\n`, more })
-  return [...zoneRecords(zones[0]!)].map(printRr)
+  return [...zoneRecords(zones[0]!)].map(formatRr)
 }
 
 test.each([

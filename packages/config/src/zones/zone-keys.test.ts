@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { chmodSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Algorithm, type Name, printRdata, printRr, Rtype, readName } from '@windrose/dns'
+import { Algorithm, formatRdata, formatRr, type Name, Rtype, readName } from '@windrose/dns'
 import {
   DNSKEY_TTL,
   dsRdata,
@@ -153,7 +153,7 @@ test('a CDS record that asks the parent to remove the DS record is alone', async
 test('resolvers cache the keys of two providers for an hour at most, as a rollover expects', async () => {
   write(makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {}))
   const { dnskey } = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {})
-  const records = await keyRecords(`@ DNSKEY ${printRdata(Rtype.DNSKEY, dnskey)}\n`)
+  const records = await keyRecords(`@ DNSKEY ${formatRdata(Rtype.DNSKEY, dnskey)}\n`)
   expect(records.filter((record) => record.startsWith('example.org. 3600 IN DNSKEY '))).toHaveLength(2)
 })
 
@@ -180,7 +180,7 @@ async function keyRecords(more: string): Promise<readonly string[]> {
     'org.zone': `$TTL 1d\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n${more}`,
   })
   const types: readonly number[] = [Rtype.DNSKEY, Rtype.CDS, Rtype.CDNSKEY]
-  return [...zoneRecords(zones[0]!)].filter(({ rtype }) => types.includes(rtype)).map(printRr)
+  return [...zoneRecords(zones[0]!)].filter(({ rtype }) => types.includes(rtype)).map(formatRr)
 }
 
 test('a zone validates at every hour of a rollover, whatever resolvers have cached', () => {
@@ -205,8 +205,8 @@ test('a zone validates at every hour of a rollover, whatever resolvers have cach
     const entries = tagsOf(signer.entryKeys)
     if (time < end) expect(entries).toContain(old.tag)
     if (time >= start) expect(entries).toContain(next.tag)
-    const cds = records.filter(({ rtype }) => rtype === Rtype.CDS).map(({ rdata }) => printRdata(Rtype.DS, rdata))
-    expect(cds).toEqual([printRdata(Rtype.DS, dsRdata(apex, time < change ? old : next))])
+    const cds = records.filter(({ rtype }) => rtype === Rtype.CDS).map(({ rdata }) => formatRdata(Rtype.DS, rdata))
+    expect(cds).toEqual([formatRdata(Rtype.DS, dsRdata(apex, time < change ? old : next))])
   }
   expect(at(start + 1).changesAt).toBe(change)
   expect(keyState(old.times, end)).toBe('deleted')

@@ -1,6 +1,6 @@
 import type { FastifyError, FastifyRequest } from 'fastify'
 import { ApiError } from '../api-error.ts'
-import { printBodyLimit } from './access/limit-bodies.ts'
+import { formatBodyLimit } from './access/limit-bodies.ts'
 
 /** The status and the sentence that a caller gets for an error. */
 export function explainError(
@@ -9,7 +9,7 @@ export function explainError(
 ): { status: number; detail: string } {
   if (error instanceof ApiError) return { status: error.status, detail: error.message }
   if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') {
-    return { status: 413, detail: `the body is larger than ${printBodyLimit(routeOptions.bodyLimit)}` }
+    return { status: 413, detail: `the body is larger than ${formatBodyLimit(routeOptions.bodyLimit)}` }
   }
   const detail = SENTENCES[error.code]
   if (detail !== undefined) return { status: error.statusCode ?? 400, detail }

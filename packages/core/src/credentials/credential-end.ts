@@ -1,7 +1,7 @@
 import type { KeptToken } from '@windrose/config'
 import type { Log } from '@windrose/system'
 import type { Metric } from '../metrics/metric.ts'
-import { printTime } from '../print-values.ts'
+import { formatTime } from '../print-values.ts'
 
 /** A certificate or token that windrose depends on. Times are in epoch milliseconds. */
 export interface CredentialEnd {
@@ -62,7 +62,7 @@ export class EndList {
     this.due = this.all
       .filter(({ dueAt }) => dueAt <= now)
       .map((end) => {
-        const time = printTime(end.endsAt).slice(0, 16).replace('T', ' at ')
+        const time = formatTime(end.endsAt).slice(0, 16).replace('T', ' at ')
         return { ...end, message: `${end.title} ${end.endsAt > now ? 'expires' : 'expired'} on ${time} UTC` }
       })
     for (const { subject, message } of this.due) {

@@ -1,5 +1,5 @@
 import type { ThreadStatus } from '@windrose/answering'
-import { printRcode } from '@windrose/dns'
+import { formatRcode } from '@windrose/dns'
 import { Counter } from '@windrose/nameserver'
 import type { Server } from '../server.ts'
 import type { Metric } from './metric.ts'
@@ -140,7 +140,7 @@ const ALWAYS: ReadonlySet<string> = new Set(['NOERROR', 'FORMERR', 'SERVFAIL', '
 
 function responses(server: Server): readonly MetricSample[] {
   const byRcode = Array.from({ length: RCODES }, (_, rcode) => ({
-    labels: { rcode: printRcode(rcode) },
+    labels: { rcode: formatRcode(rcode) },
     value: sum(server, ({ counters }) => counters[Counter.rcodes + rcode]!),
   }))
   const extended = Object.entries({ BADVERS: Counter.badvers, BADCOOKIE: Counter.badcookie }).map(([rcode, cell]) => ({

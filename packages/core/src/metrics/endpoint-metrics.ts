@@ -4,7 +4,7 @@ import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import type { Metric } from './metric.ts'
-import { printLabels } from './print-metrics.ts'
+import { formatLabels } from './print-metrics.ts'
 
 /**
  * Metrics of single endpoints. There may be a hundred thousand, and few change between two scrapes. So their lines are cached in
@@ -34,11 +34,11 @@ export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   ),
 ]
 
-/** `print` returns the lines of an endpoint from its labels and its cell. Only what `shownKey` covers may matter. */
+/** `format` returns the lines of an endpoint from its labels and its cell. Only what `shownKey` covers may matter. */
 function perEndpoint(
   name: string,
   help: string,
-  print: (labels: string, cell: EndpointHealth) => string,
+  format: (labels: string, cell: EndpointHealth) => string,
   moreLabels: readonly string[] = [],
 ): Metric<Server> {
   const kept = new WeakMap<EndpointIndex, Block[]>()
@@ -58,7 +58,7 @@ function perEndpoint(
         if (!blocks[i]?.keys.every((key, at) => key === keyAt(at))) {
           const keys = Uint8Array.from({ length }, (_, at) => keyAt(at))
           const lines = Array.from(keys, (_, at) =>
-            print(labelsOf(configuration, start + at), healthOf(table.health, start + at)),
+            format(labelsOf(configuration, start + at), healthOf(table.health, start + at)),
           )
           blocks[i] = { keys, lines: Buffer.from(lines.join('')) }
         }
@@ -82,5 +82,5 @@ function shownKey(cell: EndpointHealth): number {
 
 function labelsOf({ services, sites, endpoints }: EndpointIndex['configuration'], index: number): string {
   const { endpoint, service, site } = endpoints[index]!
-  return printLabels({ service: services[service]!.name, site: sites[site]!.name, endpoint: endpoint.label })
+  return formatLabels({ service: services[service]!.name, site: sites[site]!.name, endpoint: endpoint.label })
 }

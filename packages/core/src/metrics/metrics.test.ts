@@ -9,11 +9,11 @@ import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import type { Server } from '../server.ts'
 import { type MetricSample, streamMetrics } from './print-metrics.ts'
 
-const printMetrics = (families) => readText(streamMetrics(families, realClock))
+const formatMetrics = (families) => readText(streamMetrics(families, realClock))
 
 describe('the text', () => {
   test('the text has a HELP and a TYPE line for each metric, and its samples in order', async () => {
-    const text = await printMetrics([
+    const text = await formatMetrics([
       { name: 'a_total', type: 'counter', help: 'What it is.', samples: [{ value: 3 }] },
       {
         name: 'b',
@@ -38,14 +38,14 @@ describe('the text', () => {
       { suffix: '_sum', value: 1.25 },
       { suffix: '_count', value: 2 },
     ] as const
-    expect(await printMetrics([{ name: 'a_seconds', type: 'histogram', help: 'a', samples }])).toBe(
+    expect(await formatMetrics([{ name: 'a_seconds', type: 'histogram', help: 'a', samples }])).toBe(
       '# HELP a_seconds a\n# TYPE a_seconds histogram\n' +
         'a_seconds_bucket{le="0.5"} 1\na_seconds_bucket{le="+Inf"} 2\na_seconds_sum 1.25\na_seconds_count 2\n',
     )
   })
 
   test('leaves out what has no sample', async () => {
-    expect(await printMetrics([{ name: 'a', type: 'gauge', help: 'a', samples: [] }])).toBe('')
+    expect(await formatMetrics([{ name: 'a', type: 'gauge', help: 'a', samples: [] }])).toBe('')
   })
 
   test('metrics with very many samples are printed in pieces, with other work in between', async () => {
@@ -59,12 +59,12 @@ describe('the text', () => {
     for await (const piece of streamMetrics([family()], realClock)) pieces.push(String(piece))
     clearInterval(timer)
     expect(turns).toBeGreaterThan(5)
-    expect(pieces.join('')).toBe(await printMetrics([family()]))
+    expect(pieces.join('')).toBe(await formatMetrics([family()]))
   })
 
   test('escapes what would end a label or a line', async () => {
     const samples = [{ labels: { x: 'a"b\\c\nd' }, value: 1 }]
-    expect(await printMetrics([{ name: 'a', type: 'gauge', help: 'h\\i\nj', samples }])).toBe(
+    expect(await formatMetrics([{ name: 'a', type: 'gauge', help: 'h\\i\nj', samples }])).toBe(
       '# HELP a h\\\\i\\nj\n# TYPE a gauge\na{x="a\\"b\\\\c\\nd"} 1\n',
     )
   })
@@ -81,7 +81,7 @@ describe('every metric', () => {
   test('the samples of a metric have the labels that it declares for the manual', async () => {
     const server = await openFixture()
     const metrics = server.metrics.collect()
-    const text = await printMetrics(metrics).finally(() => server.close())
+    const text = await formatMetrics(metrics).finally(() => server.close())
     const labelsOf = (name) => new RegExp(`^${name}(?:_count)?[{ ].*`, 'm').exec(text)?.[0].match(/\w+(?==")/g) ?? []
     const sampled = metrics.filter(({ name }) => text.includes(`# TYPE ${name} `))
     expect(sampled.length).toBeGreaterThan(40)
@@ -103,7 +103,7 @@ describe('every metric', () => {
 
 describe('the numbers', () => {
   let server: ServerFixture
-  const lines = async (parts: Server) => (await printMetrics(parts.metrics.collect())).split('\n')
+  const lines = async (parts: Server) => (await formatMetrics(parts.metrics.collect())).split('\n')
 
   beforeEach(async () => {
     server = await openFixture()

@@ -32,7 +32,7 @@ export async function* streamMetrics(
 ): AsyncGenerator<string | Uint8Array> {
   let text = ''
   let end = clock.monotonicMs() + PIECE_MS
-  for (const lines of printLines(families)) {
+  for (const lines of formatLines(families)) {
     if (typeof lines === 'string') {
       text += lines
       if (text.length < PIECE_MIN || clock.monotonicMs() < end) continue
@@ -54,7 +54,7 @@ const PIECE_MS = 5
 /** Characters to print before the clock is checked again. */
 const PIECE_MIN = 4096
 
-function* printLines(families: readonly MetricFamily[]): Generator<string | Uint8Array> {
+function* formatLines(families: readonly MetricFamily[]): Generator<string | Uint8Array> {
   for (const { name, type, help, samples } of families) {
     let heading = `# HELP ${name} ${escapeHelp(help)}\n# TYPE ${name} ${type}\n`
     for (const sample of samples) {
@@ -62,25 +62,25 @@ function* printLines(families: readonly MetricFamily[]): Generator<string | Uint
         if (sample.length === 0) continue
         if (heading !== '') yield heading
         yield sample
-      } else yield heading + printSample(name, sample)
+      } else yield heading + formatSample(name, sample)
       heading = ''
     }
   }
 }
 
-function printSample(name: string, { suffix, labels = {}, value }: MetricSample): string {
-  const pairs = printLabels(labels)
-  return `${name}${suffix ?? ''}${pairs === '' ? '' : `{${pairs}}`} ${printValue(value)}\n`
+function formatSample(name: string, { suffix, labels = {}, value }: MetricSample): string {
+  const pairs = formatLabels(labels)
+  return `${name}${suffix ?? ''}${pairs === '' ? '' : `{${pairs}}`} ${formatValue(value)}\n`
 }
 
 /** Prints the labels between the braces. */
-export function printLabels(labels: NonNullable<MetricSample['labels']>): string {
+export function formatLabels(labels: NonNullable<MetricSample['labels']>): string {
   let text = ''
   for (const label in labels) text += `${text === '' ? '' : ','}${label}="${escapeLabel(String(labels[label]))}"`
   return text
 }
 
-function printValue(value: number): string {
+function formatValue(value: number): string {
   if (value === Number.POSITIVE_INFINITY) return '+Inf'
   if (value === Number.NEGATIVE_INFINITY) return '-Inf'
   return String(value)

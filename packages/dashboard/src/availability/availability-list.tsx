@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { availabilityWords, secondsWords } from '@windrose/messages'
-import { printCount, printRoughDuration } from '@windrose/text'
+import { formatCount, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { useResponse } from '../client/use-response.ts'
@@ -45,7 +45,7 @@ export function AvailabilityList({ status }: { readonly status: StatusBody }): J
                 <span>
                   {availabilityWords(one.availability)}
                   {one.availability !== null && one.noDataSeconds > one.measuredSeconds && (
-                    <span class="faint"> of {printRoughDuration(one.measuredSeconds * 1000)}</span>
+                    <span class="faint"> of {formatRoughDuration(one.measuredSeconds * 1000)}</span>
                   )}
                 </span>
                 {one.lastResortSeconds > 0 && (
@@ -58,7 +58,7 @@ export function AvailabilityList({ status }: { readonly status: StatusBody }): J
           {more}
           {names.length > ASKED_MAX && (
             <p class="note">
-              Not compared: {printCount(names.length - ASKED_MAX, 'more service')}. Use the filter, or run: windrose
+              Not compared: {formatCount(names.length - ASKED_MAX, 'more service')}. Use the filter, or run: windrose
               availability
             </p>
           )}

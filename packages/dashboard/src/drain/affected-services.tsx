@@ -1,6 +1,6 @@
 import type { ClientsBody, PreviewBody } from '@windrose/api'
 import { clock, extentWords, stagesOf } from '@windrose/messages'
-import { printCount, printList, printPercent, printRoughDuration } from '@windrose/text'
+import { formatCount, formatList, formatPercent, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
@@ -49,7 +49,7 @@ export function AffectedServices({
   const [shown, more] = useFirstRows(sorted, Math.max(15, stranded.length), 'services')
   return (
     <section class="first" aria-busy={isOld}>
-      <h2>{printCount(affected.length, 'affected service')}</h2>
+      <h2>{formatCount(affected.length, 'affected service')}</h2>
       <table class="dense affected">
         <thead>
           <tr>
@@ -72,7 +72,7 @@ export function AffectedServices({
               </td>
               {moves && <td>{move && describeMove(move)}</td>}
               <td class={isStranded || others?.length === 0 ? 'harm' : ''}>
-                {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : printList(others ?? [], 3)}
+                {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : formatList(others ?? [], 3)}
               </td>
             </tr>
           ))}
@@ -87,7 +87,7 @@ export function AffectedServices({
           Last incident: {site} {extentWords(stagesOf(last)[0], 'went')} at {clock(last.downAt)}
           {last.upAt !== null &&
             !last.isEndUnknown &&
-            `, for ${printRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}
+            `, for ${formatRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}
           .
         </p>
       )}
@@ -97,9 +97,9 @@ export function AffectedServices({
 
 /** A site without recent queries may still have client networks. */
 function describeMove({ weighted, moves }: Pick<ClientsBody, 'weighted' | 'moves'>): string {
-  const targetsOf = (some: typeof moves): string => printList([...new Set(some.map(({ to }) => to ?? 'nowhere'))], 3)
+  const targetsOf = (some: typeof moves): string => formatList([...new Set(some.map(({ to }) => to ?? 'nowhere'))], 3)
   if (weighted.moved > 0)
-    return `${weighted.by === 'queries' ? '' : '~'}${printPercent(weighted.moved)} to ${targetsOf(weighted.moves)}`
+    return `${weighted.by === 'queries' ? '' : '~'}${formatPercent(weighted.moved)} to ${targetsOf(weighted.moves)}`
   const networks = moves.reduce((sum, { share }) => sum + share, 0)
-  return networks === 0 ? 'none' : `${printPercent(networks)} of networks to ${targetsOf(moves)}`
+  return networks === 0 ? 'none' : `${formatPercent(networks)} of networks to ${targetsOf(moves)}`
 }

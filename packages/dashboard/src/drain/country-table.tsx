@@ -1,6 +1,6 @@
 import type { ClientsBody } from '@windrose/api'
 import { nameCountry, WEIGHT_HEADINGS } from '@windrose/messages'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { movedCountries, newSitesOf } from '../map/countries.ts'
@@ -41,7 +41,7 @@ export function CountryTable({ clients, colours, isOld }: CountryTableProps): JS
           {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, country]) => (
             <tr key={code}>
               <td>{nameCountry(code)}</td>
-              <td class="n">{printPercent(country.movedWeight)}</td>
+              <td class="n">{formatPercent(country.movedWeight)}</td>
               <td>
                 {newSitesOf(country).map((site) => (
                   <span key={site}>

@@ -8,7 +8,7 @@ import {
   ongoingServices,
   titlesOf,
 } from '@windrose/messages'
-import { listCoveringTargets, parseOverrideTarget, percentInForce, printPercent, readPercent } from '@windrose/text'
+import { formatPercent, listCoveringTargets, parseOverrideTarget, percentInForce, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -191,7 +191,7 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
       >
         {service === '' && siteShare !== undefined && (
           <p class="lead">
-            {title} has {printPercent(siteShare)} of the traffic of all services now.
+            {title} has {formatPercent(siteShare)} of the traffic of all services now.
           </p>
         )}
         {preview.warnings.slice(0, 5).map((text) => (
@@ -324,7 +324,7 @@ function HoursChart({ hours, now }: HoursChartProps): JSX.Element {
     <ol class="hours">
       {hours.map((full, hour) => {
         const name = `${String(hour).padStart(2, '0')}:00`
-        const text = full === undefined ? 'no data' : `${printPercent(full)} of its limit`
+        const text = full === undefined ? 'no data' : `${formatPercent(full)} of its limit`
         return (
           <li
             key={name}

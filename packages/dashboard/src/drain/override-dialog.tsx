@@ -1,6 +1,6 @@
 import type { OverrideBody, PreviewBody } from '@windrose/api'
 import { hourMinute } from '@windrose/messages'
-import { printCount, printList, printRoughDuration } from '@windrose/text'
+import { formatCount, formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
@@ -165,9 +165,9 @@ function OverrideDialog({
 }
 
 function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
-  const endpoints = printCount(affected.endpoints.length, 'endpoint')
-  const services = `${printCount(affected.services.length, 'service')}: ${printList(affected.services, 20)}`
-  return `Affects ${endpoints} of ${services}. Cached answers expire within ${printRoughDuration(ttlSeconds * 1000)}; browsers keep an address longer, and connected clients stay.`
+  const endpoints = formatCount(affected.endpoints.length, 'endpoint')
+  const services = `${formatCount(affected.services.length, 'service')}: ${formatList(affected.services, 20)}`
+  return `Affects ${endpoints} of ${services}. Cached answers expire within ${formatRoughDuration(ttlSeconds * 1000)}; browsers keep an address longer, and connected clients stay.`
 }
 
 interface OverrideButtonProps extends OverrideOptions {

@@ -1,6 +1,6 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
 import { clock, drainedWords, targetName } from '@windrose/messages'
-import { printList, printRoughDuration } from '@windrose/text'
+import { formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
@@ -56,10 +56,10 @@ function Override({ status, override }: { status: StatusBody; override: Override
         {isPlanned && ` from ${clock(start, now)}`}
         {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
       </p>
-      {missing && <small class="harm">Not yet at {printList(missing)}.</small>}
+      {missing && <small class="harm">Not yet at {formatList(missing)}.</small>}
       {status.outsideServers && (
         <small>
-          This may not reach {printList(status.outsideServers)}:{' '}
+          This may not reach {formatList(status.outsideServers)}:{' '}
           {status.isAlone
             ? 'this server has no store, so set it and end it on each windrose server.'
             : 'secondaries get no overrides.'}
@@ -67,7 +67,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
       )}
       {!missing && leftMs > 0 && action !== 'up' && (
         <>
-          <small>Traffic is draining: cached answers expire within {printRoughDuration(leftMs)}.</small>
+          <small>Traffic is draining: cached answers expire within {formatRoughDuration(leftMs)}.</small>
           <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
         </>
       )}

@@ -1,6 +1,6 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
 import { isDown, WEIGHT_HEADINGS } from '@windrose/messages'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { MANY_SITES } from '../map/order-sites.ts'
@@ -53,10 +53,10 @@ export function RoomTable({ sites, colours, clients, service, isDrained }: RoomT
                   {isDown(site) && <small class="harm">down</small>}
                 </td>
                 <td class="n">
-                  {clients === undefined ? '…' : printPercent(shareOf('after', name))}
+                  {clients === undefined ? '…' : formatPercent(shareOf('after', name))}
                   {clients && (
                     <small>
-                      {isDrained ? 'was' : 'now'} {printPercent(shareOf('before', name))}
+                      {isDrained ? 'was' : 'now'} {formatPercent(shareOf('before', name))}
                     </small>
                   )}
                 </td>

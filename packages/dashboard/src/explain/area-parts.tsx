@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { linkTo } from '../route.ts'
 import { Chip } from '../sites/site-table.tsx'
@@ -36,7 +36,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
                   </span>
                 ))}
               </td>
-              <td class="n">{printPercent(share)}</td>
+              <td class="n">{formatPercent(share)}</td>
               <td>
                 <a class="mono" href={linkTo('explain', { name: name.replace(/\.$/, ''), type, client: example })}>
                   {example}

@@ -10,7 +10,7 @@ import {
   titlesOf,
   withCountry,
 } from '@windrose/messages'
-import { parseEndpointId, printCount, printPercent } from '@windrose/text'
+import { formatCount, formatPercent, parseEndpointId } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -232,7 +232,7 @@ function EndpointTable({ decided, sites }: EndpointTableProps): JSX.Element {
                 <td data-label="Outcome" class={isDown ? 'harm' : ''}>
                   {isDown && reason !== 'down' && (share > 0 ? 'down, but ' : 'down; ')}
                   {share > 0 && <b>answered</b>}
-                  {share > 0 && share < 0.9995 && ` in ${printPercent(share)} of the answers`}
+                  {share > 0 && share < 0.9995 && ` in ${formatPercent(share)} of the answers`}
                   {reason}
                 </td>
               </tr>
@@ -241,7 +241,7 @@ function EndpointTable({ decided, sites }: EndpointTableProps): JSX.Element {
         </tbody>
       </table>
       {more}
-      {rows.length > SHOWN && <p class="note">{printCount(rows.length - SHOWN, 'more endpoint')} not listed.</p>}
+      {rows.length > SHOWN && <p class="note">{formatCount(rows.length - SHOWN, 'more endpoint')} not listed.</p>}
     </section>
   )
 }

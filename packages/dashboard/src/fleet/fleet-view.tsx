@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { clock, rolloutOutcome } from '@windrose/messages'
-import { printCount, printNumber, printRoughDuration } from '@windrose/text'
+import { formatCount, formatNumber, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
@@ -66,7 +66,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                     {revision !== own && <small class="harm">differs</small>}
                   </td>
                   <WitnessCells {...server} />
-                  <td data-label="Version">{printBuild(server)}</td>
+                  <td data-label="Version">{formatBuild(server)}</td>
                 </tr>
               ))}
             </tbody>
@@ -104,13 +104,13 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                       <small>{vantage}</small>
                     </td>
                     <td class="n" data-label="Targets">
-                      {printNumber(targets)}
+                      {formatNumber(targets)}
                     </td>
                     <td class="n" data-label="Skipped">
-                      {skipped == null ? 'unknown' : printNumber(skipped)}
+                      {skipped == null ? 'unknown' : formatNumber(skipped)}
                     </td>
                     <WitnessCells {...agent} />
-                    <td data-label="Version">{printBuild(agent)}</td>
+                    <td data-label="Version">{formatBuild(agent)}</td>
                   </tr>
                 ))}
               </tbody>
@@ -125,7 +125,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
               {worstFirst(stores, ({ up, reason }) => (up ? reason !== '' : 2)).map(({ store, up, since, reason }) => (
                 <li key={store}>
                   <b class={up ? '' : 'harm'}>{up ? 'up' : 'down'}</b> <span class="mono">{store}</span>{' '}
-                  <span class="faint">for {printRoughDuration(Date.parse(now) - Date.parse(since))}</span>
+                  <span class="faint">for {formatRoughDuration(Date.parse(now) - Date.parse(since))}</span>
                   <small>{reason}</small>
                 </li>
               ))}
@@ -163,7 +163,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
         {disagreesOn.map((endpoint) => (
           <div key={endpoint}>{endpoint}</div>
         ))}
-        {disagreesOnMore > 0 && <small>and {printCount(disagreesOnMore, 'more endpoint')}</small>}
+        {disagreesOnMore > 0 && <small>and {formatCount(disagreesOnMore, 'more endpoint')}</small>}
       </td>
     </>
   )
@@ -172,7 +172,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
 function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
   if (state === 'cut off') return 'cut off, not voting'
-  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${printRoughDuration(heardSecondsAgo * 1000)} ago`
+  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${formatRoughDuration(heardSecondsAgo * 1000)} ago`
 }
 
 function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
@@ -192,7 +192,7 @@ function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {
       <ul class="problems">
         {geo.databases.map(({ file, precision, ageDays }) => (
           <li key={file}>
-            <b>{KNOWS[precision]} database</b>, {printCount(Math.floor(ageDays), 'day')} old
+            <b>{KNOWS[precision]} database</b>, {formatCount(Math.floor(ageDays), 'day')} old
             <small>{file}</small>
           </li>
         ))}

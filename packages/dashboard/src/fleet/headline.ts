@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { printCount, printList } from '@windrose/text'
+import { formatCount, formatList } from '@windrose/text'
 
 /** Reports whether all servers are reachable and give the same answers. */
 export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {
@@ -29,8 +29,8 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
   const [heading = servers.length === 1 ? 'This is the only server.' : inSync, ...others] = faults
   const agentsUp = agents.filter(({ state }) => state !== 'silent').length
   const shared = [
-    `${storesUp} of ${printCount(stores.length, 'store')} up`,
-    ...(agents.length > 0 ? [`${agentsUp} of ${printCount(agents.length, 'agent')} reporting`] : []),
+    `${storesUp} of ${formatCount(stores.length, 'store')} up`,
+    ...(agents.length > 0 ? [`${agentsUp} of ${formatCount(agents.length, 'agent')} reporting`] : []),
   ]
   const state = stores.length === 0 ? 'It runs its own health checks and has no store.' : `${shared.join(', ')}.`
   const isVoting = [...servers, ...agents].every((one) => one.state === 'voting')
@@ -39,5 +39,5 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
 }
 
 function subject(names: readonly string[]): string {
-  return `${printList(names)} ${names.length === 1 ? 'is' : 'are'}`
+  return `${formatList(names)} ${names.length === 1 ? 'is' : 'are'}`
 }

@@ -1,6 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { clock } from '@windrose/messages'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
@@ -19,9 +19,9 @@ export function IncidentList({ incidents }: { readonly incidents: readonly Incid
               <a href={linkTo('incident', { id })}>
                 {site}, from {clock(downAt)}
                 {upAt !== null && !isEndUnknown && ` to ${clock(upAt)}`}:{' '}
-                {printList(services.map(({ service }) => service))}
+                {formatList(services.map(({ service }) => service))}
               </a>
-              {unserved.length > 0 && <small>Clients of {printList(unserved)} had no healthy address.</small>}
+              {unserved.length > 0 && <small>Clients of {formatList(unserved)} had no healthy address.</small>}
             </li>
           )
         })}

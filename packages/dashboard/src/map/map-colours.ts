@@ -1,6 +1,6 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
 import { isDown, presentExtent } from '@windrose/messages'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { movedCountries } from './countries.ts'
 
 type Moment = 'before' | 'after'
@@ -22,7 +22,7 @@ export function findDeadSites(
 export function describeColours(clients: ClientsBody | undefined, moment: Moment, dead: readonly string[]): string {
   if (clients === undefined) return 'Loading the map …'
   const sentences = [
-    dead.length > 0 && `Hatched: clients get ${printList(dead)}, where ${clients.service} is down.`,
+    dead.length > 0 && `Hatched: clients get ${formatList(dead)}, where ${clients.service} is down.`,
     sitesAt(clients, moment).length > dead.length &&
       (movedCountries(clients).length > 0
         ? 'Strong colours: rerouted clients. Pale: unchanged.'

@@ -1,7 +1,7 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import { isDown, nameCountry } from '@windrose/messages'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'
 import { worstFirst } from '../common/first-rows.tsx'
@@ -208,7 +208,9 @@ function describeCountry(code: string, clients: ClientsBody | undefined): string
   const country = clients?.countries[code]
   if (country === undefined) return name
   const list = (shares: ClientsBody['before']): string =>
-    shares.map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${printPercent(share)}`}`).join(', ')
+    shares
+      .map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${formatPercent(share)}`}`)
+      .join(', ')
   const before = list(country.before)
   const after = list(country.after)
   const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
@@ -216,7 +218,9 @@ function describeCountry(code: string, clients: ClientsBody | undefined): string
 }
 
 function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
-  const shares = clients?.weighted[moment].map(({ site, share }) => `${printPercent(share)} to ${site ?? 'no address'}`)
+  const shares = clients?.weighted[moment].map(
+    ({ site, share }) => `${formatPercent(share)} to ${site ?? 'no address'}`,
+  )
   return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
 }
 

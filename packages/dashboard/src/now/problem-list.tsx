@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { clock } from '@windrose/messages'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
@@ -23,7 +23,7 @@ function Lines({ lines, now }: { readonly lines: readonly ProblemLine[]; readonl
             <details>
               <summary>
                 <b class={label === 'Critical' ? 'harm' : ''}>{label}</b> {message}
-                {consequences && <span class="faint"> ({printCount(consequences.length, 'consequence')})</span>}
+                {consequences && <span class="faint"> ({formatCount(consequences.length, 'consequence')})</span>}
               </summary>
               <div>
                 <p>

@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { listLosses, nextLosses } from '@windrose/messages'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 
 /** The services that have no site left, and what users would miss if one more thing failed. */
@@ -17,7 +17,7 @@ export function Redundancy({ status }: { readonly status: StatusBody }): JSX.Ele
   const isWhole = stopped.length === 0 && losses.length === status.losses.length
   return (
     <>
-      {stopped.length > 0 && <p class="harm">No healthy site is left for {printList(stopped)}.</p>}
+      {stopped.length > 0 && <p class="harm">No healthy site is left for {formatList(stopped)}.</p>}
       {impacts.size > 0 ? (
         <ul class="problems">
           {[...impacts].map(([why, lost]) => (

@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import { countAlive, passiveWords } from '@windrose/messages'
-import { printCount, printList, printNumber } from '@windrose/text'
+import { formatCount, formatList, formatNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -56,7 +56,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
             listed.size > FEW_SERVICES && group.state !== shown[i - 1]?.state && (
               <tr key={group.state} class="group">
                 <th colSpan={4}>
-                  {STATES[group.state]}: {printCount(countIn(group.state), 'service')}
+                  {STATES[group.state]}: {formatCount(countIn(group.state), 'service')}
                 </th>
               </tr>
             ),
@@ -67,7 +67,11 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
       {more}
       {body !== undefined && body.servicesLeftOut > 0 && (
         <p class="note">
-          {describeRest(printCount(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
+          {describeRest(
+            formatCount(body.servicesLeftOut, 'more service'),
+            ill.length,
+            'with endpoints that are not up',
+          )}{' '}
           Use the search to find one.
         </p>
       )}
@@ -98,7 +102,7 @@ function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured)
         {rates.length === 0 ? '…' : describeRate(rates.reduce((sum, rate) => sum + rate))}
       </td>
       <td class={endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
-        {printNumber(endpoints.up)} of {printNumber(endpoints.total)}
+        {formatNumber(endpoints.up)} of {formatNumber(endpoints.total)}
         {passiveWords(endpoints)}
       </td>
     </tr>
@@ -114,7 +118,7 @@ function Serving({ serving, missing, isInOrder, harm, colours }: Situation & Col
   return (
     <>
       {shown.length > MAX
-        ? printCount(shown.length, 'site')
+        ? formatCount(shown.length, 'site')
         : shown.map((site) => (
             <span key={site} class="goes">
               <Chip colour={colours.get(site)} />
@@ -122,8 +126,8 @@ function Serving({ serving, missing, isInOrder, harm, colours }: Situation & Col
             </span>
           ))}
       {harm !== '' && <div class="harm">{harm}</div>}
-      {later.length > 0 && <small>fallback: {printList(later)}</small>}
-      {missing.length > 0 && <small>out of service: {printList(missing)}</small>}
+      {later.length > 0 && <small>fallback: {formatList(later)}</small>}
+      {missing.length > 0 && <small>out of service: {formatList(missing)}</small>}
       {first !== undefined && later.length === 0 && <small class="harm">no fallback</small>}
     </>
   )
@@ -132,5 +136,5 @@ function Serving({ serving, missing, isInOrder, harm, colours }: Situation & Col
 function describeNames(names: readonly string[], leftOut: number): string {
   const first = names.slice(0, 3).map((name) => name.replace(/\.$/, ''))
   const more = names.length - first.length + leftOut
-  return more > 0 ? `${first.join(', ')} and ${printNumber(more)} more` : printList(first)
+  return more > 0 ? `${first.join(', ')} and ${formatNumber(more)} more` : formatList(first)
 }

@@ -9,7 +9,7 @@ import {
   titlesOf,
   WEIGHT_WORDS,
 } from '@windrose/messages'
-import { printList, printNumber, printPercent, printRoughDuration } from '@windrose/text'
+import { formatList, formatNumber, formatPercent, formatRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {
@@ -43,11 +43,11 @@ export function userImpact(
   ) as [number, number, number]
   const move = largestMove(incident)
   const part =
-    move === undefined ? 'Some clients' : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service}`
+    move === undefined ? 'Some clients' : `${formatPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service}`
   const extent = move?.share === 0 ? 'Few or no clients' : move ? `Up to ${part}` : part
   const isOver = expire <= now
   const titleOf = titlesOf(sites)
-  const ongoing = (from: number): string => `Ongoing for ${printRoughDuration(now - from)}.`
+  const ongoing = (from: number): string => `Ongoing for ${formatRoughDuration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
     const periods = incident.full.filter((one) => one.site === site)
     const bars = periods.map(({ since, until }) => {
@@ -59,8 +59,8 @@ export function userImpact(
     return {
       name: `${titleOf(site)} over capacity`,
       bars,
-      verdict: present < 0 ? `Lasted ${printRoughDuration(totalMs)}.` : ongoing(bars[present]!.from),
-      detail: load && load.value !== null ? `${printNumber(load.value)} of ${printNumber(load.limit)}` : '',
+      verdict: present < 0 ? `Lasted ${formatRoughDuration(totalMs)}.` : ongoing(bars[present]!.from),
+      detail: load && load.value !== null ? `${formatNumber(load.value)} of ${formatNumber(load.limit)}` : '',
     }
   })
   // A server that was lost with the site gives no answers, so nobody waits for it.
@@ -82,7 +82,7 @@ export function userImpact(
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
   const felt = latest === undefined ? 'no client had this site' : extent
-  const earlier = unserved.length === 0 ? felt : `Users of ${printList(unserved, 3)} had no healthy site`
+  const earlier = unserved.length === 0 ? felt : `Users of ${formatList(unserved, 3)} had no healthy site`
   const isMoving = move?.share !== 0 && !hasStayed
   const moves = listMoves(incident, now) ?? (isMoving ? [{ from: down, to: now, kind: 'mild' as const }] : [])
   const rerouted = moves.slice(-1).map(
@@ -99,7 +99,7 @@ export function userImpact(
       name: 'Errors',
       bars: isOngoing ? errors.with(-1, { ...latest, to: now }) : errors,
       verdict: isOngoing ? ongoing(latest.from) : ended,
-      detail: stranded.length > 0 ? `Users of ${printList(stranded, 3)}` : earlier,
+      detail: stranded.length > 0 ? `Users of ${formatList(stranded, 3)}` : earlier,
     },
     ...rerouted,
     ...full,
@@ -117,7 +117,7 @@ export function userImpact(
               ? `${waiting} of ${alive.length} servers pending`
               : isOver
                 ? 'caches expired'
-                : `caches expire in ${printRoughDuration(expire - now)}`,
+                : `caches expire in ${formatRoughDuration(expire - now)}`,
         },
   ]
 }

@@ -1,5 +1,5 @@
 import type { ServiceBody, ServicesBody, StatusBody } from '@windrose/api'
-import { printCount, printList, printNumber } from '@windrose/text'
+import { formatCount, formatList, formatNumber } from '@windrose/text'
 
 /** Describes which sites serve a service, and what is unusual about its endpoints. */
 export function serviceHeadline(
@@ -25,15 +25,15 @@ export function serviceHeadline(
   const sentences = [
     down === 0
       ? 'No endpoint is down.'
-      : `${printCount(down, 'endpoint')} at ${printList(places)} ${down === 1 ? 'is' : 'are'} down.`,
-    ...(passive === 0 ? [] : [`${printCount(passive, 'endpoint')} ${passive === 1 ? 'is' : 'are'} passive.`]),
+      : `${formatCount(down, 'endpoint')} at ${formatList(places)} ${down === 1 ? 'is' : 'are'} down.`,
+    ...(passive === 0 ? [] : [`${formatCount(passive, 'endpoint')} ${passive === 1 ? 'is' : 'are'} passive.`]),
     ...[...problems, ...notes]
       .filter((one) => one.service === service && ['pool_unreliable', 'clients_shared'].includes(one.kind))
       .slice(0, 1)
       .map(({ message }) => `${message[0]!.toUpperCase()}${message.slice(1)}.`),
     ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
-      const vantages = printList([...new Set(disagreeing.map(({ vantage }) => vantage))])
+      const vantages = formatList([...new Set(disagreeing.map(({ vantage }) => vantage))])
       return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`
     }),
   ]
@@ -46,12 +46,12 @@ export function serviceHeadline(
     heading:
       serving.length === 0
         ? `${service} has ${isDrained ? 'only drained endpoints' : passive > 0 ? 'no active endpoint' : 'no healthy endpoint'}.`
-        : `${service} is served from ${printList(serving)}.`,
+        : `${service} is served from ${formatList(serving)}.`,
     lead: sentences.join(' '),
   }
 }
 
 /** Describes what a table leaves out: `ill` of it is not well, in the way that `how` says. */
 export function describeRest(leftOut: string, ill: number, how: string): string {
-  return `${leftOut}, ${ill > 0 ? `${printNumber(ill)} of them ${how}` : 'all up'}.`
+  return `${leftOut}, ${ill > 0 ? `${formatNumber(ill)} of them ${how}` : 'all up'}.`
 }

@@ -1,5 +1,5 @@
 import { hourMinute } from '@windrose/messages'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Chip } from '../sites/site-table.tsx'
 import { rateTicks } from '../traffic/stack-rates.ts'
@@ -81,7 +81,9 @@ export function HourChart({ title, note, empty, lines: all, print, least = 0, no
           </p>
         </div>
       )}
-      {lines.length > LABELS && <p class="note">{printCount(lines.length - LABELS, 'more site')} with lower values.</p>}
+      {lines.length > LABELS && (
+        <p class="note">{formatCount(lines.length - LABELS, 'more site')} with lower values.</p>
+      )}
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import type { ServiceBody } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { type ChartLine, describeRate, HourChart } from './hour-chart.tsx'
@@ -27,7 +27,7 @@ export function ServiceCharts({ body: { service, sites }, colours, mark, now }: 
         note="New connections, estimated from probes"
         empty={error ?? (minutes ? none('probe results') : 'Loading …')}
         lines={[{ name: '', colour: shares.some(Boolean) ? 'var(--harm-fill)' : 'var(--good)', values: shares }]}
-        print={printPercent}
+        print={formatPercent}
         least={0.1}
         now={now}
       />

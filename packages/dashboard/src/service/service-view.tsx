@@ -1,6 +1,6 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, countAlive, shownVerdict, titlesOf } from '@windrose/messages'
-import { parseOverrideTarget, poolOfId, printCount, printList, printNumber } from '@windrose/text'
+import { formatCount, formatList, formatNumber, parseOverrideTarget, poolOfId } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -118,7 +118,7 @@ function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.E
       {body.endpointsLeftOut > 0 && (
         <p class="note">
           {describeRest(
-            printCount(body.endpointsLeftOut, 'more endpoint'),
+            formatCount(body.endpointsLeftOut, 'more endpoint'),
             notUp - body.endpoints.filter(({ verdict, isPassive }) => verdict !== 'up' && !isPassive).length,
             'not up',
           )}{' '}
@@ -203,14 +203,14 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
         <div>
           <dt>Names</dt>
           <dd>
-            {shown.length === 0 ? 'none: other services use it as a pool' : printList(shown, 20)}
-            {namesLeftOut > 0 && `, and ${printNumber(namesLeftOut)} more`}
+            {shown.length === 0 ? 'none: other services use it as a pool' : formatList(shown, 20)}
+            {namesLeftOut > 0 && `, and ${formatNumber(namesLeftOut)} more`}
           </dd>
         </div>
         <div>
           <dt>Policy</dt>
           <dd>
-            {policy.join(', then ')}; {answers === null ? 'all endpoints' : `up to ${printCount(answers, 'endpoint')}`}{' '}
+            {policy.join(', then ')}; {answers === null ? 'all endpoints' : `up to ${formatCount(answers, 'endpoint')}`}{' '}
             per answer
           </dd>
         </div>
@@ -226,7 +226,7 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
           <div key={name}>
             <dt>Check</dt>
             <dd>
-              {name} ({type}) every {intervalSeconds} s; down after {printCount(fall, 'failure')}, up after {rise}{' '}
+              {name} ({type}) every {intervalSeconds} s; down after {formatCount(fall, 'failure')}, up after {rise}{' '}
               {rise === 1 ? 'success' : 'successes'}
             </dd>
           </div>

@@ -1,6 +1,6 @@
 import type { SiteBody, StatusBody } from '@windrose/api'
 import { isDown, passiveWords, shownCounts } from '@windrose/messages'
-import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
+import { formatCount, formatNumber, formatPercent, formatRoughDuration, formatWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -90,7 +90,7 @@ interface SiteStateProps {
 }
 
 function describeUse({ load }: SiteBody): string {
-  return load?.value == null ? '' : printWholePercent(load.value / load.limit)
+  return load?.value == null ? '' : formatWholePercent(load.value / load.limit)
 }
 
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
@@ -98,12 +98,12 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   if (isDown(site)) {
     return (
       <small class="harm whole">
-        down{since === undefined ? '' : ` for ${printRoughDuration(Date.parse(status.now) - since)}`}
+        down{since === undefined ? '' : ` for ${formatRoughDuration(Date.parse(status.now) - since)}`}
       </small>
     )
   }
   if (total > 0 && drained === total) return <small>drained</small>
-  if (up === total) return <small>{printCount(total, 'endpoint')} up</small>
+  if (up === total) return <small>{formatCount(total, 'endpoint')} up</small>
   return (
     <small class={down > 0 ? 'harm' : ''}>
       {up} of {total} up{passiveWords(site.endpoints)}
@@ -124,8 +124,8 @@ function ShareCell({ shares, site }: ShareCellProps): JSX.Element {
   const before = shares.before.get(site) ?? after
   return (
     <td class="n">
-      {printPercent(after)}
-      {Math.abs(before - after) >= 0.01 && <small>was {printPercent(before)}</small>}
+      {formatPercent(after)}
+      {Math.abs(before - after) >= 0.01 && <small>was {formatPercent(before)}</small>}
     </td>
   )
 }
@@ -156,7 +156,7 @@ export function LoadBar({
       {before != null && <i class="load was" style={bar(before)} />}
       <i class="load" style={bar(value)} />
       <small class={isBare ? 'hidden' : isFull ? 'harm' : ''}>
-        {printNumber(value)} of {printNumber(limit)}
+        {formatNumber(value)} of {formatNumber(limit)}
         {unit === 'queries' ? '/s' : ` ${unit}`}
         {isOver && (isFull ? ': over capacity' : ': spilling over')}
       </small>

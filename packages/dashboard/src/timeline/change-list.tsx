@@ -1,5 +1,5 @@
 import { clock } from '@windrose/messages'
-import { printCount, printList } from '@windrose/text'
+import { formatCount, formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import type { Change } from './changes.ts'
@@ -23,7 +23,7 @@ function item(change: Change, similar: readonly Change[] = []): JSX.Element {
   const { at, isHarm, subject, text, detail } = change
   // The oldest event is the key, so that a run stays open while it grows.
   const oldest = similar.at(-1) ?? change
-  const names = printList([...new Set(similar.flatMap((one) => one.names ?? []))])
+  const names = formatList([...new Set(similar.flatMap((one) => one.names ?? []))])
   return (
     <li key={`${oldest.at} ${oldest.subject} ${oldest.text}`}>
       <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
@@ -33,7 +33,7 @@ function item(change: Change, similar: readonly Change[] = []): JSX.Element {
         {similar.length > 0 && (
           <details>
             <summary>
-              {printCount(similar.length, 'similar event')} since {clock(oldest.at)}
+              {formatCount(similar.length, 'similar event')} since {clock(oldest.at)}
               {names && `: ${names}`}
             </summary>
             <ol>{similar.map((one) => item(one))}</ol>

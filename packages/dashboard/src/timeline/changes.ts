@@ -10,7 +10,7 @@ import {
   stagesOf,
   targetName,
 } from '@windrose/messages'
-import { isHold, parseOverrideTarget, parsePoolId, printCount, printList } from '@windrose/text'
+import { formatCount, formatList, isHold, parseOverrideTarget, parsePoolId } from '@windrose/text'
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
@@ -100,7 +100,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
 
 function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
   const [first = ''] = endpoints
-  const subject = endpoints.size === 1 ? first : `${printCount(endpoints.size, 'endpoint')} at ${site}`
+  const subject = endpoints.size === 1 ? first : `${formatCount(endpoints.size, 'endpoint')} at ${site}`
   // A flapping endpoint may be dead, and the event that says so comes up to ten minutes later.
   const state = to === 'flapping' ? 'failed repeatedly' : `${endpoints.size === 1 ? 'is' : 'are'} ${to}`
   const text = `${state}${reason === '' ? '' : `: ${reason}`}`
@@ -150,7 +150,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
     ]),
     ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
     ...departuresOf(incident).map(({ at, services }) => ({
-      ...change(at, site, `left the answers of ${printList(services)}`),
+      ...change(at, site, `left the answers of ${formatList(services)}`),
       names: services,
       series: incident.id,
     })),

@@ -1,7 +1,7 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import type { SiteFacts } from '@windrose/messages'
 import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/messages'
-import { parseOverrideTarget, printRoughDuration } from '@windrose/text'
+import { formatRoughDuration, parseOverrideTarget } from '@windrose/text'
 import { isScheduled, recovery } from './changes.ts'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
@@ -61,7 +61,7 @@ export function timelineHeadline(
   const change =
     before === undefined
       ? `No related change was found in the ${span} before.`
-      : `The last related change, ${printRoughDuration(down - Date.parse(before.at))} before, was ${describeAction(before)}.`
+      : `The last related change, ${formatRoughDuration(down - Date.parse(before.at))} before, was ${describeAction(before)}.`
   const end = describeEnd(last, titlesOf(status.sites)(last.site), down, now)
   return {
     heading: `${describe(last)}.`,
@@ -79,7 +79,7 @@ function describeEnd(incident: IncidentBody, title: string, down: number, now: n
     last === undefined
       ? ''
       : `, and failed again${later.length > 1 ? ', most recently' : ''} at ${clock(last.from, now)}`
-  return ` ${title} ${how} after ${printRoughDuration(first.to - down)}${again}.`
+  return ` ${title} ${how} after ${formatRoughDuration(first.to - down)}${again}.`
 }
 
 /** Whether a change was to the site of an incident, or may have affected one of its services. */

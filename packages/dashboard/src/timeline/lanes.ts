@@ -1,6 +1,6 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
 import { outagesOf, stagesOf, targetName } from '@windrose/messages'
-import { parsePoolId, printList } from '@windrose/text'
+import { formatList, parsePoolId } from '@windrose/text'
 import { mergeLoads, nameLoad } from './merge-loads.ts'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
@@ -52,7 +52,7 @@ export function layLanes(
     const stages = stagesOf(incident).filter(({ down }) => down.length > 0)
     for (const [i, { at }] of stages.entries()) {
       const until = i + 1 < stages.length ? Date.parse(stages[i + 1]!.at) : end
-      const text = `down for ${printList(
+      const text = `down for ${formatList(
         stages.slice(0, i + 1).flatMap(({ down }) => down),
         2,
       )}`

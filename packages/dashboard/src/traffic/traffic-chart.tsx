@@ -1,6 +1,6 @@
 import type { AuditBody, IncidentBody, TrafficBody } from '@windrose/api'
 import { clock, hourMinute, queryRate } from '@windrose/messages'
-import { printRoughDuration } from '@windrose/text'
+import { formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { Chip } from '../sites/site-table.tsx'
@@ -40,7 +40,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
       ...layers.map((one) => `${nameOf(one)}: ${queryRate(one.rates[i]!)}/s`),
     ].join('\n')
   const markText = (mark: TrafficMark): string =>
-    `${clock(mark.from, now)} ${mark.text}, ${printRoughDuration(mark.to - mark.from)}`
+    `${clock(mark.from, now)} ${mark.text}, ${formatRoughDuration(mark.to - mark.from)}`
   return (
     <figure class="traffic">
       {Object.entries(LANES).map(([lane, title]) => {

@@ -1,6 +1,6 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
 import { nameCountry, titlesOf, trafficGaps, trafficWords } from '@windrose/messages'
-import { printNumber, printPercent } from '@windrose/text'
+import { formatNumber, formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -104,7 +104,7 @@ function trafficHeadline(
       : `${titleOf(sites[0].site)} got the most steered answers.`,
     failed === 0
       ? 'No query failed with SERVFAIL.'
-      : `${printPercent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
+      : `${formatPercent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
   ]
   return { heading, lead: [...sentences, ...gaps].join(' ') }
 }
@@ -152,9 +152,9 @@ function TopTable({ title, column, rows, total, isEstimated, nameOf }: TopTableP
               return (
                 <tr key={key}>
                   <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key.replace(/(.)\.$/, '$1')}</td>
-                  <td class="n">{printNumber(queries)}</td>
+                  <td class="n">{formatNumber(queries)}</td>
                   <td class="n share" style={{ '--v': String(share) }}>
-                    {printPercent(share)}
+                    {formatPercent(share)}
                   </td>
                 </tr>
               )

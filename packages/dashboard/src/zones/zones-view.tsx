@@ -1,7 +1,7 @@
 import type { StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
 import type { Headline } from '@windrose/messages'
 import { statusHeadline } from '@windrose/messages'
-import { printCount, printList, printRoughDuration } from '@windrose/text'
+import { formatCount, formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
@@ -32,7 +32,7 @@ export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Elem
               ))}
             </tbody>
           </table>
-          {body.zonesLeftOut > 0 && <p class="note">{printCount(body.zonesLeftOut, 'more zone')} not listed.</p>}
+          {body.zonesLeftOut > 0 && <p class="note">{formatCount(body.zonesLeftOut, 'more zone')} not listed.</p>}
         </section>
       )}
     </>
@@ -46,7 +46,7 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
       <td>
         <b>{zone.replace(/(.)\.$/, '$1')}</b>
         <small>
-          {printCount(records, 'record')}, {printCount(steered, 'steered name')}
+          {formatCount(records, 'record')}, {formatCount(steered, 'steered name')}
         </small>
         {/* The errors of primaries stand next to their addresses. */}
         {!primaries.some(({ error }) => error) &&
@@ -58,13 +58,13 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
       </td>
       <td data-label="Serial" class={serial === null ? 'harm' : ''}>
         {serial ?? 'not served'}
-        {refreshedAt !== null && <small>refreshed {printRoughDuration(now - Date.parse(refreshedAt))} ago</small>}
+        {refreshedAt !== null && <small>refreshed {formatRoughDuration(now - Date.parse(refreshedAt))} ago</small>}
       </td>
       <td data-label="Source">
         {primaries.length === 0 && 'zone file'}
         {primaries.map((primary) => (
-          <div key={printAddress(primary)}>
-            primary {printAddress(primary)}
+          <div key={formatAddress(primary)}>
+            primary {formatAddress(primary)}
             <small class="harm">{primary.error}</small>
           </div>
         ))}
@@ -72,7 +72,7 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
       <td data-label="Outgoing transfers">
         {secondaries === null ? 'off' : secondaries.needsTsig ? 'on, with TSIG' : 'on, without TSIG'}
         {secondaries?.notify.map((to) => (
-          <small key={printAddress(to)}>notifies {printAddress(to)}</small>
+          <small key={formatAddress(to)}>notifies {formatAddress(to)}</small>
         ))}
       </td>
       <td data-label="DNSSEC keys">
@@ -91,7 +91,7 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
   )
 }
 
-function printAddress({ address, port }: { readonly address: string; readonly port: number }): string {
+function formatAddress({ address, port }: { readonly address: string; readonly port: number }): string {
   return port === 53 ? address : `${address} port ${port}`
 }
 
@@ -99,7 +99,7 @@ function printAddress({ address, port }: { readonly address: string; readonly po
 function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: StatusBody): Headline {
   const troubled = zones.filter(({ serial, problems }) => serial === null || problems.length > 0)
   if (troubled.length > 0) {
-    const names = printList(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
+    const names = formatList(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
     return {
       isHurt: troubled.some(({ problems }) => problems.some(({ level }) => level === 'error')),
       heading: `${names} ${troubled.length === 1 ? 'needs' : 'need'} attention.`,
@@ -114,7 +114,7 @@ function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: StatusBody): 
     isHurt: false,
     // Green would say that all is well.
     isHealthy: !statusHeadline(status).isHurt,
-    heading: `Serving ${printCount(zones.length + zonesLeftOut, 'zone')}.`,
+    heading: `Serving ${formatCount(zones.length + zonesLeftOut, 'zone')}.`,
     lead: `${signed} signed with DNSSEC, ${transferred} transferred from a primary.`,
   }
 }

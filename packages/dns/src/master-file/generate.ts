@@ -102,7 +102,7 @@ function fillIn(text: string, number: number): string | undefined {
     (found, modifier: string | undefined, dot: string) => {
       if (found.startsWith('\\')) return found
       if (found === '$$') return '\\$'
-      const printed = modifier === undefined ? String(number) : printChanged(number, modifier)
+      const printed = modifier === undefined ? String(number) : formatChanged(number, modifier)
       if (printed === undefined || found === '${') isWrong = true
       // Digits that are written as labels may end with a dot.
       return `${printed ?? ''}${printed?.endsWith('.') === true ? '' : (dot ?? '')}`
@@ -111,7 +111,7 @@ function fillIn(text: string, number: number): string | undefined {
   return isWrong ? undefined : filled
 }
 
-function printChanged(number: number, modifier: string): string | undefined {
+function formatChanged(number: number, modifier: string): string | undefined {
   const parts = /^([-+]?[0-9]{1,9})(?:,([0-9]{1,2}))?(?:,([doxXnN]))?$/.exec(modifier)
   if (parts === null) return undefined
   const changed = number + Number(parts[1])

@@ -2,7 +2,7 @@ import type { Problem } from '@windrose/text'
 import fc from 'fast-check'
 import { type Name, nameKey } from '../name.ts'
 import { readName } from '../name-text.ts'
-import { printRr } from '../print-rr.ts'
+import { formatRr } from '../print-rr.ts'
 import { canonicalRdata } from '../rdata/parse-rdata.ts'
 import type { Rr } from '../rr.ts'
 import { anyName, anyRr } from '../testing/dns.ts'
@@ -18,10 +18,10 @@ function read(text: string, include?: Include): { records: string[]; problems: s
     origin,
     ...(include === undefined ? {} : { include }),
   })
-  return { records: records.map(printRr), problems: problems.map(print), raw: problems }
+  return { records: records.map(formatRr), problems: problems.map(format), raw: problems }
 }
 
-function print({ severity, position, message, hint }: Problem): string {
+function format({ severity, position, message, hint }: Problem): string {
   const where = `${position.file}:${position.line}:${position.column}`
   return `${where} ${severity}: ${message}${hint === undefined ? '' : ` (${hint})`}`
 }
@@ -374,8 +374,8 @@ describe('any file', () => {
           return !seen.has(key) && seen.add(key)
         })
         // All records have the same TTL, otherwise RRsets would get their lowest one.
-        const print = (rr: Rr): string => printRr({ ...rr, ttl: 7 })
-        expect(read(rrs.map(print).join('\n')).records).toEqual(unique.map(print))
+        const format = (rr: Rr): string => formatRr({ ...rr, ttl: 7 })
+        expect(read(rrs.map(format).join('\n')).records).toEqual(unique.map(format))
       }),
       { numRuns: 200 },
     )

@@ -1,9 +1,9 @@
 import type { Problem } from '@windrose/text'
 import { nameKey } from '../name.ts'
-import { printName } from '../name-text.ts'
+import { formatName } from '../name-text.ts'
 import { canonicalRdata } from '../rdata/parse-rdata.ts'
 import type { FileRr } from '../rr.ts'
-import { printRtype, Rtype } from '../rtype.ts'
+import { formatRtype, Rtype } from '../rtype.ts'
 
 /**
  * Drops duplicate records (RFC 2181 section 5), and gives all records of an RRset its lowest TTL (RFC 2181 section 5.2) with
@@ -62,7 +62,7 @@ function rdataKey(rr: FileRr): string {
 }
 
 function describe(rr: FileRr): string {
-  return `${printRtype(rr.rtype)} record of ${printName(rr.owner)}`
+  return `${formatRtype(rr.rtype)} record of ${formatName(rr.owner)}`
 }
 
 function warn(rr: FileRr, message: string): Problem {

@@ -1,4 +1,4 @@
-import { maskAddress, printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, maskAddress, readAddress } from '@windrose/ip'
 import type { Reader } from '../reader.ts'
 import type { Field } from './field.ts'
 import { plainName } from './name-fields.ts'
@@ -20,7 +20,7 @@ function addressField(length: 4 | 16, otherFamily: string): Field {
       const address = readAddress(text)
       return address?.length === length ? address : undefined
     },
-    print: printAddress,
+    print: formatAddress,
     hint: (text) => {
       if (readAddress(text) !== undefined) return otherFamily
       return length === 4 && /[a-z]/i.test(text) ? 'did you mean CNAME?' : undefined
@@ -72,7 +72,7 @@ export const addressPrefixList: Field = {
       const head = reader.u8()
       const address = new Uint8Array(octetsOf(family))
       address.set(reader.take(head & 0x7f))
-      items.push(`${head > 0x7f ? '!' : ''}${family}:${printAddress(address)}/${length}`)
+      items.push(`${head > 0x7f ? '!' : ''}${family}:${formatAddress(address)}/${length}`)
     }
     return items.join(' ')
   },

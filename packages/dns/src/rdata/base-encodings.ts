@@ -5,7 +5,7 @@ export function readHex(text: string): Uint8Array | undefined {
 }
 
 /** Prints octets as upper-case hexadecimal digits. */
-export function printHex(octets: Uint8Array): string {
+export function formatHex(octets: Uint8Array): string {
   let text = ''
   for (const octet of octets) text += HEX[octet]
   return text
@@ -24,11 +24,11 @@ export function readBase64(text: string): Uint8Array | undefined {
     for (let shift = 16; shift >= 0 && at < octets.length; shift -= 8) octets[at++] = bits >> shift
   }
   // Unused bits in the last digit must be zero, otherwise two texts would stand for the same octets.
-  return printBase64(octets) === text ? octets : undefined
+  return formatBase64(octets) === text ? octets : undefined
 }
 
 /** Prints octets in base 64 with padding. */
-export function printBase64(octets: Uint8Array): string {
+export function formatBase64(octets: Uint8Array): string {
   let text = ''
   for (let i = 0; i < octets.length; i += 3) {
     const bits = (octets[i]! << 16) | ((octets[i + 1] ?? 0) << 8) | (octets[i + 2] ?? 0)
@@ -55,11 +55,11 @@ export function readBase32Hex(text: string): Uint8Array | undefined {
       octets[at++] = bits >> count
     }
   }
-  return printBase32Hex(octets) === text.toUpperCase() ? octets : undefined
+  return formatBase32Hex(octets) === text.toUpperCase() ? octets : undefined
 }
 
 /** Prints octets in the same form. */
-export function printBase32Hex(octets: Uint8Array): string {
+export function formatBase32Hex(octets: Uint8Array): string {
   let text = ''
   for (let bit = 0; bit < octets.length * 8; bit += 5) {
     const pair = (octets[bit >> 3]! << 8) | (octets[(bit >> 3) + 1] ?? 0)

@@ -1,6 +1,6 @@
-import { printName } from '../name-text.ts'
+import { formatName } from '../name-text.ts'
 import type { Reader } from '../reader.ts'
-import { printBase32Hex, printBase64, printHex, readBase32Hex, readBase64, readHex } from './base-encodings.ts'
+import { formatBase32Hex, formatBase64, formatHex, readBase32Hex, readBase64, readHex } from './base-encodings.ts'
 import type { Field } from './field.ts'
 import { plainName } from './name-fields.ts'
 import { counted, takeCounted, wordField } from './word-field.ts'
@@ -34,7 +34,7 @@ function hexGroups({ what, length, digits, separator }: HexGroups): Field {
     },
     print: (octets) =>
       (
-        printHex(octets)
+        formatHex(octets)
           .toLowerCase()
           .match(new RegExp(`.{${digits}}`, 'g')) ?? []
       ).join(separator),
@@ -47,7 +47,7 @@ export const nsap: Field = wordField({
   expected: '0x and hexadecimal digits',
   take: takeRest,
   read: (text) => (/^0x[0-9a-f.]+$/i.test(text) ? readHex(text.slice(2).replaceAll('.', '')) : undefined),
-  print: (octets) => `0x${printHex(octets).toLowerCase()}`,
+  print: (octets) => `0x${formatHex(octets).toLowerCase()}`,
 })
 
 /** An ATM address (ATM Name System 2.0, section 5.2): `+` and digits of E.164, or hexadecimal digits of an end system. */
@@ -62,7 +62,7 @@ export const atma: Field = wordField({
     return octets === undefined || octets.length === 0 ? undefined : Uint8Array.of(0, ...octets)
   },
   print: ([format, ...address]) =>
-    format === 1 ? `+${String.fromCharCode(...address)}` : printHex(Uint8Array.from(address)).toLowerCase(),
+    format === 1 ? `+${String.fromCharCode(...address)}` : formatHex(Uint8Array.from(address)).toLowerCase(),
 })
 
 /** A number of 64 bits in decimal: IPN. */
@@ -108,7 +108,7 @@ export const salt: Field = wordField({
     const octets = text === '-' ? new Uint8Array(0) : readHex(text)
     return octets === undefined || octets.length > 255 ? undefined : counted(octets)
   },
-  print: (octets) => printHex(octets.subarray(1)) || '-',
+  print: (octets) => formatHex(octets.subarray(1)) || '-',
 })
 
 /** The next hashed owner of NSEC3, RFC 5155 section 3.3: base 32 with the digits of hexadecimal numbers first. */
@@ -120,7 +120,7 @@ export const hashedOwner: Field = wordField({
     const octets = readBase32Hex(text)
     return octets === undefined || octets.length === 0 ? undefined : counted(octets)
   },
-  print: (octets) => printBase32Hex(octets.subarray(1)),
+  print: (octets) => formatBase32Hex(octets.subarray(1)),
 })
 
 function takeRest(reader: Reader): Uint8Array {
@@ -163,8 +163,8 @@ export const hostIdentity: Field = {
     const tagLength = reader.u8()
     const algorithm = reader.u8()
     const keyLength = reader.u16()
-    const texts = [String(algorithm), printHex(reader.take(tagLength)), printBase64(reader.take(keyLength))]
-    while (reader.remaining > 0) texts.push(printName(reader.plainName()))
+    const texts = [String(algorithm), formatHex(reader.take(tagLength)), formatBase64(reader.take(keyLength))]
+    while (reader.remaining > 0) texts.push(formatName(reader.plainName()))
     return texts.join(' ')
   },
 }

@@ -27,9 +27,11 @@ export const location: Field = {
   },
   print: (reader) => {
     reader.u8()
-    const sizes = [reader.u8(), reader.u8(), reader.u8()].map((octet) => printMetres((octet >> 4) * 10 ** (octet & 15)))
-    const angles = [printAngle(reader.u32() - EQUATOR, 'NS'), printAngle(reader.u32() - EQUATOR, 'EW')]
-    return [...angles, printMetres(reader.u32() - SEA_LEVEL), ...sizes].join(' ')
+    const sizes = [reader.u8(), reader.u8(), reader.u8()].map((octet) =>
+      formatMetres((octet >> 4) * 10 ** (octet & 15)),
+    )
+    const angles = [formatAngle(reader.u32() - EQUATOR, 'NS'), formatAngle(reader.u32() - EQUATOR, 'EW')]
+    return [...angles, formatMetres(reader.u32() - SEA_LEVEL), ...sizes].join(' ')
   },
 }
 
@@ -91,7 +93,7 @@ function readMetres(words: Words, what: string, low: number, high: number): numb
   return 0
 }
 
-function printAngle(milliseconds: number, hemispheres: string): string {
+function formatAngle(milliseconds: number, hemispheres: string): string {
   const size = Math.abs(milliseconds)
   const degrees = Math.floor(size / 3_600_000)
   const minutes = Math.floor(size / 60_000) % 60
@@ -99,7 +101,7 @@ function printAngle(milliseconds: number, hemispheres: string): string {
   return `${degrees} ${minutes} ${seconds} ${milliseconds < 0 ? hemispheres[1] : hemispheres[0]}`
 }
 
-function printMetres(centimetres: number): string {
+function formatMetres(centimetres: number): string {
   return `${(centimetres / 100).toFixed(2)}m`
 }
 

@@ -1,6 +1,6 @@
 import { foldName, type Name } from '../name.ts'
 import { findNameSlips } from '../name-slips.ts'
-import { printName, readFileName } from '../name-text.ts'
+import { formatName, readFileName } from '../name-text.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 import type { Field, NameCase } from './field.ts'
@@ -16,14 +16,14 @@ export const name: Field = {
     writeName(reader, writer, nameCase === 'folded' ? foldName(parsed) : parsed)
   },
   read: readField,
-  print: (reader) => printName(reader.name()),
+  print: (reader) => formatName(reader.name()),
 }
 
 /** A name that is never compressed and keeps its case even in canonical form: NSEC, SVCB (RFC 6840 section 5.1). */
 export const plainName: Field = {
   parse: (reader: Reader, writer: Writer, _nameCase: NameCase) => writeName(reader, writer, reader.plainName()),
   read: readField,
-  print: (reader) => printName(reader.plainName()),
+  print: (reader) => formatName(reader.plainName()),
 }
 
 function writeName(reader: Reader, writer: Writer, parsed: Name): void {
@@ -42,7 +42,7 @@ function readField(words: Words, writer: Writer): void {
   writer.bytes(read)
   for (const { message, hint } of findNameSlips(text, read, words.origin)) words.warn(word, message, hint)
   // In reverse zones, such names are usual.
-  if (/^(\d{1,3}\.){3}\d{1,3}\.?$/.test(text) && !/\.arpa\.$/i.test(printName(read))) {
+  if (/^(\d{1,3}\.){3}\d{1,3}\.?$/.test(text) && !/\.arpa\.$/i.test(formatName(read))) {
     words.warn(
       word,
       `"${text}" is an address, but is read as a name`,

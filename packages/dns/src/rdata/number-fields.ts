@@ -1,5 +1,5 @@
 import { readPeriod } from '../period.ts'
-import { printRtype, rtypeOf } from '../rtype.ts'
+import { formatRtype, rtypeOf } from '../rtype.ts'
 import type { Field } from './field.ts'
 import type { Word } from './words.ts'
 
@@ -56,7 +56,7 @@ export const rtype: Field = {
     if (covered === undefined) words.invalid(word, 'type', 'one such as A or TYPE1')
     else writer.u16(covered)
   },
-  print: (reader) => printRtype(reader.u16()),
+  print: (reader) => formatRtype(reader.u16()),
 }
 
 /** A number that may be written by its mnemonic, and is printed as a number. */

@@ -1,6 +1,6 @@
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import type { Reader } from '../reader.ts'
-import { printRtype } from '../rtype.ts'
+import { formatRtype } from '../rtype.ts'
 import type { Field } from './field.ts'
 import { name } from './name-fields.ts'
 import { readRtypes } from './type-bitmap.ts'
@@ -50,7 +50,7 @@ export const oldTypeBitmap: Field = {
   mayBeEmpty: true,
   parse: (reader, writer) => writer.bytes(reader.take(Math.min(16, reader.remaining))),
   read: (words, writer) => writer.bytes(bitsOf(readRtypes(words, 127))),
-  print: (reader) => numbersOf(reader).map(printRtype).join(' '),
+  print: (reader) => numbersOf(reader).map(formatRtype).join(' '),
 }
 
 /** One bit for each number, starting at the highest bit; no longer than the largest number needs. */
@@ -91,8 +91,10 @@ export const a6: Field = {
     const length = reader.u8()
     const address = new Uint8Array(16)
     address.set(reader.take(16 - (length >> 3)), length >> 3)
-    return [length, ...(length < 128 ? [printAddress(address)] : []), ...(length > 0 ? [name.print(reader)] : [])].join(
-      ' ',
-    )
+    return [
+      length,
+      ...(length < 128 ? [formatAddress(address)] : []),
+      ...(length > 0 ? [name.print(reader)] : []),
+    ].join(' ')
   },
 }

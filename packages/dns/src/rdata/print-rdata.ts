@@ -1,5 +1,5 @@
 import { Reader } from '../reader.ts'
-import { printHex } from './base-encodings.ts'
+import { formatHex } from './base-encodings.ts'
 import { layoutOf } from './layouts.ts'
 import { isRdata } from './parse-rdata.ts'
 
@@ -7,15 +7,15 @@ import { isRdata } from './parse-rdata.ts'
  * Prints rdata in presentation format. Rdata of an unknown type, and rdata that `readRdata` would refuse in its own format, are
  * printed as in RFC 3597 section 5: `\# 4 0A000001`.
  */
-export function printRdata(rtype: number, rdata: Uint8Array): string {
+export function formatRdata(rtype: number, rdata: Uint8Array): string {
   const fields = layoutOf(rtype)
-  if (fields === undefined || !isRdata(rtype, rdata)) return printUnknown(rdata)
+  if (fields === undefined || !isRdata(rtype, rdata)) return formatUnknown(rdata)
   const reader = new Reader(rdata)
   const texts = fields.map((field) => field.print(reader))
   if (fields.at(-1)?.mayBeEmpty === true && texts.at(-1) === '') texts.pop()
-  return reader.short || texts.includes('') ? printUnknown(rdata) : texts.join(' ')
+  return reader.short || texts.includes('') ? formatUnknown(rdata) : texts.join(' ')
 }
 
-function printUnknown(rdata: Uint8Array): string {
-  return rdata.length === 0 ? '\\# 0' : `\\# ${rdata.length} ${printHex(rdata)}`
+function formatUnknown(rdata: Uint8Array): string {
+  return rdata.length === 0 ? '\\# 0' : `\\# ${rdata.length} ${formatHex(rdata)}`
 }

@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { readMasterFile } from '../master-file/read-master-file.ts'
 import type { Name } from '../name.ts'
-import { printName, readName } from '../name-text.ts'
-import { printRr } from '../print-rr.ts'
+import { formatName, readName } from '../name-text.ts'
+import { formatRr } from '../print-rr.ts'
 import { Reader } from '../reader.ts'
-import { printRtype, Rtype, rtypeOf } from '../rtype.ts'
+import { formatRtype, Rtype, rtypeOf } from '../rtype.ts'
 import { anyName, anyRdata, anyRr } from '../testing/dns.ts'
 import { Writer } from '../writer.ts'
 import { nameInRdata } from './name-in-rdata.ts'
 import { canonicalRdata, isRdata, parseRdata } from './parse-rdata.ts'
-import { printRdata } from './print-rdata.ts'
+import { formatRdata } from './print-rdata.ts'
 
 const origin = readName('example.') as Name
 
@@ -93,7 +93,7 @@ describe('rdata is read and printed in its canonical text', () => {
   ])('%s', (text, printed) => {
     const rr = read(text)
     if (typeof rr === 'string') expect(printed).toBeUndefined()
-    else expect(`${printRtype(rr.rtype)} ${printRdata(rr.rtype, rr.rdata)}`).toBe(printed)
+    else expect(`${formatRtype(rr.rtype)} ${formatRdata(rr.rtype, rr.rdata)}`).toBe(printed)
   })
 
   test('type bitmaps have the wire format of RFC 4034 section 4.3', () => {
@@ -239,7 +239,7 @@ describe('parseRdata', () => {
     parseRdata(reader, rtypeOf(type)!, rdata.length, scratch)
     expect(reader.short).toBe(true)
     expect(isRdata(rtypeOf(type)!, Uint8Array.from(rdata))).toBe(false)
-    expect(printRdata(rtypeOf(type)!, Uint8Array.from(rdata))).toMatch(/^\\# /)
+    expect(formatRdata(rtypeOf(type)!, Uint8Array.from(rdata))).toMatch(/^\\# /)
   })
 
   test('any octets give rdata or a failed reader, and never throw', async () => {
@@ -283,7 +283,7 @@ test.each<[string, number[]]>([
     const rr = { owner: origin, rtype: rtypeOf(type)!, rclass: 1, ttl: 60 }
     const received = parseRdata(reader, rr.rtype, octets.length, new Writer(new Uint8Array(0xffff)))
     expect([reader.short, received]).toEqual([false, octets])
-    const { records, problems } = readMasterFile({ file: 'zone', text: printRr({ ...rr, rdata: received }), origin })
+    const { records, problems } = readMasterFile({ file: 'zone', text: formatRr({ ...rr, rdata: received }), origin })
     expect([problems, records[0]?.rdata]).toEqual([[], octets])
   },
 )
@@ -291,7 +291,7 @@ test.each<[string, number[]]>([
 test('printing and reading any record does not change it', async () => {
   await fc.assert(
     fc.property(anyRr(anyName), (rr) => {
-      const { records, problems } = readMasterFile({ file: 'zone', text: printRr(rr), origin })
+      const { records, problems } = readMasterFile({ file: 'zone', text: formatRr(rr), origin })
       expect(problems).toEqual([])
       const { position, ...read } = records[0]!
       expect(read).toEqual(rr)
@@ -304,7 +304,7 @@ test('printing and reading any record does not change it', async () => {
 test('canonical rdata has lower-case names for the older types only', () => {
   const canonical = (text: string) => {
     const rr = read(text) as { rtype: number; rdata: Uint8Array }
-    return printRdata(rr.rtype, canonicalRdata(rr.rtype, rr.rdata))
+    return formatRdata(rr.rtype, canonicalRdata(rr.rtype, rr.rdata))
   }
   expect(canonical('MX 1 Mail.')).toBe('1 mail.')
   expect(canonical('SRV 1 1 1 Mail.')).toBe('1 1 1 mail.')
@@ -327,5 +327,5 @@ test.each([
 ])('%s points at %s', (text, target) => {
   const rr = read(text) as { rtype: number; rdata: Uint8Array }
   const found = nameInRdata(rr.rtype, rr.rdata)
-  expect(found === undefined ? undefined : printName(found)).toBe(target)
+  expect(found === undefined ? undefined : formatName(found)).toBe(target)
 })

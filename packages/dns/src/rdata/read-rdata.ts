@@ -1,4 +1,4 @@
-import { printRtype } from '../rtype.ts'
+import { formatRtype } from '../rtype.ts'
 import type { Writer } from '../writer.ts'
 import { readHex } from './base-encodings.ts'
 import { layoutOf } from './layouts.ts'
@@ -18,7 +18,7 @@ export function readRdata(words: Words, rtype: number, scratch: Writer): Uint8Ar
   else if (fields !== undefined) for (const field of fields) field.read(words, scratch)
   else if (first === undefined) words.next('rdata')
   else {
-    words.refuse(first, `${printRtype(rtype)} has no text form of its own`, 'write the rdata as \\# LENGTH HEX')
+    words.refuse(first, `${formatRtype(rtype)} has no text form of its own`, 'write the rdata as \\# LENGTH HEX')
   }
   const extra = words.peek()
   if (extra !== undefined) words.refuse(extra, `unexpected "${extra.text}" at the end of the record`, EXTRA_HINT)
@@ -39,6 +39,6 @@ function readUnknown(words: Words, rtype: number, scratch: Writer): void {
   else if (rdata === undefined) words.refuse(length, 'the rdata after the length is not in hexadecimal')
   else if (rdata.length !== Number(length.text)) {
     words.refuse(length, `the length is ${length.text}, but ${rdata.length} octets follow`)
-  } else if (!isRdata(rtype, rdata)) words.refuse(marker, `the octets are not valid ${printRtype(rtype)} data`)
+  } else if (!isRdata(rtype, rdata)) words.refuse(marker, `the octets are not valid ${formatRtype(rtype)} data`)
   else scratch.bytes(rdata)
 }

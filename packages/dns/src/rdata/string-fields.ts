@@ -1,4 +1,4 @@
-import { printQuoted, readOctets } from '../character-string.ts'
+import { formatQuoted, readOctets } from '../character-string.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 import type { Field } from './field.ts'
@@ -8,7 +8,7 @@ import type { Word, Words } from './words.ts'
 export const string: Field = {
   parse: parseString,
   read: readString,
-  print: (reader) => printQuoted(reader.take(reader.u8())),
+  print: (reader) => formatQuoted(reader.take(reader.u8())),
 }
 
 /** One or more character-strings, to the end: TXT. */
@@ -27,7 +27,7 @@ export const strings: Field = {
   },
   print: (reader) => {
     const texts: string[] = []
-    while (reader.remaining > 0) texts.push(printQuoted(reader.take(reader.u8())))
+    while (reader.remaining > 0) texts.push(formatQuoted(reader.take(reader.u8())))
     return texts.join(' ')
   },
 }
@@ -59,7 +59,7 @@ export function longString(what: string): Field {
       const octets = nextOctets(words, what)
       if (octets !== undefined) writer.bytes(Uint8Array.from(octets))
     },
-    print: (reader) => printQuoted(reader.take(reader.remaining)),
+    print: (reader) => formatQuoted(reader.take(reader.remaining)),
   }
 }
 

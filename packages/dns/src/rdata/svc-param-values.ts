@@ -1,6 +1,6 @@
-import { printAddress, readAddress } from '@windrose/ip'
-import { printQuoted } from '../character-string.ts'
-import { printBase64, readBase64 } from './base-encodings.ts'
+import { formatAddress, readAddress } from '@windrose/ip'
+import { formatQuoted } from '../character-string.ts'
+import { formatBase64, readBase64 } from './base-encodings.ts'
 
 /** How to read the value of a SvcParamKey from the octets of its text, how to print it, and whether it is well formed. */
 export interface SvcParamForm {
@@ -38,7 +38,7 @@ export function svcParamKeyOf(text: string): number | undefined {
 }
 
 /** The mnemonic of a key, or `key123`. */
-export function printSvcParamKey(key: number): string {
+export function formatSvcParamKey(key: number): string {
   return formOf(key)?.mnemonic ?? `key${key}`
 }
 
@@ -59,7 +59,7 @@ const mandatory: SvcParamForm = {
     }
     return Uint8Array.from(keys.sort((a, b) => a - b).flatMap((key) => [key >> 8, key & 0xff]))
   },
-  print: (value) => mandatoryKeys(value).map(printSvcParamKey).join(','),
+  print: (value) => mandatoryKeys(value).map(formatSvcParamKey).join(','),
   isWellFormed: (value) => {
     const keys = mandatoryKeys(value)
     return (
@@ -96,7 +96,7 @@ const alpn: SvcParamForm = {
       if (list.length > 0) list.push(COMMA)
       for (const octet of id) list.push(...(octet === COMMA || octet === BACKSLASH ? [BACKSLASH, octet] : [octet]))
     }
-    return printQuoted(Uint8Array.from(list))
+    return formatQuoted(Uint8Array.from(list))
   },
   isWellFormed: (value) => {
     let at = 0
@@ -122,7 +122,7 @@ const ech: SvcParamForm = {
   key: SvcParamKey.ECH,
   mnemonic: 'ech',
   read: (text) => readBase64(asText(text)) ?? 'expected base 64',
-  print: (value) => (value.length === 0 ? '' : `"${printBase64(value)}"`),
+  print: (value) => (value.length === 0 ? '' : `"${formatBase64(value)}"`),
   // BIND also serves an empty one.
   isWellFormed: () => true,
 }
@@ -134,7 +134,7 @@ const dohpath: SvcParamForm = {
     DOH_TEMPLATE.test(asText(text))
       ? Uint8Array.from(text)
       : 'expected a path with the variable dns, such as /dns-query{?dns}',
-  print: (value) => (DOH_TEMPLATE.test(asText([...value])) ? printQuoted(value) : undefined),
+  print: (value) => (DOH_TEMPLATE.test(asText([...value])) ? formatQuoted(value) : undefined),
   isWellFormed: (value) => value.length > 0,
 }
 
@@ -164,7 +164,7 @@ function addressHint(key: number, mnemonic: string, octets: 4 | 16): SvcParamFor
     },
     print: (value) => {
       const addresses: string[] = []
-      for (let i = 0; i < value.length; i += octets) addresses.push(printAddress(value.subarray(i, i + octets)))
+      for (let i = 0; i < value.length; i += octets) addresses.push(formatAddress(value.subarray(i, i + octets)))
       return addresses.join(',')
     },
     isWellFormed: (value) => value.length > 0 && value.length % octets === 0,

@@ -3,7 +3,7 @@ import { ROOT } from '../name.ts'
 import { Rtype } from '../rtype.ts'
 import { readHex } from './base-encodings.ts'
 import { isRdata } from './parse-rdata.ts'
-import { printRdata } from './print-rdata.ts'
+import { formatRdata } from './print-rdata.ts'
 
 function read(rdata: string): Uint8Array | string {
   const { records, problems } = readMasterFile({ file: 'z', text: `example.com. 1 SVCB ${rdata}`, origin: ROOT })
@@ -42,7 +42,7 @@ test.each([
   ],
 ])('SVCB %s', (text, octets) => {
   expect(read(text)).toEqual(hex(octets))
-  expect(read(printRdata(Rtype.SVCB, hex(octets)))).toEqual(hex(octets))
+  expect(read(formatRdata(Rtype.SVCB, hex(octets)))).toEqual(hex(octets))
 })
 
 test.each([
@@ -94,7 +94,7 @@ test.each([
 ])('SVCB %s is printed as %s', (text, printed) => {
   const rdata = read(text) as Uint8Array
   expect(isRdata(Rtype.SVCB, rdata)).toBe(true)
-  expect(printRdata(Rtype.SVCB, rdata)).toBe(printed)
+  expect(formatRdata(Rtype.SVCB, rdata)).toBe(printed)
   expect(read(printed)).toEqual(rdata)
 })
 

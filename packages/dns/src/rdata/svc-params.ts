@@ -1,6 +1,6 @@
-import { printQuoted, readOctets } from '../character-string.ts'
+import { formatQuoted, readOctets } from '../character-string.ts'
 import type { Field } from './field.ts'
-import { formOf, mandatoryKeys, printSvcParamKey, SvcParamKey, svcParamKeyOf } from './svc-param-values.ts'
+import { formatSvcParamKey, formOf, mandatoryKeys, SvcParamKey, svcParamKeyOf } from './svc-param-values.ts'
 import type { Words } from './words.ts'
 
 /**
@@ -31,7 +31,8 @@ export const svcParams: Field = {
     while (!words.atEnd) readParam(words, values)
     const missing = missingMandatory(values)
     if (first === undefined || words.problem !== undefined) return
-    if (missing !== undefined) words.refuse(first, `'mandatory' lists ${printSvcParamKey(missing)}, which is not there`)
+    if (missing !== undefined)
+      words.refuse(first, `'mandatory' lists ${formatSvcParamKey(missing)}, which is not there`)
     if (values.has(SvcParamKey.NO_DEFAULT_ALPN) && !values.has(SvcParamKey.ALPN)) {
       words.refuse(first, "'no-default-alpn' needs 'alpn' beside it")
     }
@@ -47,9 +48,9 @@ export const svcParams: Field = {
       const key = reader.u16()
       const value = reader.take(reader.u16())
       const form = formOf(key)
-      const text = form === undefined ? (value.length === 0 ? '' : printQuoted(value)) : form.print(value)
+      const text = form === undefined ? (value.length === 0 ? '' : formatQuoted(value)) : form.print(value)
       if (text === undefined) reader.fail()
-      texts.push(text === '' ? printSvcParamKey(key) : `${printSvcParamKey(key)}=${text}`)
+      texts.push(text === '' ? formatSvcParamKey(key) : `${formatSvcParamKey(key)}=${text}`)
     }
     if (texts.includes('no-default-alpn') && !texts.some((text) => text.startsWith('alpn='))) reader.fail()
     return texts.join(' ')

@@ -1,5 +1,5 @@
 import type { Reader } from '../reader.ts'
-import { printRtype, rtypeOf } from '../rtype.ts'
+import { formatRtype, rtypeOf } from '../rtype.ts'
 import type { Writer } from '../writer.ts'
 import type { Field } from './field.ts'
 import type { Words } from './words.ts'
@@ -22,7 +22,7 @@ export const typeBitmap: Field = {
     }
   },
   read: (words, writer) => composeTypeBitmap(writer, readRtypes(words, 0xffff)),
-  print: (reader) => parseTypeBitmap(reader).map(printRtype).join(' '),
+  print: (reader) => parseTypeBitmap(reader).map(formatRtype).join(' '),
 }
 
 /** Reads all remaining words as types, none above `max`. Old zones have plain numbers. */

@@ -5,7 +5,7 @@ import { type Fleet, lacksContact } from '@windrose/fleet'
 import type { LostServers } from '@windrose/monitoring'
 import { findUnmatched, isOfPlatform, type Override } from '@windrose/overrides'
 import { listInForce } from '@windrose/store'
-import { formatOverrideTarget, printFirst } from '@windrose/text'
+import { formatFirst, formatOverrideTarget } from '@windrose/text'
 import { endOverride } from '../overrides/clear-overrides.ts'
 import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
 import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
@@ -46,7 +46,7 @@ export class Admission {
     for (const endsAt = fleet.clock.now() + CONFIRM_MS; ; await host.clock.sleep(POLL_MS)) {
       const target = readTarget(fleet, drain.target)
       const harm = this.#findHarm(drain, target, inForceAnywhere(fleet), load)
-      const obstacle = harm ?? printUnreached(this.serversWith(drain).servers.missing)
+      const obstacle = harm ?? formatUnreached(this.serversWith(drain).servers.missing)
       if (obstacle === undefined) return
       const earlier = fleet.overrides.inForce.filter((one) => !isLater(one))
       const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier, load) !== undefined
@@ -88,7 +88,7 @@ export class Admission {
     const silent = roster.members.flatMap(({ kind, isAlive, ageMs, vantage, name }) =>
       kind === 'server' && !isAlive && ageMs >= CONFIRM_MS ? `${vantage}/${name}` : [],
     )
-    return printUnreached(
+    return formatUnreached(
       silent.filter((one) => !this.#lost.has(one)),
       this.#server.served.current.compiled.configuration.server.checksNameServers
         ? undefined
@@ -124,7 +124,7 @@ export class Admission {
         : `${message}. Wait until the other deploy is over, or end its drain ${rival.id}`
     }
     const stranded = staying.filter(({ service }) => !drain.outage?.includes(service))
-    if (stranded.length === 0) return printOverload(obstacles.find(({ kind }) => kind !== 'staying')?.message)
+    if (stranded.length === 0) return formatOverload(obstacles.find(({ kind }) => kind !== 'staying')?.message)
     const messages = stranded.slice(0, NAMED).map(({ message }) => message)
     if (stranded.length > NAMED) messages.push(`and the clients of ${stranded.length - NAMED} more`)
     const services = staying.length > 4 * NAMED ? 'SERVICES' : staying.map(({ service }) => service).join()
@@ -154,12 +154,12 @@ function inForceAnywhere({ overrides, peers, clock }: Fleet): readonly Override[
   return [...overrides.inForce, ...theirs.filter(({ id }) => overrides.set.cleared.has(id))]
 }
 
-function printUnreached(servers: readonly string[], advice = 'see "windrose status"'): string | undefined {
+function formatUnreached(servers: readonly string[], advice = 'see "windrose status"'): string | undefined {
   if (servers.length === 0) return undefined
-  return `the drain does not reach ${printFirst(servers, 5)}, which may go on sending clients there; ${advice}`
+  return `the drain does not reach ${formatFirst(servers, 5)}, which may go on sending clients there; ${advice}`
 }
 
-function printOverload(message: string | undefined): string | undefined {
+function formatOverload(message: string | undefined): string | undefined {
   return message && `${message}. Wait until the load is lower. To deploy anyway, add --allow-overload`
 }
 

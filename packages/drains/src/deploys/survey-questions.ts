@@ -1,4 +1,4 @@
-import { type Message, type Name, nameInRdata, printName, Rtype, readName } from '@windrose/dns'
+import { formatName, type Message, type Name, nameInRdata, Rtype, readName } from '@windrose/dns'
 import { classesOf, FAMILIES } from '@windrose/guarantees'
 import { findClass, type Prefix } from '@windrose/ip'
 import { addressesIn } from '@windrose/monitoring'
@@ -29,7 +29,7 @@ export function listSurveys({ compiled, snapshot }: Served['current'], target: D
   const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(parseEndpointLabel(label).answered)))
   const hasTarget = ({ answers }: Message): boolean => {
     const hosts = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.CNAME ? [nameInRdata(rtype, rdata)!] : []))
-    return [...addressesIn(answers), ...hosts.map((one) => printName(one))].some((one) => labels.has(bare(one)))
+    return [...addressesIn(answers), ...hosts.map((one) => formatName(one))].some((one) => labels.has(bare(one)))
   }
   const surveys: Survey[] = []
   for (const service of target.services) {

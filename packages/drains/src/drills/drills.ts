@@ -4,10 +4,10 @@ import {
   ApiError,
   authorOf,
   awaitServers,
+  formatTime,
   listServers,
   logMade,
   printOverride,
-  printTime,
   refuseExcess,
   touchedBy,
 } from '@windrose/core'
@@ -70,7 +70,7 @@ export function startDrills(server: Server, clientShares: ClientShares): void {
     if (drill?.drill !== true) throw new ApiError(404, `no drill with the id "${id}"`)
     const servers = listServers(server, fleet.overrides, ({ made }) => made.has(id))
     const now = clock.wallMs()
-    return { now: printTime(now), end: endOf(fleet, drill, now), servers, sites: measureSites(fleet) }
+    return { now: formatTime(now), end: endOf(fleet, drill, now), servers, sites: measureSites(fleet) }
   })
 }
 
@@ -93,8 +93,8 @@ function endRiskyDrills(server: Server): void {
 
 function endOf({ overrides }: Fleet, drill: Override, now: number): DrillBody['end'] {
   const clearing = overrides.set.cleared.get(drill.id)
-  if (clearing !== undefined) return { at: printTime(clearing.at), clearedBy: clearing.by }
-  return isExpired(drill, now) ? { at: printTime(drill.expiresAt!), clearedBy: null } : null
+  if (clearing !== undefined) return { at: formatTime(clearing.at), clearedBy: clearing.by }
+  return isExpired(drill, now) ? { at: formatTime(drill.expiresAt!), clearedBy: null } : null
 }
 
 /** Servers exchange their answer rates only if some site has a capacity. */

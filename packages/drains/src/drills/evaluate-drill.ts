@@ -2,7 +2,7 @@ import type { ClientsBody, DrillMadeBody } from '@windrose/api'
 import { ApiError, orThrow, type Server, throwIfCallerLeft } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
 import { warnOfGuarantees } from '@windrose/monitoring'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { findObstacles, type ObstacleKind } from '../overrides/obstacles/find-obstacles.ts'
 import { preview } from '../overrides/preview.ts'
 
@@ -51,7 +51,7 @@ export async function evaluateDrill(
   const refusals = [
     ...(affected.endpoints.length === 0 ? [`${site} has no endpoints`] : []),
     ...messagesOf('other_override', 'trouble_elsewhere'),
-    ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
+    ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${formatList(stranded, 5)}`]),
     ...messagesOf('over_limit'),
   ]
   return {
@@ -77,5 +77,5 @@ function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['
   const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
   return unknown.length === 0
     ? []
-    : [`cannot tell whether there is room at ${printList(unknown, 5)}: a capacity or a comparable load is missing`]
+    : [`cannot tell whether there is room at ${formatList(unknown, 5)}: a capacity or a comparable load is missing`]
 }

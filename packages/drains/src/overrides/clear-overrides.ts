@@ -6,13 +6,13 @@ import {
   authorOf,
   describeOverride,
   findExcess,
+  formatOwner,
+  formatTime,
   logCleared,
   printOverride,
-  printOwner,
-  printTime,
   touchedBy,
 } from '@windrose/core'
-import { isDrainAfterFall, matchOverrides, type Override, printHeldPool } from '@windrose/overrides'
+import { formatHeldPool, isDrainAfterFall, matchOverrides, type Override } from '@windrose/overrides'
 import { type GrowingSet, isCleared } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
@@ -77,13 +77,13 @@ function findMeant(
   const isNamed = (one: Override): boolean =>
     one.id === target ||
     names.includes(formatOverrideTarget(one.target)) ||
-    (isDrainAfterFall(one) && names.includes(printHeldPool(one.target)))
+    (isDrainAfterFall(one) && names.includes(formatHeldPool(one.target)))
   const all = [...fleet.overrides.inForce, ...fleet.overrides.planned]
   const named = all.filter((one) => isNamed(one) && one.author === (author ?? one.author))
   const spared = new Set(fleet.overrides.planned.filter((one) => one.id !== target && named.includes(one)))
   const booked = [...spared].map(
     (one) =>
-      `still booked for ${printTime(one.startsAt!)}: ${describeOverride(one)} (${one.author}); to cancel it, clear its id ${one.id}`,
+      `still booked for ${formatTime(one.startsAt!)}: ${describeOverride(one)} (${one.author}); to cancel it, clear its id ${one.id}`,
   )
   const ids = new Set(named.flatMap((one) => (spared.has(one) ? [] : one.id)))
   const meant = all.filter(({ id }) => ids.has(id))
@@ -116,7 +116,7 @@ export function findRefusal(
   if (owner !== undefined) return findExcess(configuration, caller, touched)
   return (
     findExcess(configuration, caller, touched) ??
-    `"${caller.name}" is limited to the team ${caller.team}; this override belongs to ${printOwner(override)}, so ask ${override.author} to end it: ${describeOverride(override)}`
+    `"${caller.name}" is limited to the team ${caller.team}; this override belongs to ${formatOwner(override)}, so ask ${override.author} to end it: ${describeOverride(override)}`
   )
 }
 

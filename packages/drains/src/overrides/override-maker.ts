@@ -15,7 +15,7 @@ import { warnOfGuarantees } from '@windrose/monitoring'
 import { differInShare, isOfPlatform, matchOverrides, type Override } from '@windrose/overrides'
 import { idOfNumber } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
-import { formatOverrideTarget, printFirst } from '@windrose/text'
+import { formatFirst, formatOverrideTarget } from '@windrose/text'
 import { findLinger } from './linger.ts'
 import type { OverrideReach } from './override-reach.ts'
 import { refuseOveruse } from './overuse.ts'
@@ -153,7 +153,7 @@ export class OverrideMaker {
 
 function refuseUnaffected(service: string, { affected: { services } }: PreviewBody): void {
   if (services.includes(service)) return
-  const expected = services.length === 0 ? 'it affects no service' : `name one of ${printFirst(services, 5)}`
+  const expected = services.length === 0 ? 'it affects no service' : `name one of ${formatFirst(services, 5)}`
   throw new ApiError(400, `cannot announce an outage of "${service}", which this override does not affect: ${expected}`)
 }
 

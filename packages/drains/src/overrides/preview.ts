@@ -1,7 +1,7 @@
 import type { DetourBody, PreviewBody } from '@windrose/api'
-import { ApiError, describeOverride, printTime, type Server } from '@windrose/core'
+import { ApiError, describeOverride, formatTime, type Server } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
-import { formatOverrideTarget, isFullDrain, printFirst, printMore } from '@windrose/text'
+import { formatFirst, formatMore, formatOverrideTarget, isFullDrain } from '@windrose/text'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { type Booking, listPeriods, type Period } from './calendar.ts'
 import { readTarget, tableUnder } from './obstacles/drained-target.ts'
@@ -40,7 +40,7 @@ export function preview(
     const found = after ? findDetours(drained, health, after) : []
     const sharing = after ? findSharing(target, drained, after) : []
     for (const { service } of sharing) sharingServices.add(service)
-    const detours = found.map((one): DetourBody => ({ ...one, ...(i > 0 && { from: printTime(period.fromMs) }) }))
+    const detours = found.map((one): DetourBody => ({ ...one, ...(i > 0 && { from: formatTime(period.fromMs) }) }))
     const isNews = ({ kind, service }: DetourBody): boolean => kind === 'drained' || !effect.stranded.includes(service)
     return {
       ...effect,
@@ -78,7 +78,7 @@ export function preview(
         ...warnings,
         ...(rest
           ? [
-              `bookings from ${printMinute(rest.fromMs)} on were not compared: give ${formatOverrideTarget(target)} an earlier end`,
+              `bookings from ${formatMinute(rest.fromMs)} on were not compared: give ${formatOverrideTarget(target)} an earlier end`,
             ]
           : []),
       ],
@@ -94,12 +94,13 @@ function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
 function inPeriod(warnings: readonly string[], { fromMs, booked }: Period, isLater: boolean): readonly string[] {
   if (warnings.length === 0 || (!isLater && booked.length === 0)) return warnings
   const others = booked.map((one) => `${describeOverride(one)} (${one.author}, ${one.id})`)
-  const cause = others.length === 0 ? 'another override has ended' : `this overlaps the booked ${printFirst(others, 3)}`
+  const cause =
+    others.length === 0 ? 'another override has ended' : `this overlaps the booked ${formatFirst(others, 3)}`
   return [
-    `from ${printMinute(fromMs)}, ${cause}. Then ${warnings.slice(0, 5).join('; ')}${printMore(warnings.length - 5)}`,
+    `from ${formatMinute(fromMs)}, ${cause}. Then ${warnings.slice(0, 5).join('; ')}${formatMore(warnings.length - 5)}`,
   ]
 }
 
-function printMinute(timeMs: number): string {
-  return `${printTime(timeMs).slice(0, 16)}Z`
+function formatMinute(timeMs: number): string {
+  return `${formatTime(timeMs).slice(0, 16)}Z`
 }

@@ -1,5 +1,5 @@
 import { type DetailLookup, type ProbeTarget, type TargetDetail, TargetState } from '@windrose/health'
-import { printFirst, printPlainCount } from '@windrose/text'
+import { formatFirst, formatPlainCount } from '@windrose/text'
 import type { BlindChecks } from '../replication/entries/server-body.ts'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
@@ -39,7 +39,7 @@ export function findUnconfirmed(
     const subject = configuration.sites[site]!.name
     const { check, id: target } = targets[position]!
     const here = Array.isArray(check.vantages)
-      ? `check ${check.name} has no vote from its vantages ${printFirst(check.vantages, 3)}`
+      ? `check ${check.name} has no vote from its vantages ${formatFirst(check.vantages, 3)}`
       : `check ${check.name} ${explainMissing(detailOf(position), strandedAt(target))}`
     const others = notVoting.length === 0 ? '' : `; ${notVoting.join(', ')} not voting`
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
@@ -58,7 +58,7 @@ function explainMissing(detail: TargetDetail | undefined, receiver: string | und
 /** The problem of a server or agent that cannot run some checks. `who` names it. */
 export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly FoundProblem[] {
   if (blind === undefined) return []
-  const message = `${who} cannot run the checks of ${printPlainCount(blind.count, 'target')}: ${blind.reason}`
+  const message = `${who} cannot run the checks of ${formatPlainCount(blind.count, 'target')}: ${blind.reason}`
   return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: BLIND_MS }]
 }
 

@@ -1,6 +1,6 @@
 import type { ProblemKind } from '@windrose/api'
 import { TargetState } from '@windrose/health'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { ServerBody } from '../replication/entries/server-body.ts'
 import type { Peer } from '../replication/peers.ts'
 import type { ReplicationOptions } from '../replication/replication-options.ts'
@@ -83,16 +83,16 @@ function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefore: numb
   const differing = clocks.filter(({ aheadMs }) => Math.abs(aheadMs) > CLOCK_TOLERANCE_MS)
   const [first] = differing
   if (first !== undefined && 2 * differing.length > clocks.length) {
-    const own = warn('', `the clock of this server is ${printLead(-first.aheadMs)} that of ${first.name}`)
+    const own = warn('', `the clock of this server is ${formatLead(-first.aheadMs)} that of ${first.name}`)
     return [{ ...own, afterMs: SETTLE_MS }]
   }
   return differing.map(({ kind, name, aheadMs }) =>
-    warn(name, `the clock of ${kind} ${name} is ${printLead(aheadMs)} that of this server`),
+    warn(name, `the clock of ${kind} ${name} is ${formatLead(aheadMs)} that of this server`),
   )
 }
 
-function printLead(ms: number): string {
-  return `${printSpan(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
+function formatLead(ms: number): string {
+  return `${formatSpan(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 }
 
 /** Clocks that differ by more are wrong. */

@@ -3,7 +3,7 @@ import { hasSameSettings } from '@windrose/config'
 import type { Votes } from '@windrose/health'
 import type { PeerEntry, Store } from '@windrose/store'
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import { printAge, printSpan } from '@windrose/text'
+import { formatAge, formatSpan } from '@windrose/text'
 import type { ServerBody } from '../replication/entries/server-body.ts'
 import { sourcesDiffer } from '../replication/keyed/source-digest.ts'
 import type { Peer } from '../replication/peers.ts'
@@ -88,7 +88,7 @@ function lostPeers({ peers, silentMs }: FleetSituation): readonly FoundProblem[]
     const subject = `${vantage}/${name}`
     // It may have been lost before this process started.
     if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
-      const last = Number.isFinite(ageMs) ? printSpan(ageMs) : `over ${printAge(Math.max(knownMs, silentMs(key)))}`
+      const last = Number.isFinite(ageMs) ? formatSpan(ageMs) : `over ${formatAge(Math.max(knownMs, silentMs(key)))}`
       return [
         {
           level: 'warn',

@@ -1,6 +1,6 @@
 import type { Behind } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
@@ -10,7 +10,7 @@ export function behindProblem(who: string, subject: string, behind: Behind | und
   const { check, owner, intervalMs, realIntervalMs, lacks } = behind
   const team = owner === SEVERAL_TEAMS ? undefined : owner
   const whose = owner === undefined ? '' : ` for ${team === undefined ? 'several teams' : `team ${team}`}`
-  const message = `${who} runs the check ${check}${whose} every ${printSpan(realIntervalMs)} instead of every ${printSpan(intervalMs)}: ${REMEDIES[lacks]}`
+  const message = `${who} runs the check ${check}${whose} every ${formatSpan(realIntervalMs)} instead of every ${formatSpan(intervalMs)}: ${REMEDIES[lacks]}`
   return [{ level: 'warn', subject, about: { machine: subject, team }, message, afterMs: BEHIND_MS }]
 }
 

@@ -1,6 +1,6 @@
 import type { LimitedCheck } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
@@ -12,7 +12,7 @@ export function findLimitedChecks(own: readonly LimitedCheck[] = [], peers: read
     const { owner, address, sign, intervalMs, usualIntervalMs } = slowest!
     const effect =
       intervalMs > usualIntervalMs
-        ? `probes it every ${printSpan(intervalMs)} instead of every ${printSpan(usualIntervalMs)}`
+        ? `probes it every ${formatSpan(intervalMs)} instead of every ${formatSpan(usualIntervalMs)}`
         : 'sends it fewer extra probes'
     const message = `${address} ${SIGNS[sign]}, so the check ${subject} ${effect}, and may find a failure late`
     return { level: 'warn', subject, about: { team: owner === SEVERAL_TEAMS ? undefined : owner }, message }

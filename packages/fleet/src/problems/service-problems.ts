@@ -18,7 +18,7 @@ import {
   Verdict,
   withFullDrain,
 } from '@windrose/steering'
-import { parsePoolId, printFirst, printPlainCount } from '@windrose/text'
+import { formatFirst, formatPlainCount, parsePoolId } from '@windrose/text'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
@@ -183,9 +183,9 @@ function describe(
     const area = everybody[family] === undefined ? dependants.area : undefined
     const own = groups.filter((other) => other.dependants === dependants)
     const over = own.length < neededBy(dependants).length ? ` over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}` : ''
-    const subject = `${service.name}${over}${area === undefined ? '' : ` in ${area}`}${printViews(group, health)}`
+    const subject = `${service.name}${over}${area === undefined ? '' : ` in ${area}`}${formatViews(group, health)}`
     const sites = [...new Set(pools.map(({ pool }) => pool.siteName))].join(', ')
-    const effect = area === undefined ? `, ${printAnswered(own, health)}` : `: its fence allows only ${sites}`
+    const effect = area === undefined ? `, ${formatAnswered(own, health)}` : `: its fence allows only ${sites}`
     const results = pools.flatMap((pool) => pool[family].map(({ index }) => presentResult(healthOf(health, index))))
     const isNew = level === 'error' && results.length > 0 && results.every((result) => result === Verdict.unknown)
     const hasPassive = pools.some((pool) =>
@@ -219,14 +219,14 @@ function findEverybody(groups: readonly UnservedGroup[], family: Family): Unserv
 }
 
 /** Empty unless the clients of other views have an address. */
-function printViews({ dependants, clients }: UnservedGroup, { vantages }: HealthTable): string {
+function formatViews({ dependants, clients }: UnservedGroup, { vantages }: HealthTable): string {
   if (clients.length === dependants.clients.length) return ''
   const views = [...new Set(clients.map(({ view }) => vantages[view - 1] ?? 'most places'))]
-  return ` as seen from ${printFirst(views.sort(), 5)}`
+  return ` as seen from ${formatFirst(views.sort(), 5)}`
 }
 
 /** A decision for each class of clients would take too long, so only a service that tells no clients apart names its sites. */
-function printAnswered(groups: readonly UnservedGroup[], health: HealthTable): string {
+function formatAnswered(groups: readonly UnservedGroup[], health: HealthTable): string {
   const { service, pools, clients: all } = groups[0]!.dependants
   const answers = groups.flatMap(({ family, clients }) => decide(service, family, clients[0]!, health).variants)
   const answered = answers.flatMap(({ endpoints }) => endpoints)
@@ -244,7 +244,7 @@ function findSmallPools(service: Service, health: HealthTable): readonly FoundPr
     const { healthy, family } = shortage
     const { siteName, minHealthy } = service.pools[position]!
     const subject = `${service.name}/${siteName}`
-    const has = printPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
+    const has = formatPlainCount(healthy, family === 'ipv6' ? 'healthy IPv6 endpoint' : 'healthy endpoint')
     const message = `pool ${subject} has ${has} and needs ${minHealthy} (min_healthy): it is skipped while another pool has enough`
     return {
       level: 'warn',

@@ -1,4 +1,4 @@
-import { type LossPredictor, type PredictedState, printOverload, printPossibleOverload } from '@windrose/guarantees'
+import { formatOverload, formatPossibleOverload, type LossPredictor, type PredictedState } from '@windrose/guarantees'
 import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
 import type { EndpointHealth } from '@windrose/steering'
 import {
@@ -11,7 +11,7 @@ import {
   someHealth,
   Verdict,
 } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Peer } from '../replication/peers.ts'
 import { stateOn } from '../table/endpoint-index.ts'
 import type { FleetView } from '../verdicts/fleet-view.ts'
@@ -54,9 +54,9 @@ export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Stan
 /** Puts the gaps of each site into a few sentences. */
 export function describeLosses(gaps: readonly SiteGaps[]): readonly SiteLoss[] {
   return gaps.map(({ site, missing, doubts }) => {
-    if (missing.length === 0) return { site, missing: [], ...(doubts[0] && { unknown: printGap(doubts[0]) }) }
+    if (missing.length === 0) return { site, missing: [], ...(doubts[0] && { unknown: formatGap(doubts[0]) }) }
     const ofEndpoints = doubts.filter(({ cause }) => !['cut_off', 'unplaced_server', 'name_server'].includes(cause))
-    return { site, missing: [...missing, ...ofEndpoints.slice(0, 1)].map(printGap) }
+    return { site, missing: [...missing, ...ofEndpoints.slice(0, 1)].map(formatGap) }
   })
 }
 
@@ -83,7 +83,7 @@ export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing)
       const text =
         servers.length === 1
           ? 'there is no other name server'
-          : `set health.vantage to the site of each name server; it is missing on ${printNames(unplaced)}`
+          : `set health.vantage to the site of each name server; it is missing on ${formatNames(unplaced)}`
       doubts.unshift({ cause: 'unplaced_server', text })
     }
     if (fleet.prober.isCut) doubts.unshift({ cause: 'cut_off', text: 'this server is cut off: ask another one' })
@@ -130,12 +130,12 @@ function findMissing(fleet: Fleet, predictor: LossPredictor, site: number): Reco
       'no other vantage would notice the loss of',
       stuck.map((one) => ({ name: endpoints[one]!.id })),
     ),
-    ...overloads.map((one) => ({ cause: `full:${one.sites}`, text: printOverload(one) })),
+    ...overloads.map((one) => ({ cause: `full:${one.sites}`, text: formatOverload(one) })),
   ]
   const unchecked = [...new Set(unnoticed.map(({ endpoint }) => endpoint.id))].map((name) => ({ name }))
   const doubts = gapOf('unchecked', 'endpoints without a check would stay in the answers:', unchecked)
   if (possibleOverload)
-    doubts.push({ cause: `maybe_full:${possibleOverload.sites}`, text: printPossibleOverload(possibleOverload) })
+    doubts.push({ cause: `maybe_full:${possibleOverload.sites}`, text: formatPossibleOverload(possibleOverload) })
   return { missing, doubts }
 }
 
@@ -143,8 +143,8 @@ function gapOf(cause: string, text: string, some: readonly { readonly name: stri
   return some.length === 0 ? [] : [{ cause, text, names: some.map(({ name }) => name) }]
 }
 
-function printGap({ text, names }: Gap): string {
-  return names === undefined ? text : `${text} ${printFirst(names, NAMED)}`
+function formatGap({ text, names }: Gap): string {
+  return names === undefined ? text : `${text} ${formatFirst(names, NAMED)}`
 }
 
 /** What users would miss without any store. Each server then has only its own checks, and its own readings of sources. */
@@ -215,7 +215,7 @@ export function stateBeforeLoss(
 }
 
 function describe(text: string, some: readonly { readonly name: string }[]): readonly string[] {
-  return some.length === 0 ? [] : [`${text} ${printNames(some)}`]
+  return some.length === 0 ? [] : [`${text} ${formatNames(some)}`]
 }
 
 /**
@@ -242,9 +242,9 @@ function withVotesOf(fleet: Fleet, left: readonly Vote[]): Readonly<Record<'lost
   return { lost, kept }
 }
 
-function printNames(all: readonly { readonly name: string }[]): string {
+function formatNames(all: readonly { readonly name: string }[]): string {
   const names = all.map(({ name }) => name)
-  return printFirst(names, NAMED)
+  return formatFirst(names, NAMED)
 }
 
 const NAMED = 5

@@ -1,7 +1,7 @@
 import { isUpState, positionsIn } from '@windrose/health'
 import { healthOf, isHealthy } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { FleetView } from '../verdicts/fleet-view.ts'
 import { isUnreached } from '../votes/unreached-targets.ts'
@@ -36,9 +36,9 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
       ({ index }) => configuration.services[configuration.endpoints[index]!.service]!.name,
     )
     const notes = [...byService].map(([service, endpoints]) => {
-      const names = endpoints.map((one) => `${one.id} (not from ${printFirst(found.get(one)!, NAMED)})`)
+      const names = endpoints.map((one) => `${one.id} (not from ${formatFirst(found.get(one)!, NAMED)})`)
       const verb = endpoints.every(({ id }) => unreached.endpoints.has(id)) ? 'avoids' : 'answers with'
-      const message = `service ${service} ${verb} addresses that most vantages have never reached: ${printFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
+      const message = `service ${service} ${verb} addresses that most vantages have never reached: ${formatFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
       return { subject: service, about: { services: [service] }, message }
     })
     return { notes, awaitsVantages }

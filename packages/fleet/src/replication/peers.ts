@@ -241,7 +241,7 @@ export class Peers {
     const body = readServerBody(from)
     // An agent probes what any server publishes.
     const mayBeOnTrial = kind === 'agent' || body.onTrial === true
-    const isSame = known !== undefined && printResults(known.body) === printResults(body)
+    const isSame = known !== undefined && formatResults(known.body) === formatResults(body)
     const read = { from, body, declared: isSame ? known.declared : { ...this.#unpack(body, kind), mayBeOnTrial } }
     this.#read.set(key, read)
     return read
@@ -289,7 +289,7 @@ export class Peers {
   }
 }
 
-function printResults({ words, passive, onTrial }: ServerBody): string {
+function formatResults({ words, passive, onTrial }: ServerBody): string {
   return JSON.stringify([words, passive, onTrial])
 }
 

@@ -1,6 +1,6 @@
 import { createHash, type KeyObject } from 'node:crypto'
-import { type FleetKeys, isReplicas, LastResult, memberOf, printPublicKey, writerKey } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { type FleetKeys, formatPublicKey, isReplicas, LastResult, memberOf, writerKey } from '@windrose/system'
+import { formatFirst } from '@windrose/text'
 import type { Peer } from './peers.ts'
 import type { ReplicationOptions } from './replication-options.ts'
 
@@ -20,7 +20,7 @@ export class ServerTrust {
   /** The fingerprints of the servers that this one trusts. Undefined without `health.keys`, when it trusts everybody. */
   get published(): string | undefined {
     const keys = this.#options.trust?.()
-    return keys && this.#trusted.of(this, [keys], () => printFingerprints(keys))
+    return keys && this.#trusted.of(this, [keys], () => formatFingerprints(keys))
   }
 
   /** Whether this server shares its key with the other replicas of its vantage. */
@@ -42,13 +42,13 @@ export class ServerTrust {
       isAlive && lacksOwn(body.trusts) ? `${vantage}/${name}` : [],
     )
     if (ignoring.length === 0 && (stores.length === 0 || !lacksOwn(this.published))) return undefined
-    const where = ignoring.length > 0 ? `health.keys of ${printFirst(ignoring, 3)}` : 'health.keys'
+    const where = ignoring.length > 0 ? `health.keys of ${formatFirst(ignoring, 3)}` : 'health.keys'
     const reason = key ? `${where} does not list its signing key` : 'it has no health.signing_key'
     return `other servers ignore the drains, endpoints and votes of ${self.vantage}/${self.name}: ${reason}`
   }
 }
 
-function printFingerprints(keys: FleetKeys): string {
+function formatFingerprints(keys: FleetKeys): string {
   const servers = [...keys].filter(([member]) => member.startsWith('server:'))
   return servers.flatMap(([member, own]) => own.map((key) => fingerprintOf(member, key))).join(' ')
 }
@@ -56,7 +56,7 @@ function printFingerprints(keys: FleetKeys): string {
 /** It only has to tell a few keys apart, because nothing is trusted by it. */
 function fingerprintOf(member: string, key: KeyObject): string {
   return createHash('sha256')
-    .update(`${member} ${printPublicKey(key)}`)
+    .update(`${member} ${formatPublicKey(key)}`)
     .digest('base64url')
     .slice(0, 5)
 }

@@ -13,7 +13,7 @@ import { type Override, rankOverrides } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import { NO_END } from '@windrose/system'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import { type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { isPassiveOn } from '../votes/passive-votes.ts'
 import { verdictOfState } from './endpoint-cell.ts'
@@ -233,7 +233,7 @@ const NOT_NAMED = 'not among the vantages of the check'
 /** The reason of a verdict that the checks do not back at the moment. `reason` is what they report. */
 function explainKept(reason: string, hasResult: boolean, noDataSince: number | undefined, now: number): string {
   if (noDataSince === undefined) return `keeping the last verdict (latest check: ${reason})`
-  return `stale: no data for ${printSpan(now - noDataSince)}${hasResult ? ` (${reason})` : ''}`
+  return `stale: no data for ${formatSpan(now - noDataSince)}${hasResult ? ` (${reason})` : ''}`
 }
 
 /** The latency of the first target that has one. */

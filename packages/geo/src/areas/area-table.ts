@@ -1,4 +1,4 @@
-import { type Prefix, printPrefix } from '@windrose/ip'
+import { formatPrefix, type Prefix } from '@windrose/ip'
 
 /**
  * The areas of one geo step, by matcher. The most specific matcher wins: the longest prefix, then AS number, city, subdivision,
@@ -25,10 +25,10 @@ export type AreaMatcher =
   | { readonly kind: 'continent'; readonly continent: string }
 
 /** Prints a matcher as in a configuration: `country:DE`, `city:DE/Berlin`, `10.20.0.0/16`. */
-export function printMatcher(matcher: AreaMatcher): string {
+export function formatMatcher(matcher: AreaMatcher): string {
   switch (matcher.kind) {
     case 'prefix':
-      return printPrefix(matcher.prefix)
+      return formatPrefix(matcher.prefix)
     case 'asn':
       return `asn:${matcher.asn}`
     case 'city':
@@ -43,7 +43,7 @@ export function printMatcher(matcher: AreaMatcher): string {
 
 /** Equal for matchers that match the same clients. */
 export function matcherKey(matcher: AreaMatcher): string {
-  return 'name' in matcher ? printMatcher({ ...matcher, name: foldName(matcher.name) }) : printMatcher(matcher)
+  return 'name' in matcher ? formatMatcher({ ...matcher, name: foldName(matcher.name) }) : formatMatcher(matcher)
 }
 
 /** A name in the form used for comparison: case and the encoding of accents do not matter. */

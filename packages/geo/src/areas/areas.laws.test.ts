@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import {
   type Address,
   containsAddress,
+  formatPrefix,
   isSpecialPurpose,
   maskAddress,
   type Prefix,
-  printPrefix,
   readPrefix,
 } from '@windrose/ip'
 import fc from 'fast-check'
@@ -50,7 +50,7 @@ describe('for any databases, areas and rules', () => {
   const networksOf = <T>(what: fc.Arbitrary<T>) =>
     fc.uniqueArray(fc.record({ prefix: anyNetwork.filter(isOfOneFamily), what }), {
       maxLength: 8,
-      selector: ({ prefix }) => printPrefix(prefix),
+      selector: ({ prefix }) => formatPrefix(prefix),
     })
   type Networks<T> = readonly { readonly prefix: Prefix; readonly what: T }[]
 
@@ -60,7 +60,7 @@ describe('for any databases, areas and rules', () => {
     tables: fc.array(anyTable, { minLength: 1, maxLength: 2 }),
     rules: fc.uniqueArray(fc.record({ prefix: anyPrefix, sites: fc.subarray([0, 1]), comment: fc.constant('') }), {
       maxLength: 3,
-      selector: ({ prefix }) => printPrefix(prefix),
+      selector: ({ prefix }) => formatPrefix(prefix),
     }),
     // Other services divide the world further.
     others: fc.array(
@@ -92,7 +92,7 @@ describe('for any databases, areas and rules', () => {
   }
 
   const database = <T>(networks: Networks<T>, record: (what: T) => MmdbRecord) =>
-    makeDatabase(Object.fromEntries(networks.map(({ prefix, what }) => [printPrefix(prefix), record(what)])))
+    makeDatabase(Object.fromEntries(networks.map(({ prefix, what }) => [formatPrefix(prefix), record(what)])))
 
   function longest<T extends { readonly prefix: Prefix }>(networks: readonly T[], client: Address): T | undefined {
     return networks

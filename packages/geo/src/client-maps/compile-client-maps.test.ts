@@ -1,9 +1,9 @@
 import {
   type Address,
   containsAddress,
+  formatPrefix,
   isSpecialPurpose,
   maskAddress,
-  printPrefix,
   readAddress,
   readPrefix,
 } from '@windrose/ip'
@@ -223,18 +223,18 @@ test('for any database and rules, a class has the matching rule, or is special, 
   const databases = fc.array(fc.tuple(anyNetwork, country), { minLength: 1, maxLength: 12 })
   const rules = fc.uniqueArray(fc.tuple(anyPrefix, fc.subarray([0, 1, 2])), {
     maxLength: 6,
-    selector: ([prefix]) => printPrefix(prefix),
+    selector: ([prefix]) => formatPrefix(prefix),
   })
   const sites = [...SITES, { index: 2, latitude: 35.7, longitude: 139.7, bias: 0 }]
   await fc.assert(
     fc.property(databases, rules, fc.array(anyAddress, { minLength: 1, maxLength: 8 }), (networks, laid, probes) => {
       // One record is always present, because an empty database is refused.
       const entries = [
-        ...networks.map(([prefix, code]) => [printPrefix(prefix), { country_code: code }]),
+        ...networks.map(([prefix, code]) => [formatPrefix(prefix), { country_code: code }]),
         ['99.0.0.0/8', { country_code: 'US' }],
       ]
       const database = makeDatabase(Object.fromEntries(entries))
-      const one = { ...spec(Object.fromEntries(laid.map(([prefix, list]) => [printPrefix(prefix), list]))), sites }
+      const one = { ...spec(Object.fromEntries(laid.map(([prefix, list]) => [formatPrefix(prefix), list]))), sites }
       const map = compile([database], one)
       const order = orderOf(sites, 3)
       const firstWith = (index: number) =>

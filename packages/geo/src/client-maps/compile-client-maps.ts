@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { BinaryTrie, buildPrefixTrie, buildSurroundings } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
-import { printNumber } from '@windrose/text'
+import { formatNumber } from '@windrose/text'
 import { SiteDistances } from '../distance/site-distances.ts'
 import { learntAt, type MapSpec, mapSpecKey } from '../map-spec.ts'
 import { overlay } from '../overlay.ts'
@@ -99,7 +99,7 @@ function listLayers(
 }
 
 function tooLarge(maps: number): string {
-  const districts = printNumber(Math.floor(TABLE_ENTRIES_MAX / maps))
-  const found = `${printNumber(maps)} sets of sites, biases and areas tell more than ${districts} groups of clients apart`
-  return `${found}, and their product may be at most ${printNumber(TABLE_ENTRIES_MAX)}; give more services the same sites and areas`
+  const districts = formatNumber(Math.floor(TABLE_ENTRIES_MAX / maps))
+  const found = `${formatNumber(maps)} sets of sites, biases and areas tell more than ${districts} groups of clients apart`
+  return `${found}, and their product may be at most ${formatNumber(TABLE_ENTRIES_MAX)}; give more services the same sites and areas`
 }

@@ -1,4 +1,4 @@
-import { BinaryTrie, type Prefix, printPrefix } from '@windrose/ip'
+import { BinaryTrie, formatPrefix, type Prefix } from '@windrose/ip'
 import type { MapSpec } from '../map-spec.ts'
 import { type ClassLayer, onceForEachPair } from './layers.ts'
 
@@ -62,7 +62,7 @@ function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; rea
     for (const [table, rules] of areas.entries()) {
       for (const { of, area } of rules) {
         if (of.kind !== 'prefix') continue
-        const text = printPrefix(of.prefix)
+        const text = formatPrefix(of.prefix)
         if (!all.has(text)) all.set(text, { prefix: of.prefix, namings: [] })
         all.get(text)!.namings.push([spec, table, area])
       }

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
-import { type Address, isSpecialPurpose, printAddress } from '@windrose/ip'
+import { type Address, formatAddress, isSpecialPurpose } from '@windrose/ip'
 import { composeGeofeed, placeRows } from '../geofeed/compose-geofeed.ts'
 import { readNetworkTable, type TableProblem } from '../geofeed/network-table.ts'
 import { type Database, type DatabaseProblem, oneLine, openDatabaseOctets } from '../mmdb/database.ts'
@@ -64,7 +64,7 @@ export function placeInIncluded(address: Address): Place | undefined {
   includedPath ??= defaultDatabase()
   const database = openDatabase(includedPath, { keep: true })
   if ('problem' in database) return undefined
-  const [record] = database.reader.getWithPrefixLength(printAddress(address))
+  const [record] = database.reader.getWithPrefixLength(formatAddress(address))
   return record === null ? undefined : readPlace(database.schema, record)
 }
 

@@ -1,4 +1,4 @@
-import { type Address, printPrefix } from '@windrose/ip'
+import { type Address, formatPrefix } from '@windrose/ip'
 import { composeMmdb, type MmdbContent } from '../mmdb/compose-mmdb.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
 import type { Place } from '../places/place.ts'
@@ -24,7 +24,7 @@ export function placeRows(rows: readonly NetworkRow[], lookUp: (address: Address
       problems.push({ line, problem: `${one.problem}; the line is skipped` })
       continue
     }
-    const text = printPrefix(one.prefix)
+    const text = formatPrefix(one.prefix)
     if (lines.has(text)) {
       problems.push({ line, problem: `${text} is already in line ${lines.get(text)}; the line is skipped` })
       continue

@@ -5,7 +5,7 @@ import { locate } from '../places/locate.ts'
 import { compileMap, findClass } from '../testing/areas.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
 import { Learner } from './learn.ts'
-import { groupRows, printLearnt, readLearnt } from './learnt-map.ts'
+import { formatLearnt, groupRows, readLearnt } from './learnt-map.ts'
 import { placeClient } from './place-client.ts'
 
 const SITES = [
@@ -102,7 +102,7 @@ test('the file of a map reads as it was written, and any other text gives a map 
   })
   await fc.assert(
     fc.property(fc.array(anyRow), fc.nat(), fc.string(), (rows, at, noise) => {
-      const text = printLearnt(rows, 1000)
+      const text = formatLearnt(rows, 1000)
       expect(readLearnt(text)).toEqual({ madeAt: 1000, rows })
       const read = readLearnt(text.slice(0, at % text.length) + noise)
       expect('rows' in read || read.line > 0).toBe(true)
@@ -116,5 +116,5 @@ test.each([
   ['a correction that is no number', 'AS1/DE,fra,1,9\nAS1/DE,iad,x,9', 4],
   ['too many rows', 'AS1/DE,fra,1,9\n'.repeat(500_001), 3],
 ])('a map with %s is refused', (_, rows, line) => {
-  expect(readLearnt(printLearnt([], 0) + rows)).toMatchObject({ line })
+  expect(readLearnt(formatLearnt([], 0) + rows)).toMatchObject({ line })
 })

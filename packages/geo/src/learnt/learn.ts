@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Address, maskAddress, printAddress } from '@windrose/ip'
+import { type Address, formatAddress, maskAddress } from '@windrose/ip'
 import { Distances } from '../distance/distances.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
 import { MS_PER_KM, median, orderByRoundTrip, sumCorrections } from '../distance/round-trips.ts'
@@ -54,7 +54,7 @@ export class Learner {
     const position = this.#sites.indexOf(site)
     if (position < 0) return 'unknown site'
     const address = maskAddress(client, client.length === 4 ? 24 : 48)
-    const key = printAddress(address)
+    const key = formatAddress(address)
     if (!this.#networks.has(key)) {
       if (this.#networks.size >= NETWORKS_MAX) return 'too many networks'
       const placed = this.#place(address)

@@ -1,4 +1,4 @@
-import { type Address, maskAddress, printPrefix, readPrefix } from '@windrose/ip'
+import { type Address, formatPrefix, maskAddress, readPrefix } from '@windrose/ip'
 import type { Corrections } from '../distance/round-trips.ts'
 
 /** What `windrose learn` found out, for the sites of one configuration. Plain data. */
@@ -27,7 +27,7 @@ export const LEARNT_ROWS_MAX = 500_000
 /** The groups of a client, the widest first. */
 export function groupsOf(address: Address, asn: number | undefined, country: string | undefined): readonly string[] {
   const length = address.length === 4 ? 20 : 40
-  const prefix = printPrefix({ address: maskAddress(address, length), length })
+  const prefix = formatPrefix({ address: maskAddress(address, length), length })
   return asn === undefined || !country ? [prefix] : [providerGroup(asn, country), prefix]
 }
 
@@ -52,12 +52,12 @@ export function groupRows(rows: readonly LearntRow[], sites: readonly string[]):
   return new Map([...groups].filter(([, corrections]) => corrections.size > 1))
 }
 
-export function printLearnt(rows: readonly LearntRow[], madeAt: number): string {
+export function formatLearnt(rows: readonly LearntRow[], madeAt: number): string {
   const lines = rows.map(({ group, site, ms, votes }) => `${group},${site},${ms},${votes}\n`)
   return `${TITLE}${new Date(madeAt).toISOString()}\n${HEAD}\n${lines.join('')}`
 }
 
-/** Reads what `printLearnt` wrote. */
+/** Reads what `formatLearnt` wrote. */
 export function readLearnt(
   text: string,
 ):

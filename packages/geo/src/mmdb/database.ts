@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { NetworkRow, TableProblem } from '../geofeed/network-table.ts'
 import { type Metadata, MmdbReader } from './maxmind-reader.ts'
 import { recogniseSchema, type Schema } from './schema.ts'
@@ -88,7 +88,7 @@ function sampleRecords(tree: SearchTree, reader: MmdbReader, count: number): unk
     const ofIpv4 = tree.ipVersion === 4 || sample % 2 === 0
     const address = descend(tree, ofIpv4, sample + 1)
     if (address === undefined) continue
-    const [record] = reader.getWithPrefixLength(printAddress(address))
+    const [record] = reader.getWithPrefixLength(formatAddress(address))
     if (record !== null) records.push(record)
   }
   return records

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { areaProblem } from '../areas/area-knowledge.ts'
-import { printMatcher } from '../areas/area-table.ts'
+import { formatMatcher } from '../areas/area-table.ts'
 import { matchArea, matchRule, namesPrefixOf } from '../areas/match-area.ts'
 import { countryCodes } from '../countries/country-coordinates.ts'
 import { openDatabase } from '../databases/open-database.ts'
@@ -91,7 +91,7 @@ describe('the area of an address', () => {
   const match = (text: string) => {
     const address = readAddress(text)!
     const found = matchArea(areas, address, locate([city, asn], address))
-    return found && `${printMatcher(found.rule.of)} by ${found.database?.split('/').at(-1)}`
+    return found && `${formatMatcher(found.rule.of)} by ${found.database?.split('/').at(-1)}`
   }
 
   test.each([

@@ -1,4 +1,4 @@
-import { type Address, embeddedIpv4, maskAddress, printAddress, printPrefix } from '@windrose/ip'
+import { type Address, embeddedIpv4, formatAddress, formatPrefix, maskAddress } from '@windrose/ip'
 import type { Database } from '../mmdb/database.ts'
 import { type Place, readPlace } from './place.ts'
 
@@ -19,9 +19,9 @@ export function locate(databases: readonly Database[], client: Address): Located
   return databases.flatMap((database) => {
     // For an IPv6 address, the library would look up its first 32 bits in an IPv4 tree.
     if (address.length === 16 && database.tree.ipVersion === 4) return []
-    const [record, length] = database.reader.getWithPrefixLength(printAddress(address))
+    const [record, length] = database.reader.getWithPrefixLength(formatAddress(address))
     if (record === null) return []
-    const prefix = printPrefix({ address: maskAddress(address, length), length })
+    const prefix = formatPrefix({ address: maskAddress(address, length), length })
     return [{ database: database.path, prefix, place: readPlace(database.schema, record) }]
   })
 }

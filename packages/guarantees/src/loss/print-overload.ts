@@ -1,19 +1,19 @@
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { Overload } from './find-overloads.ts'
 
 /** `iad lacks room: its load would be 4000 of 3200 queries`. */
-export function printOverload({ sites, load, limit, unit }: Omit<Overload, 'flows'>): string {
+export function formatOverload({ sites, load, limit, unit }: Omit<Overload, 'flows'>): string {
   const lacks = sites.length === 1 ? 'lacks room: its' : 'lack room: their'
-  return `${printList(sites, 5)} ${lacks} load would be ${printUse(load, limit, unit)}`
+  return `${formatList(sites, 5)} ${lacks} load would be ${formatUse(load, limit, unit)}`
 }
 
 /** `iad may lack room: its load could reach 4000 of 3200 queries; ...`. */
-export function printPossibleOverload({ sites, load, limit, unit }: Overload): string {
-  const reach = `${sites.length === 1 ? 'its' : 'their'} load could reach ${printUse(load, limit, unit)}`
-  return `${printList(sites, 5)} may lack room: ${reach}; "windrose drill --dry-run" says where clients go`
+export function formatPossibleOverload({ sites, load, limit, unit }: Overload): string {
+  const reach = `${sites.length === 1 ? 'its' : 'their'} load could reach ${formatUse(load, limit, unit)}`
+  return `${formatList(sites, 5)} may lack room: ${reach}; "windrose drill --dry-run" says where clients go`
 }
 
 /** `4200 of 4000 queries`. */
-export function printUse(load: number, limit: number, unit: string): string {
+export function formatUse(load: number, limit: number, unit: string): string {
   return `${Number(load.toFixed(2))} of ${Number(limit.toFixed(2))} ${unit}`
 }

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { checkForAddress } from '@windrose/config'
 import { hasRoles, leavesOf } from '@windrose/health'
 import { allSteps, type Endpoint, type Pool, type Service } from '@windrose/steering'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { noticesFailure } from '../loss/loss.ts'
 import { isFed } from '../pools.ts'
 import type { ProofCase } from './row.ts'
@@ -94,7 +94,7 @@ export function doubtChecks({
   const mixed = [...checked].flatMap((site) => (unchecked.has(site) ? configuration.sites[site]!.name : []))
   return (
     mixed.length > 0 &&
-    `only some endpoints at ${printList(mixed, 5)} have a check, so no site is down as a whole there`
+    `only some endpoints at ${formatList(mixed, 5)} have a check, so no site is down as a whole there`
   )
 }
 
@@ -120,7 +120,7 @@ export function doubtVantages({
       if (checkForAddress(configuration, named, checkAddress).vantages === undefined) return false
       return !vantages.includes(sites[site]) && leavesOf(rule).some(({ check, observe }) => check === name && !observe)
     })
-    if (orphan) return `without ${printList(vantages, 5)}, no vantage of check ${name} would vote on ${orphan.id}`
+    if (orphan) return `without ${formatList(vantages, 5)}, no vantage of check ${name} would vote on ${orphan.id}`
   }
   return false
 }

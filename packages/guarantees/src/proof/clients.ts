@@ -3,13 +3,13 @@ import {
   type AreaMatcher,
   type Coordinates,
   compileClientMaps,
+  formatMatcher,
   type MapSpec,
   mapPlaces,
   matcherKey,
   nameAreas,
   openDatabase,
   type PlaceMap,
-  printMatcher,
   walkTogether,
 } from '@windrose/geo'
 import { containsAddress, EMBEDDING_PREFIXES, type Prefix } from '@windrose/ip'
@@ -159,7 +159,7 @@ function largestFirst(a: { readonly addresses: number }, b: { readonly addresses
 }
 
 function labelOf(of: AreaMatcher | undefined): string | undefined {
-  return of === undefined || of.kind === 'country' || of.kind === 'continent' ? undefined : printMatcher(of)
+  return of === undefined || of.kind === 'country' || of.kind === 'continent' ? undefined : formatMatcher(of)
 }
 
 /** Such clients are looked up by the IPv4 address inside theirs. */

@@ -7,8 +7,8 @@ import { bestLeft, choicesOf, type Flow } from '../loss/flows.ts'
 import { NO_LOSS } from '../loss/loss.ts'
 import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
 import { divideLoads } from '../loss/measured-load.ts'
-import { printOverload, printPossibleOverload } from '../loss/print-overload.ts'
-import { printState } from './print-breach.ts'
+import { formatOverload, formatPossibleOverload } from '../loss/print-overload.ts'
+import { formatState } from './print-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { listLosses } from './search.ts'
 
@@ -108,8 +108,8 @@ function searchOverloads(
       left -= open.length
       for (const { proof, room, down } of open) {
         if (found.has(proof) || !isCaught(room) || (overload === possible && isSummed(room, overload))) continue
-        const when = printState([...down, ...lost.map((site) => sites[site]!.name)])
-        const what = overload === possible ? printPossibleOverload(overload) : printOverload(overload)
+        const when = formatState([...down, ...lost.map((site) => sites[site]!.name)])
+        const what = overload === possible ? formatPossibleOverload(overload) : formatOverload(overload)
         found.set(proof, `at the present load of all services, for ${room.service} ${when}: ${what}`)
       }
     }

@@ -1,7 +1,7 @@
 import type { Guarantee, Site } from '@windrose/config'
 import { type Coordinates, greatCircleKm } from '@windrose/geo'
-import { printPrefix } from '@windrose/ip'
-import { printList } from '@windrose/text'
+import { formatPrefix } from '@windrose/ip'
+import { formatList } from '@windrose/text'
 import type { Member } from './clients.ts'
 import type { GuaranteeProof } from './proof.ts'
 import type { Breach } from './search.ts'
@@ -15,24 +15,24 @@ export function printBreach(
 ): Required<Pick<GuaranteeProof, 'message' | 'hint' | 'counterexample'>> {
   const names = (some: readonly number[]): string[] => some.map((one) => sites[one]!.name)
   const { address, length } = member.example
-  const client = printPrefix({ address, length: Math.max(length, address.length === 4 ? 24 : 56) })
+  const client = formatPrefix({ address, length: Math.max(length, address.length === 4 ? 24 : 56) })
   const to = site === undefined ? undefined : sites[site]!
   const far = claim.kind === 'within' ? `, ${Math.ceil(greatCircleKm(member.at!, to as Coordinates))} km away,` : ''
   const fate = to === undefined ? 'gets no healthy address' : `goes to ${to.name}${far}`
   const asked = `service ${service}, client ${client}, ${family === 'ipv4' ? 'A' : 'AAAA'}`
   return {
-    message: `${nameOf(member)} ${fate} ${printState(names(down), names(full))} (${asked})`,
+    message: `${nameOf(member)} ${fate} ${formatState(names(down), names(full))} (${asked})`,
     hint: hintFor(claim, full.length > 0, sites),
     counterexample: { service, client, family, down: names(down), full: names(full), site: to?.name ?? null },
   }
 }
 
 /** `when ams and fra are down`. */
-export function printState(down: readonly string[], full: readonly string[] = []): string {
+export function formatState(down: readonly string[], full: readonly string[] = []): string {
   const clause = (names: readonly string[], state: string): string[] =>
     names.length === 0
       ? []
-      : [`${printList(names.toSorted(), names.length)} ${names.length === 1 ? 'is' : 'are'} ${state}`]
+      : [`${formatList(names.toSorted(), names.length)} ${names.length === 1 ? 'is' : 'are'} ${state}`]
   return `when ${[...clause(down, 'down'), ...clause(full, 'full')].join(' and ') || 'no site is down'}`
 }
 

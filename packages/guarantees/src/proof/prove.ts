@@ -8,7 +8,7 @@ import type { ProofCase } from '../model/row.ts'
 import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from '../pools.ts'
 import { Clients, type Group } from './clients.ts'
 import { measureRoom, type Tightest } from './measure-room.ts'
-import { printBreach, printState } from './print-breach.ts'
+import { formatState, printBreach } from './print-breach.ts'
 import { type GuaranteeProof, isTooSmall, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
 import { dependantsOf, proveSurvival, type Survival } from './prove-survival.ts'
@@ -164,7 +164,7 @@ function judgeService(
   const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding
   const sites = [...new Set(dependants.flatMap(({ pools }) => pools.map(({ pool }) => pool.site)))]
   const names = (some: readonly number[]): string[] => some.map((site) => ground.sites[site]!.name)
-  const figureOf = ({ load, down }: Tightest): Pick<Room, 'load' | 'when'> => ({ load, when: printState(names(down)) })
+  const figureOf = ({ load, down }: Tightest): Pick<Room, 'load' | 'when'> => ({ load, when: formatState(names(down)) })
   const room = Number.isFinite((tightest?.sure ?? tightest)?.load)
     ? {
         ...tightest!,

@@ -41,7 +41,7 @@ export function makeProbeTarget(
   connectTo?: string,
 ): ProbeTarget {
   const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
-  const text = 'connectTo' in via ? printDefinition(check, via) : definitionText(check)
+  const text = 'connectTo' in via ? formatDefinition(check, via) : definitionText(check)
   const id = createHash('sha256')
     .update(`["${family}",${JSON.stringify(address)},${text}]`)
     .digest('hex')
@@ -54,11 +54,11 @@ const TEXTS = new WeakMap<Check, string>()
 
 /** What the id of a target covers of its check. */
 export function definitionText(check: Check): string {
-  if (!TEXTS.has(check)) TEXTS.set(check, printDefinition(check, {}))
+  if (!TEXTS.has(check)) TEXTS.set(check, formatDefinition(check, {}))
   return TEXTS.get(check)!
 }
 
-function printDefinition(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
+function formatDefinition(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
   const {
     name,
     maxConcurrent: _concurrent,

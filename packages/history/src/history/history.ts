@@ -1,13 +1,13 @@
 import type { ActionBody, SourceChangeBody, TransitionBody } from '@windrose/api'
 import type { LoggedTransition, Server } from '@windrose/core'
-import { printOverride, printTime } from '@windrose/core'
+import { formatTime, printOverride } from '@windrose/core'
 import { resolvedWords } from '@windrose/messages'
 import { upgradeProblemLine } from '@windrose/migrations'
 import type { Override } from '@windrose/overrides'
 import type { SourceRegistry } from '@windrose/sources'
 import { describeListChange } from '@windrose/sources'
 import { type GrowingSet, isExpired } from '@windrose/store'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { ChallengeLine } from './challenge-history.ts'
 import type { TimeRange } from './history-files.ts'
 import { readLoads } from './load-history.ts'
@@ -51,11 +51,11 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
     await history.challenges.poll(history.week)
     const challenges = await history.challenges.files.newest<ChallengeLine>('challenge', range, limit)
     return {
-      actions: actions.map((action) => ({ ...action, at: printTime(action.at) })),
+      actions: actions.map((action) => ({ ...action, at: formatTime(action.at) })),
       sources,
       challenges: challenges
         .toSorted((a, b) => b.at - a.at)
-        .map(({ at, name, by }) => ({ at: printTime(at), name, by })),
+        .map(({ at, name, by }) => ({ at: formatTime(at), name, by })),
     }
   })
   routes.add('GET /api/v1/history', async (asked, { signal }) => {
@@ -77,10 +77,10 @@ export function printSourceChange({ isLast, ...line }: SourceLine): SourceChange
   const list = { service, site, source, at, writtenAt: at, author: by, server: '', endpoints: [] }
   const what =
     added.length + removed.length === 0
-      ? `source ${source} of ${service}/${site} changed the weight of ${printList(reweighted, 5)} (${by})`
+      ? `source ${source} of ${service}/${site} changed the weight of ${formatList(reweighted, 5)} (${by})`
       : describeListChange({ list, cause: by === '' ? 'expired' : 'taken', added, removed })
   const message = isLast ? `${what}; further changes by this author in this hour are not recorded` : what
-  return { ...line, at: printTime(at), removed, reweighted, message }
+  return { ...line, at: formatTime(at), removed, reweighted, message }
 }
 
 interface AskedRange {
@@ -111,5 +111,5 @@ export function listActions({ made, cleared }: GrowingSet<Override>, timeMs: num
 }
 
 function printTransition({ at, ...transition }: LoggedTransition): TransitionBody {
-  return { ...transition, at: printTime(at) }
+  return { ...transition, at: formatTime(at) }
 }

@@ -1,5 +1,5 @@
 import type { LoadHistoryBody } from '@windrose/api'
-import { printTime, roundRate } from '@windrose/core'
+import { formatTime, roundRate } from '@windrose/core'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
 import { maxOf, minOf } from '@windrose/system'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
@@ -83,7 +83,7 @@ export async function readLoads(
   const last = steps.length === 0 ? first - 1 : maxOf(steps)
   const listed = Array.from({ length: last - first + 1 }, (_, i) => lines.get(first + i))
   return {
-    from: printTime(first * STEP_MS),
+    from: formatTime(first * STEP_MS),
     stepSeconds: STEP_MS / 1000,
     sites: sites.map((site) => ({
       site,

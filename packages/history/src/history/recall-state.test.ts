@@ -1,7 +1,7 @@
 import { copyFileSync, rmSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
-import { printClientCode, readAddress } from '@windrose/ip'
+import { formatClientCode, readAddress } from '@windrose/ip'
 import { openApi, type TestApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
@@ -51,7 +51,7 @@ test('a past answer is explained with the verdicts and overrides of that time', 
   ])
 
   const prefix = { address: readAddress('81.2.69.0')!, length: 24 }
-  const code = printClientCode({ at: Date.parse(times[1]!), prefix, isResolver: false })
+  const code = formatClientCode({ at: Date.parse(times[1]!), prefix, isResolver: false })
   const { question, response, past } = await answeredAt(`code=${code}`)
   expect([question.client, response.answers[0]!.endsWith(' 192.0.2.2')]).toEqual(['81.2.69.0/24', true])
   expect(Date.parse(times[1]!) - Date.parse(past!.at)).toBeLessThan(1000)

@@ -1,5 +1,5 @@
 import type { Server } from '@windrose/core'
-import { printTime, VERDICT_WORDS } from '@windrose/core'
+import { formatTime, VERDICT_WORDS } from '@windrose/core'
 import { FILES_FORMAT } from '@windrose/migrations'
 import type { Verdict } from '@windrose/steering'
 import { listInForce } from '@windrose/store'
@@ -42,7 +42,7 @@ export async function recallState(
 }
 
 function describeGap({ from, to }: TimeRange): string {
-  return `this server was not running from about ${printTime(from)} to ${printTime(to)}: this shows its last state before, not what the fleet answered; ask another server`
+  return `this server was not running from about ${formatTime(from)} to ${formatTime(to)}: this shows its last state before, not what the fleet answered; ask another server`
 }
 
 /** The verdicts that differ from the present ones, and those of endpoints that have left the configuration. */

@@ -1,6 +1,6 @@
 import type { Answering, QuerySample } from '@windrose/answering'
-import { printName } from '@windrose/dns'
-import { type Address, printAddress } from '@windrose/ip'
+import { formatName } from '@windrose/dns'
+import { type Address, formatAddress } from '@windrose/ip'
 import { ALL, type List, Tally } from './tally.ts'
 
 export type Counting = Pick<Answering, 'takeSamples' | 'questions' | 'load'>
@@ -18,8 +18,12 @@ export class Gatherer {
 
   addSample({ qname, resolver, subnet, weight }: QuerySample): void {
     const tally = this.#tally
-    tally.count('names', printName(qname).toLowerCase(), weight)
-    tally.count(subnet === undefined ? 'resolversWithoutSubnet' : 'resolversWithSubnet', printAddress(resolver), weight)
+    tally.count('names', formatName(qname).toLowerCase(), weight)
+    tally.count(
+      subnet === undefined ? 'resolversWithoutSubnet' : 'resolversWithSubnet',
+      formatAddress(resolver),
+      weight,
+    )
     tally.count('countries', (subnet && this.#countryOf(subnet)) ?? this.#countryOf(resolver) ?? '', weight)
   }
 

@@ -1,5 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import { minOf } from '@windrose/system'
 import { estimateOwnQueries } from './own-queries.ts'
 import type { Report } from './report.ts'
@@ -36,7 +36,7 @@ export function sumReports(
     sum.add(report.spans[span].lists, LISTS, share)
   }
   const crashes = [...reports].flatMap(([server, { restartedAt = 0 }]) =>
-    Math.abs(now - restartedAt) < SPANS[span].ms ? { server, restartedAt: printTime(restartedAt) } : [],
+    Math.abs(now - restartedAt) < SPANS[span].ms ? { server, restartedAt: formatTime(restartedAt) } : [],
   )
   const tally = sum.top(limit)
   const tops = TOPS.map((list) => {
@@ -94,7 +94,7 @@ function sumSeries(reports: readonly Report[], span: Span, now: number, ownRateM
     }
   }
   return {
-    from: printTime(from),
+    from: formatTime(from),
     stepSeconds: stepMs / 1000,
     queries: queries.map(roundRate),
     ownQueries: ownQueries.map(roundRate),

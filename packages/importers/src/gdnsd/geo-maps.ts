@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isAbsolute, join, resolve } from 'node:path'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position } from '@windrose/text'
 import { areaOf, areasAround } from '../areas.ts'
 import type { Draft } from '../draft.ts'
@@ -87,7 +87,7 @@ function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undef
     // gdnsd treats networks below ::/96 as IPv4.
     else
       add(
-        printPrefix(prefix).replace(/^::(\d+\.\d+\.\d+\.\d+)\/(\d+)$/, (_, ip, length) => `${ip}/${length - 96}`),
+        formatPrefix(prefix).replace(/^::(\d+\.\d+\.\d+\.\d+)\/(\d+)$/, (_, ip, length) => `${ip}/${length - 96}`),
         entry,
       )
   }

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { isWithin, type Name, printName, readName, readPeriod } from '@windrose/dns'
+import { formatName, isWithin, type Name, readName, readPeriod } from '@windrose/dns'
 import { readAddress, readSocketAddress } from '@windrose/ip'
 import { addService, ttlValue } from '../add-service.ts'
 import { splitString } from '../character-strings.ts'
@@ -124,7 +124,7 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
     }
     return false
   })
-  draft.zone(printName(apex), { header: `$TTL ${ttls.usual}\n`, pieces, steer })
+  draft.zone(formatName(apex), { header: `$TTL ${ttls.usual}\n`, pieces, steer })
 }
 
 /** All modes of `reflect` but `dns` answer with the client subnet if the query has one: gdnsd-plugin-reflect(8). */
@@ -157,7 +157,7 @@ function dialectOf(ttls: Ttls): Dialect {
       if (type === 'SOA' && position >= 2 && /^\d+$/.test(text)) return String(BigInt.asUintN(32, BigInt(text)))
       const [, label = '', letter] = /^(.*\.)?@([ZF])$/i.exec(text) ?? []
       if (letter === undefined) return text
-      return `${label}${printName(/z/i.test(letter) ? apex : fileOrigin)}`.replace(/(.)\.\.$/, '$1.')
+      return `${label}${formatName(/z/i.test(letter) ? apex : fileOrigin)}`.replace(/(.)\.\.$/, '$1.')
     },
   }
 }

@@ -1,5 +1,5 @@
-import { type Name, printName } from '@windrose/dns'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatName, type Name } from '@windrose/dns'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position } from '@windrose/text'
 import { areaOf } from '../areas.ts'
 import { type Draft, type Origin, section, type YamlValue } from '../draft.ts'
@@ -143,7 +143,7 @@ function areaOfCode(draft: Draft, code: string, position: Position): string | un
 
 function prefixOf(draft: Draft, subnet: SourceValue): string | undefined {
   const prefix = readPrefix(subnet.text ?? '')?.prefix
-  return prefix === undefined ? draft.leaveOut(subnet.position, `${subnet.text}: not a subnet`) : printPrefix(prefix)
+  return prefix === undefined ? draft.leaveOut(subnet.position, `${subnet.text}: not a subnet`) : formatPrefix(prefix)
 }
 
 function endpointsOf(
@@ -186,7 +186,7 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   const port = check?.numberAt('port') ?? 443
   // `host: null` stands for the address that is probed.
   const named = check?.at('host')
-  const host = named === undefined ? printName(record.owner).slice(0, -1).replace(/^\*\./, '') : named.text
+  const host = named === undefined ? formatName(record.owner).slice(0, -1).replace(/^\*\./, '') : named.text
   const path = check?.textAt('path') ?? '/_dns'
   // octoDNS providers do not verify the certificate.
   const tls = isTls ? section({ verify: 'off' }) : undefined
@@ -202,5 +202,5 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
 }
 
 export function title({ owner, type }: OctodnsRecord): string {
-  return `${printName(owner).slice(0, -1)} ${type}`
+  return `${formatName(owner).slice(0, -1)} ${type}`
 }

@@ -1,5 +1,5 @@
 import { asciiName } from '@windrose/config'
-import { type Name, nameKey, printName, readName } from '@windrose/dns'
+import { formatName, type Name, nameKey, readName } from '@windrose/dns'
 import type { Draft } from '../draft.ts'
 import { joinFamilies } from '../join-families.ts'
 import type { Plan } from '../plan.ts'
@@ -24,7 +24,7 @@ export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS']
 export function planOfName(zone: ZoneNames, records: readonly OctodnsRecord[], canBeCname: boolean): Plan | undefined {
   const { draft } = zone
   const { owner, view } = records.find(({ type }) => type === 'AAAA') ?? records[0]!
-  const subject = { draft, position: view.position, name: printName(owner).slice(0, -1) }
+  const subject = { draft, position: view.position, name: formatName(owner).slice(0, -1) }
   const plansOf = (as: ServedAs): Plan[] =>
     [...Map.groupBy(records, ({ type }) => type)]
       .sort(([a], [b]) => a.localeCompare(b))

@@ -1,4 +1,4 @@
-import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
+import { equalNames, formatName, type Name, nameKey, readName } from '@windrose/dns'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
 import type { Draft } from '../draft.ts'
 import type { ImportOptions } from '../import-options.ts'
@@ -66,7 +66,7 @@ function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files:
   for (const group of names.owners.values()) addName(zone, names, group)
   // Values may come from included files, which have been read only now.
   for (const { path } of read) files.use(path, () => undefined)
-  draft.zone(printName(apex), { ...recordPieces(zone.lines, apex), steer: zone.steer })
+  draft.zone(formatName(apex), { ...recordPieces(zone.lines, apex), steer: zone.steer })
 }
 
 function addName(zone: SteeredZone, names: ZoneNames, group: readonly OctodnsRecord[]): void {

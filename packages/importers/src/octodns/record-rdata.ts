@@ -22,7 +22,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 /** Prints a value in presentation format. */
 export function rdataOf(type: string, value: SourceValue): string | { readonly problem: string } {
   if (type === 'TXT' || type === 'SPF')
-    return value.text === undefined ? { problem: 'expected a string' } : printText(value.text)
+    return value.text === undefined ? { problem: 'expected a string' } : formatText(value.text)
   if (value.text !== undefined) return value.text
   if (!Object.hasOwn(FIELDS, type)) return { problem: 'windrose has no records of this type' }
   const words: string[] = []
@@ -50,7 +50,7 @@ function quoteField(text: string): string {
 }
 
 /** octoDNS writes a semicolon as `\;`, and accepts a text that is already split: `"one" "two"`. */
-function printText(text: string): string {
+function formatText(text: string): string {
   const whole = text.replace(/^"([\s\S]*)"$/, '$1').replaceAll('" "', '')
   return quoteStrings(whole.replaceAll('\\;', ';'))
 }

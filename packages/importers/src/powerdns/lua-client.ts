@@ -1,5 +1,5 @@
 import { CONTINENT_CODES, countryCodes } from '@windrose/geo'
-import { containsAddress, printPrefix, readPrefix } from '@windrose/ip'
+import { containsAddress, formatPrefix, readPrefix } from '@windrose/ip'
 import { areaOf, areasAround } from '../areas.ts'
 import { LuaFault } from './lua/values.ts'
 
@@ -63,7 +63,7 @@ export class SampleClient {
     const outer = readPrefix(text)?.prefix
     if (outer === undefined) throw new LuaFault(`${text} is not an area`)
     if (outer.length === 0) return this.isIpv6 === text.includes(':')
-    this.#want('network', [printPrefix(outer)])
+    this.#want('network', [formatPrefix(outer)])
     const inner = readPrefix(this.#areas.network)?.prefix
     return inner !== undefined && outer.length <= inner.length && containsAddress(outer, inner.address)
   }

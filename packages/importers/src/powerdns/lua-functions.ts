@@ -1,4 +1,4 @@
-import { printRtype, Rtype } from '@windrose/dns'
+import { formatRtype, Rtype } from '@windrose/dns'
 import type { LuaHost } from './lua/scope.ts'
 import { itemsOf, LuaFault, LuaTable, type LuaValue, numberOf, textOf } from './lua/values.ts'
 import type { SampleClient } from './lua-client.ts'
@@ -95,7 +95,7 @@ export class PowerdnsHost implements LuaHost {
         return itemsOf(found).length > 1 ? pick(this.#record, 'pickrandom', [found]) : found
       }
       case 'dblookup':
-        return this.#lookUpRecords(textOf(first), second === undefined ? '' : printRtype(numberOf(second)))
+        return this.#lookUpRecords(textOf(first), second === undefined ? '' : formatRtype(numberOf(second)))
       case 'include':
         return void this.#record.include(textOf(first), this)
       default:

@@ -1,5 +1,5 @@
 import { basename, join, resolve } from 'node:path'
-import { equalNames, isWithin, nameKey, printName, ROOT, readName, readPeriod } from '@windrose/dns'
+import { equalNames, formatName, isWithin, nameKey, ROOT, readName, readPeriod } from '@windrose/dns'
 import { answerWith, type SteeredZone, showClient } from '../answer-with.ts'
 import { splitString } from '../character-strings.ts'
 import type { Draft } from '../draft.ts'
@@ -75,7 +75,7 @@ function readZone(draft: Draft, path: string, { siteOf, read }: Reading): void {
   const zone: Zone = { draft, apex, steer: new Map(), lines: [], siteOf, owners }
   const replaced = new Map([...owners.values()].flatMap((group) => steerOwner(zone, group)))
   const kept = pieces.flatMap((piece) => replaced.get(piece) ?? [piece])
-  draft.zone(printName(apex), { header: `$ORIGIN ${printName(origin)}\n`, pieces: kept, steer: zone.steer })
+  draft.zone(formatName(apex), { header: `$ORIGIN ${formatName(origin)}\n`, pieces: kept, steer: zone.steer })
 }
 
 interface SteeredPiece extends Piece {
@@ -125,7 +125,7 @@ function steerOwner(zone: Zone, group: readonly SteeredPiece[]): (readonly [Piec
       if (target === undefined || target.as !== undefined) return leave(piece, 'not an address') ?? []
       return [{ type, plan: { draw: 'all', endpoints: [target], panic: 0 } }]
     })
-    const plan = joinRecords({ draft, position, name: printName(owner).slice(0, -1) }, [...plans, ...fixed])
+    const plan = joinRecords({ draft, position, name: formatName(owner).slice(0, -1) }, [...plans, ...fixed])
     const ttls = gone.map(({ record }) => ({ type: typeOf(record), ttl: readPeriod(record.ttl ?? '') ?? 3600 }))
     answerWith(zone, { owner, plan, ttls, origin })
   } else if (shown.length > 0) showClient(zone, owner, origin)
@@ -145,7 +145,7 @@ function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'a
   if (record.type === 'ALIAS') {
     const name = readName(word?.text ?? '', record.origin)
     if ('problem' in name) throw new LuaFault(name.problem)
-    return { draw: 'all', endpoints: [{ target: printName(name), as: 'alias' }], panic: 0 }
+    return { draw: 'all', endpoints: [{ target: formatName(name), as: 'alias' }], panic: 0 }
   }
   const type = typeOf(record)
   if (type === 'LUA') return undefined
@@ -161,9 +161,9 @@ function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'a
     return found.map(({ record: { rdata, origin } }) => {
       const text = rdata[0]?.text ?? ''
       const target = wanted === 'CNAME' ? readName(text, origin) : undefined
-      return target === undefined || 'problem' in target ? text : printName(target)
+      return target === undefined || 'problem' in target ? text : formatName(target)
     })
   }
-  const name = `${printName(record.owner).slice(0, -1)} ${type}`
+  const name = `${formatName(record.owner).slice(0, -1)} ${type}`
   return planOfCode({ draft, position, name, type, as, siteOf, code: codeOf(record.rdata), included, lookUp })
 }

@@ -49,7 +49,7 @@ export function respellExport(original: string, zone: string): { text: string; r
     const written = own.replace(/\s+/g, ' ').trim()
     const lastLine = entry.words.at(-1)!.line
     remarks.set(line, { written, lastLine, isProxied: false, lacksTtl: false, ...found })
-    if (words.join(' ') === entry.words.map(printWord).join(' ')) continue
+    if (words.join(' ') === entry.words.map(formatWord).join(' ')) continue
     const lineEnds = own.replace(/[^\n]/g, '')
     parts.push(text.slice(copied, reader.start), `${entry.isIndented ? ' ' : ''}${words.join(' ')}${lineEnds}`)
     copied = reader.end
@@ -80,7 +80,7 @@ function quoteText(_: string, head: string, text: string): string {
 }
 
 function respellDirective(file: Export, { words }: Entry): Respelt {
-  const [directive, ...rest] = words.map(printWord) as [string, ...string[]]
+  const [directive, ...rest] = words.map(formatWord) as [string, ...string[]]
   file.hasTtl ||= directive.toUpperCase() === '$TTL'
   const lacksDot = directive.toUpperCase() === '$ORIGIN' && rest.join(' ').toLowerCase() === file.zone
   return { words: lacksDot ? [directive, `${file.zone}.`] : [directive, ...rest] }
@@ -91,7 +91,7 @@ function respellRecord(file: Export, { words, isIndented }: Entry, own: string):
   let typeAt = headAt
   while (typeAt < words.length - 1 && /^(\d\w*|IN|AWS|AZURE|\[AGE:\d+\])$/i.test(words[typeAt]!.text)) typeAt++
   const type = words[typeAt]?.text.toUpperCase() ?? ''
-  const head = words.slice(headAt, typeAt).map(printWord)
+  const head = words.slice(headAt, typeAt).map(formatWord)
   const comment = commentOf(own, words)
   const cloud = head.find((word) => CLOUDS.includes(word))
   const fullType = cloud === undefined ? type : `${cloud} ${type}`
@@ -99,7 +99,7 @@ function respellRecord(file: Export, { words, isIndented }: Entry, own: string):
   const last = found.standsFor === 'alias' ? data[1] : data.at(-1)
   return {
     words: [
-      ...(isIndented ? [] : [respellOwner(file, printWord(words[0]!), type)]),
+      ...(isIndented ? [] : [respellOwner(file, formatWord(words[0]!), type)]),
       // Cloudflare exports its automatic TTL of five minutes as 1.
       ...head.map((word) => (word === cloud ? 'IN' : word === '1' && file.isCloudflare ? '300' : word)),
       ...(typeAt < words.length ? data : []),
@@ -120,7 +120,7 @@ const PROXIED = 'cf-proxied:true'
 function commentOf(own: string, words: readonly Word[]): string {
   const last = words.at(-1)!
   const line = own.split('\n')[last.line - words[0]!.line] ?? ''
-  return /;.*/.exec(line.slice(last.column - 1 + printWord(last).length))?.[0] ?? ''
+  return /;.*/.exec(line.slice(last.column - 1 + formatWord(last).length))?.[0] ?? ''
 }
 
 function respellOwner({ zone, isRoute53 }: Export, owner: string, type: string): string {
@@ -134,7 +134,7 @@ function respellOwner({ zone, isRoute53 }: Export, owner: string, type: string):
 
 /** Returns the type and the rdata. */
 function respellData(file: Export, type: string, rdata: readonly Word[], comment: string): Respelt {
-  const words = rdata.map(printWord)
+  const words = rdata.map(formatWord)
   const [first = '', second = ''] = words
   if (type === 'ALIAS' || type === 'ANAME') return { words: ['PTR', ...words], standsFor: 'alias' }
   // cli53 writes: the type, the target, its hosted zone, and whether its health counts.
@@ -175,6 +175,6 @@ function quoteAll(text: string): string {
   return split === text ? `"${text}"` : split
 }
 
-function printWord({ text, quoted }: Word): string {
+function formatWord({ text, quoted }: Word): string {
   return quoted ? `"${text}"` : text
 }

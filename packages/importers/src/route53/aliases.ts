@@ -1,4 +1,4 @@
-import { type Name, printName } from '@windrose/dns'
+import { formatName, type Name } from '@windrose/dns'
 import { valueKey } from '../draft.ts'
 import { joinAlike, joinFamilies } from '../join-families.ts'
 import type { Plan, PlannedEndpoint } from '../plan.ts'
@@ -37,10 +37,10 @@ export function planWithAliases({ draft, position, name, canBeCname, plansOf }: 
 /** The plan of an alias whose target is outside the zone. */
 export function outsideAlias({ draft, position, name }: FindingSubject, target: Name, as: ServedAs): Plan {
   if (as === 'alias') {
-    const what = `all clients get the IPv4 and IPv6 addresses that this server resolves for ${printName(target)}`
+    const what = `all clients get the IPv4 and IPv6 addresses that this server resolves for ${formatName(target)}`
     draft.change(position, `${name}: ${what}`, 'set "server.resolvers"')
   }
-  return { draw: 'all', endpoints: [{ target: printName(target), as }], panic: 0 }
+  return { draw: 'all', endpoints: [{ target: formatName(target), as }], panic: 0 }
 }
 
 /** A key that is equal for plans that differ only in their addresses. */

@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import type { Position } from '@windrose/text'
 import { type Draft, section, valueKey, type YamlValue } from '../draft.ts'
@@ -49,7 +49,7 @@ export function rulesOf(source: Source, { id, position, targets }: CheckedSet): 
  * redirect that the probe cannot follow does not pass over HTTP.
  */
 export function guessTargetHealth(draft: Draft, { owner, position }: RecordSet): YamlValue {
-  const name = printName(owner).slice(0, -1)
+  const name = formatName(owner).slice(0, -1)
   const common = { host: name.includes('*') ? undefined : name, interval: 10, timeout: 6, rise: 3, fall: 3 }
   const probes = [
     { type: 'https', tls: section({ verify: 'off' }), status: '200-499' },

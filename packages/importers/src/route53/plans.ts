@@ -1,4 +1,4 @@
-import { equalNames, type Name, nameKey, printName } from '@windrose/dns'
+import { equalNames, formatName, type Name, nameKey } from '@windrose/dns'
 import { areaOf, areasAround } from '../areas.ts'
 import type { Draft, YamlValue } from '../draft.ts'
 import { entryName, freeName, readTarget } from '../names.ts'
@@ -27,7 +27,7 @@ export function planOf(zone: HostedZone, owner: Name): Plan | undefined {
   return planWithAliases({
     draft: zone.draft,
     position: (sets.find(({ type }) => type === 'AAAA') ?? sets.at(-1)!).position,
-    name: printName(owner).slice(0, -1),
+    name: formatName(owner).slice(0, -1),
     canBeCname: !equalNames(owner, zone.apex) && sets.every(({ type }) => STEERED.includes(type)),
     plansOf: (as) => STEERED.flatMap((type) => planOfType({ zone, type, as, open: [] }, owner) ?? []),
   })
@@ -193,7 +193,7 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
     const outside = outsideAlias({ draft, position, name: title(set) }, target, as)
     const isEvaluated = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
     if (isEvaluated && id === undefined) {
-      const what = `Route 53 knew the health of ${printName(target)}, so the import has guessed a check: "/" over HTTPS or HTTP, with a status below 500`
+      const what = `Route 53 knew the health of ${formatName(target)}, so the import has guessed a check: "/" over HTTPS or HTTP, with a status below 500`
       draft.change(position, `${title(set)}: ${what}`, 'correct the check if the target serves another port or path')
       return withChecks(outside, [guessTargetHealth(draft, set)])
     }
@@ -201,7 +201,7 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   }
   const plan = planOfType(question, target)
   if (plan === undefined) {
-    return draft.leaveOut(position, `${title(set)}: alias of ${printName(target)}, which has no ${type} records`)
+    return draft.leaveOut(position, `${title(set)}: alias of ${formatName(target)}, which has no ${type} records`)
   }
   if (alias.flagAt('EvaluateTargetHealth') === false && endpointsOf(plan).some((one) => one.checks?.length)) {
     const hint = 'remove the checks of the target to answer with it in any case'
@@ -236,7 +236,7 @@ function siteOf({ view, owner }: RecordSet): string {
     .find(([text]) => REGIONS.has(text))
   if (region !== undefined) return region[0]
   const failover = view.textAt('Failover')?.toLowerCase()
-  const [host = ''] = printName(owner).split('.')
+  const [host = ''] = formatName(owner).split('.')
   return (
     failover ??
     entryName(id.toLowerCase().startsWith(`${host.toLowerCase()}-`) ? id.slice(host.length + 1) : id || 'main')
@@ -246,5 +246,5 @@ function siteOf({ view, owner }: RecordSet): string {
 /** `www.example.com A, blue`. */
 export function title({ owner, type, view }: RecordSet): string {
   const id = view.textAt('SetIdentifier')
-  return `${printName(owner).slice(0, -1)} ${type}${id === undefined ? '' : `, ${id}`}`
+  return `${formatName(owner).slice(0, -1)} ${type}${id === undefined ? '' : `, ${id}`}`
 }

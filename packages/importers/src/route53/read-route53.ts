@@ -1,5 +1,5 @@
-import { nameKey, printName } from '@windrose/dns'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatName, nameKey } from '@windrose/dns'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
 import type { Draft } from '../draft.ts'
 import type { ImportOptions } from '../import-options.ts'
@@ -57,11 +57,11 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
     if (steered.length > 0)
       answerWith(target, { owner, plan: planOf(zone, owner), ttls, origin: { ...view.origin, position } })
   }
-  draft.zone(printName(apex), { ...recordPieces(target.lines, apex), steer: target.steer })
+  draft.zone(formatName(apex), { ...recordPieces(target.lines, apex), steer: target.steer })
   const server = target.lines.find(({ type, rdata }) => type === 'NS' && /\.awsdns-/.test(rdata))
   if (server !== undefined) {
     const hint = 'put the names of your servers into the master file'
-    draft.toDo(server.position, `SOA and NS of ${printName(apex)} name the servers of Route 53`, hint)
+    draft.toDo(server.position, `SOA and NS of ${formatName(apex)} name the servers of Route 53`, hint)
   }
 }
 
@@ -88,7 +88,7 @@ function readBlocks(draft: Draft, root: SourceValue | undefined): Map<string, st
     const prefix = readPrefix(text)?.prefix
     if (prefix === undefined)
       draft.leaveOut(view.position, `CidrBlock ${text}: not a prefix`, 'correct it in the source')
-    else blocks.set(location, [...(blocks.get(location) ?? []), printPrefix(prefix)])
+    else blocks.set(location, [...(blocks.get(location) ?? []), formatPrefix(prefix)])
   }
   return blocks
 }

@@ -1,4 +1,4 @@
-import { isWithin, type Name, nameKey, parentName, printName, readName } from '@windrose/dns'
+import { formatName, isWithin, type Name, nameKey, parentName, readName } from '@windrose/dns'
 import type { Position } from '@windrose/text'
 import type { Draft } from '../draft.ts'
 import type { SourceValue } from '../source-value.ts'
@@ -118,10 +118,10 @@ export function apexOf(sets: readonly RecordSet[]): Name | undefined {
   if (named !== undefined && !('problem' in named) && sets.every(({ owner }) => isWithin(owner, named))) return named
   let apex = sets[0]?.owner
   while (apex !== undefined && !sets.every(({ owner }) => isWithin(owner, apex!))) apex = parentName(apex)
-  if (apex === undefined || printName(apex).split('.').length < 3) return undefined
+  if (apex === undefined || formatName(apex).split('.').length < 3) return undefined
   const isHost = sets.some(({ owner, type }) => nameKey(owner) === nameKey(apex!) && type !== 'NS' && type !== 'MX')
   const parent = parentName(apex)
-  return isHost && parent !== undefined && !SUFFIX.test(printName(parent)) ? parent : apex
+  return isHost && parent !== undefined && !SUFFIX.test(formatName(parent)) ? parent : apex
 }
 
 /** Public suffixes, which are not the apex of a customer's zone: `com.`, `co.uk.`. */

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { readFleetKeys, writerKey } from '@windrose/system'
 import { Document, visit } from 'yaml'
 import { type FolderChanges, type FolderFiles, FolderProblem, fieldsIn, textIn } from './folder-upgrade.ts'
@@ -49,19 +49,19 @@ export function recordMembers(folder: FolderFiles): FolderChanges {
   const zone = record.zone ?? findZone(folder, Object.keys(servers))
   if (record.zone === undefined) assumptions.unshift(`the servers have their names in the zone ${zone}`)
 
-  const files = new Map(assumptions.length === 0 ? [] : [[MEMBERS, printMembers({ zone, servers, agents })]])
+  const files = new Map(assumptions.length === 0 ? [] : [[MEMBERS, formatMembers({ zone, servers, agents })]])
   for (const entry of names) {
     const name = /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]
     if (name === undefined || folder.read(`${entry}/member.yaml`) !== undefined) continue
     const member = name.startsWith(AGENT)
       ? { servers: {}, agents: [name.slice(AGENT.length)] }
       : { servers: { [name]: readServer(folder, entry, name) }, agents: [] }
-    files.set(`${entry}/member.yaml`, `${printMembers({ zone, ...member })}lost: false\n`)
+    files.set(`${entry}/member.yaml`, `${formatMembers({ zone, ...member })}lost: false\n`)
   }
   return { files, assumptions }
 }
 
-function printMembers(members: Members): string {
+function formatMembers(members: Members): string {
   const document = new Document(members)
   visit(document, { Seq: (_, list) => void Object.assign(list, { flow: true }) })
   return `# The machines of the fleet, with the addresses that others use.\n${document}`
@@ -84,7 +84,7 @@ function readServer(folder: FolderFiles, entry: string, name: string): Server {
   const listening = [listen ?? []].flat().flatMap((text) => (hostOf(String(text)) === undefined ? [] : String(text)))
   const portOf = (address: string): string | undefined =>
     listening.find((one) => hostOf(one) === address)?.replace(/.*:/, '')
-  const certified = certifiedIn(folder, entry, name, 'IP Address:').map((one) => printAddress(readAddress(one)!))
+  const certified = certifiedIn(folder, entry, name, 'IP Address:').map((one) => formatAddress(readAddress(one)!))
   // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
   const found = [...Map.groupBy(certified, (one) => one.includes(':')).values()].flatMap((group) => {
     const isBehindNat = group.length === 2 && portOf(group[0]!) === undefined && portOf(group[1]!) !== undefined
@@ -109,7 +109,7 @@ function readServer(folder: FolderFiles, entry: string, name: string): Server {
 /** The address of `ADDRESS:PORT`, in its usual spelling. */
 function hostOf(socket: string): string | undefined {
   const address = readAddress(/^\[?(.*?)\]?:\d+$/.exec(socket)?.[1] ?? '')
-  return address && printAddress(address)
+  return address && formatAddress(address)
 }
 
 /** A certificate may have further names, such as that of the dashboard. */

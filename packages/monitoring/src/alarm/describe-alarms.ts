@@ -2,7 +2,7 @@ import type { FoundNote, FoundProblem } from '@windrose/fleet'
 import { UNCONFIRMED } from '@windrose/messages'
 import type { rankOverrides } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { clientsOf, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
 import type { Readings } from './readings.ts'
@@ -29,7 +29,7 @@ export function describeGroups(
   reading: ServiceReading,
   overrideOf: OverrideOf,
 ): readonly Alarm[] {
-  const failing = printFailing(reading, overrideOf)
+  const failing = formatFailing(reading, overrideOf)
   const hurt = new Set(groups.map(({ group }) => clientsOf(group)))
   const served = reading.groups.filter((one) => !hurt.has(clientsOf(one)))
   return groups.map(({ service, group, timer, wasServed }): Alarm => {
@@ -73,18 +73,18 @@ function describeAnswers(state: GroupReading['state'], failing: string, { arePas
 
 export type OverrideOf = ReturnType<typeof rankOverrides>
 
-function printFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
+function formatFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
   const ids = failing.map(({ id }) => id)
-  return printEndpoints(ids, overrideOf)
+  return formatEndpoints(ids, overrideOf)
 }
 
 /** A forgotten override is the usual cause, so it is named. */
-export function printEndpoints(ids: readonly string[], overrideOf?: OverrideOf): string {
+export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideOf): string {
   const names = ids.map((id, i) => {
     const override = i < NAMED ? overrideOf?.(id) : undefined
     return override?.action === 'up' ? `${id} (forced up by ${override.author})` : id
   })
-  return printFirst(names, NAMED)
+  return formatFirst(names, NAMED)
 }
 
 const NAMED = 3
@@ -107,7 +107,7 @@ export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] 
 export function listNotes(readings: Readings): readonly FoundNote[] {
   return [...readings.all].flatMap(([service, reading]) => {
     if (reading.failing.length === 0) return []
-    const message = `service ${service} answers with addresses that fail their probes: ${printFailing(reading)}`
+    const message = `service ${service} answers with addresses that fail their probes: ${formatFailing(reading)}`
     return { subject: service, about: { services: [service] }, message }
   })
 }

@@ -95,7 +95,7 @@ test('an endpoint that is sound passes in every view, with any details and any s
     family: fc.constantFrom('ipv4', 'ipv6'),
     checks: fc.constant(1),
   })
-  const printLater = ({ vantage, own, pick }) => {
+  const formatLater = ({ vantage, own, pick }) => {
     const alike = words.filter((word) => REPORTED[word][0] === REPORTED[own][0])
     return `${vantage}:${alike[pick % alike.length]},${words[pick % 5]}`
   }
@@ -103,7 +103,7 @@ test('an endpoint that is sound passes in every view, with any details and any s
     fc.property(fc.array(report, { minLength: 1, maxLength: 8 }), options, (reports, settings) => {
       const first = reports.map(({ vantage, own, other }) => `${vantage}:${own},${other}`)
       fc.pre(resultsOf(first.join(' '), settings).isSound(0))
-      const later = resultsOf(reports.map(printLater).join(' '), settings)
+      const later = resultsOf(reports.map(formatLater).join(' '), settings)
       for (let view = 0; view <= settings.vantages.length; view++) expect(later.of(0, view)).toBe('passes')
     }),
     { numRuns: 1000 },

@@ -1,5 +1,5 @@
-import { ApiError, chooseServices, printTime, type Server } from '@windrose/core'
-import { matchGlob, printCount } from '@windrose/text'
+import { ApiError, chooseServices, formatTime, type Server } from '@windrose/core'
+import { formatCount, matchGlob } from '@windrose/text'
 import type { AliasLister } from '../incidents/reports/report-routes.ts'
 import { DAYS_KEPT } from './day-files.ts'
 import { DayStrips, USUAL_MS } from './day-strips.ts'
@@ -27,11 +27,11 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
     const all = [
       ...notes,
       ...(lacking > 0
-        ? [`Another server has more data for ${printCount(lacking, 'day')}, which this server is still fetching.`]
+        ? [`Another server has more data for ${formatCount(lacking, 'day')}, which this server is still fetching.`]
         : []),
       ...(isClockWrong ? [CLOCK] : []),
     ]
-    return { ...origin, from: printTime(from), to: printTime(to), notes: all }
+    return { ...origin, from: formatTime(from), to: formatTime(to), notes: all }
   }
 
   routes.add('GET /api/v1/availability', async ({ service, team, limit, ...asked }, { signal }) => {
@@ -61,7 +61,7 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
     if (!listPresent().has(service)) throw unknownService(service)
     recorder.collect([service])
     const { from, shares } = recorder.minutes.of(service, host.clock.wallMs())
-    return { ...origin, service, from: printTime(from), stepSeconds: MINUTE_MS / 1000, failedShares: shares }
+    return { ...origin, service, from: formatTime(from), stepSeconds: MINUTE_MS / 1000, failedShares: shares }
   })
 }
 
@@ -72,10 +72,10 @@ function wholeDays(from: number | undefined, to: number | undefined, now: number
   const oldest = startOfDay(now) - (DAYS_KEPT - 1) * DAY_MS
   const end = Math.min(now, Math.ceil((to ?? now) / DAY_MS) * DAY_MS)
   if (end <= oldest)
-    throw new ApiError(400, `invalid to ${printTime(to!)}: expected a time in the last ${DAYS_KEPT} days`)
+    throw new ApiError(400, `invalid to ${formatTime(to!)}: expected a time in the last ${DAYS_KEPT} days`)
   const start = Math.max(oldest, startOfDay(from ?? end - USUAL_MS))
   if (start >= end)
-    throw new ApiError(400, `invalid from ${printTime(from!)}: expected a time before ${printTime(end)}`)
+    throw new ApiError(400, `invalid from ${formatTime(from!)}: expected a time before ${formatTime(end)}`)
   return { from: start, to: end }
 }
 

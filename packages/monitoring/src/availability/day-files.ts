@@ -3,7 +3,7 @@ import type { Host, ServiceChoice } from '@windrose/core'
 import { dayOf } from '@windrose/history'
 import { type DamageReporter, TimeSlice } from '@windrose/system'
 import type { BlockRow } from './blocks.ts'
-import { printRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
+import { formatRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 import type { Row } from './tally.ts'
 
 /** Thirteen months have at most 397 days. */
@@ -59,7 +59,7 @@ export class DayFiles {
     const slice = new TimeSlice(this.#host.clock)
     let text = ''
     for (const row of rows) {
-      text += `${printRow(row, day)}\n`
+      text += `${formatRow(row, day)}\n`
       if (slice.isOver) await slice.next()
     }
     return this.#host.compression.gzip(text)

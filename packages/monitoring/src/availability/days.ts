@@ -1,7 +1,7 @@
 import type { ServiceChoice } from '@windrose/core'
 import { dayOf, type TimeRange } from '@windrose/history'
 import { type Clock, type Log, TimeSlice } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { addBlock, type Block, type BlockRow, SLOT_MS, slotOf, sumBlocks } from './blocks.ts'
 import type { DayFiles } from './day-files.ts'
 import { SETTLED_MS, thinLosses } from './losses.ts'
@@ -115,7 +115,7 @@ export class Days {
       await visit(saved === 'damaged' || open?.isLoaded ? own : [...saved, ...own], day)
     }
     const notes = [
-      damaged.length > 0 && `The history of ${printFirst(damaged, 3)} is damaged, and counts as time without data.`,
+      damaged.length > 0 && `The history of ${formatFirst(damaged, 3)} is damaged, and counts as time without data.`,
       failure !== undefined && `Some days cannot be read, and count as time without data: ${failure.message}.`,
     ]
     return { notes: notes.filter((note) => note !== false), isTemporary: failure !== undefined }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { printRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
+import { formatRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 
 const DAY = Date.parse('2026-03-09')
 const name = fc.stringMatching(/^[\w.*-]{1,20}$/)
@@ -14,7 +14,7 @@ test('reading and printing a line does not change it', async () => {
   await fc.assert(
     fc.property(anyLine, (line) => {
       const row = readBlockRow(line, DAY)
-      assert.deepEqual([printRow(row, DAY), serviceOfLine(line)], [line, row.service])
+      assert.deepEqual([formatRow(row, DAY), serviceOfLine(line)], [line, row.service])
     }),
   )
 })
@@ -39,7 +39,7 @@ const lineWith = (blocks) => JSON.stringify(['web', null, [0, 0, 0, 0], [], [], 
 test('a printed line keeps its blocks, and begins with their sums', async () => {
   await fc.assert(
     fc.property(anyBlocks, (blocks) => {
-      const line = printRow(readBlockRow(lineWith(blocks), DAY), DAY)
+      const line = formatRow(readBlockRow(lineWith(blocks), DAY), DAY)
       const [, , totals, , , printed] = JSON.parse(line)
       assert.deepEqual([totals, printed], [blocks[0][2].map((one) => one * blocks.length), blocks])
       assert.equal(readRow(line, DAY).tally.lastResortMs, totals[4])

@@ -25,7 +25,7 @@ type StoredLoss = [
 ]
 type LastResort = [lastResortMs?: number]
 
-export function printRow({ service, team, blocks }: BlockRow, day: number): string {
+export function formatRow({ service, team, blocks }: BlockRow, day: number): string {
   const sum = sumBlocks(blocks)
   if (blocks.length > 1) sum.losses = thinLosses(sum.losses)
   const line = JSON.stringify([service, team, ...storeTally(sum, day)] satisfies Line)

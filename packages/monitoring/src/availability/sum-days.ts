@@ -1,5 +1,5 @@
 import type { AvailabilityBody } from '@windrose/api'
-import { printTime, type ServiceChoice } from '@windrose/core'
+import { formatTime, type ServiceChoice } from '@windrose/core'
 import type { TimeRange } from '@windrose/history'
 import { type Clock, TimeSlice } from '@windrose/system'
 import type { CostedIncident, IncidentCosts } from '../incidents/reports/report-routes.ts'
@@ -59,7 +59,7 @@ function printTally(tally: Tally, spanMs: number): Omit<ServiceReport, 'service'
     ...printTotals(tally, spanMs),
     sites: [...tally.sites.keys()].sort().map((site) => ({ site, ...printMeasured(tally.sites.get(site)!) })),
     costliest: costliestOf(tally.losses).map(({ from, to, lostMs, site, incident }) => {
-      return { from: printTime(from), to: printTime(to), lostSeconds: toSeconds(lostMs), site, incident }
+      return { from: formatTime(from), to: formatTime(to), lostSeconds: toSeconds(lostMs), site, incident }
     }),
   }
 }

@@ -1,7 +1,7 @@
 import type { Server } from '@windrose/core'
 import type { Fleet, FoundProblem } from '@windrose/fleet'
 import { isUpState, usesTls } from '@windrose/health'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 
 /** Reports `certificate_expires` for each service with an endpoint whose check warns that a certificate expires soon. */
 export function startCertificates({ fleet, host, lifecycle }: Server): void {
@@ -52,7 +52,7 @@ function listProblems(
   }
   return [...byService].map(([service, { example, endpoints }]) => {
     const { name } = configuration.services[service]!
-    const message = `${name} needs a new certificate at ${printPlainCount(endpoints.size, 'endpoint')} (${example})`
+    const message = `${name} needs a new certificate at ${formatPlainCount(endpoints.size, 'endpoint')} (${example})`
     return { level: 'warn', subject: name, about: { services: [name] }, message }
   })
 }

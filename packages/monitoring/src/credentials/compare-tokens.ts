@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { KeptToken } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
-import { printableText, printFirst } from '@windrose/text'
+import { formatFirst, printableText } from '@windrose/text'
 import * as z from 'zod'
 
 const NAME_LENGTH = 60
@@ -65,7 +65,7 @@ function compareTokens(servers: ReadonlyMap<string, Outlines>, nowMs: number): r
     const has = new Set(servers.get(machine)!.tokens.map(({ id }) => id))
     const names = [...new Set(valid.flatMap(({ id, name }) => (has.has(id) ? [] : name)))].sort()
     if (names.length === 0) return []
-    const list = printFirst(
+    const list = formatFirst(
       names.map((name) => printableText(name, NAME_LENGTH)),
       5,
     )

@@ -9,8 +9,8 @@ import {
   filesFor,
   filesOfChecks,
   filesOfStores,
+  formatTime,
   listTokenEnds,
-  printTime,
   SCAN_MS,
 } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
@@ -55,13 +55,16 @@ export function startCredentials(server: Server): ReadEnds {
     return {
       certificates: [...files].map((file) => {
         const times = inFiles.flatMap((end) => (end.file === file ? end.endsAt : []))
-        return { file, expires: times.length === 0 || found.unreadable.includes(file) ? null : printTime(minOf(times)) }
+        return {
+          file,
+          expires: times.length === 0 || found.unreadable.includes(file) ? null : formatTime(minOf(times)),
+        }
       }),
       otherCertificates: ends.due.flatMap(({ subject, title, endsAt }) =>
-        listed.has(subject) ? [] : { title, expires: printTime(endsAt) },
+        listed.has(subject) ? [] : { title, expires: formatTime(endsAt) },
       ),
       tokens: tokens.current.flatMap(({ name, expires }) =>
-        expires === undefined ? [] : { name, expires: printTime(Date.parse(expires)) },
+        expires === undefined ? [] : { name, expires: formatTime(Date.parse(expires)) },
       ),
     }
   }

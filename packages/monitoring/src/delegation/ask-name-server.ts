@@ -1,4 +1,4 @@
-import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { equalNames, formatRcode, type Message, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { DnsClient, NoResponse, ServerAddress } from '@windrose/dns-client'
 
 /** The answers of one name server of the zone. */
@@ -34,7 +34,7 @@ export async function askNameServer(
     try {
       const response = await dns.ask({ ...server, qname, qtype, tcp, timeoutMs: ANSWER_MS })
       if (response.rcode !== Rcode.NOERROR && response.rcode !== Rcode.NXDOMAIN)
-        return `returned ${printRcode(response.rcode)}`
+        return `returned ${formatRcode(response.rcode)}`
       return response.aa ? response : 'is not authoritative'
     } catch (error) {
       return (error as NoResponse).reason

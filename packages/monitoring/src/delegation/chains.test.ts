@@ -2,8 +2,8 @@ import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { Lifecycle } from '@windrose/core'
 import {
-  printName,
-  printRdata,
+  formatName,
+  formatRdata,
   queryMessage,
   ROOT,
   Rtype,
@@ -53,9 +53,9 @@ example.com. NS ns.example.com.
 ns.example.com. A 127.0.1.1
 gslb.example.com. NS ns1.gslb.example.com.
 ns1.gslb.example.com. A 192.0.2.53
-${named.map((key) => `gslb.example.com. DS ${printRdata(Rtype.DS, dsRdata(apex, key))}\n`).join('')}`
+${named.map((key) => `gslb.example.com. DS ${formatRdata(Rtype.DS, dsRdata(apex, key))}\n`).join('')}`
   const { records } = readMasterFile({ file: 'zone', origin: ROOT, text })
-  const answers = records.filter(({ owner, rtype }) => printName(owner) === printName(qname) && rtype === qtype)
+  const answers = records.filter(({ owner, rtype }) => formatName(owner) === formatName(qname) && rtype === qtype)
   return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: true, answers }
 }
 

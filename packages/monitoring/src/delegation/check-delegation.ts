@@ -1,5 +1,5 @@
 import type { Host } from '@windrose/core'
-import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
+import { equalNames, formatName, isWithin, type Name, nameInRdata, nameKey, type Rr, Rtype } from '@windrose/dns'
 import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import type { Cancel, Clock } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'
@@ -49,8 +49,8 @@ export async function checkDelegation(
   const delegation = answered ?? (await askParent(apex, options))
   const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
-    const hint = `add there: ${[...own.map(printNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
-    return { servers: [], findings: [{ level: 'error', message: `${printName(apex)} is not delegated`, hint }] }
+    const hint = `add there: ${[...own.map(formatNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
+    return { servers: [], findings: [{ level: 'error', message: `${formatName(apex)} is not delegated`, hint }] }
   }
   const found: { readonly host: Name; readonly addresses: readonly string[] | string }[] = await Promise.all(
     unite(own.map(hostOf), delegation.hosts).map(async (host) => {
@@ -67,11 +67,11 @@ export async function checkDelegation(
     ),
   )
   return {
-    servers: states.map(({ host, address }) => `${printName(host)} ${address}`),
+    servers: states.map(({ host, address }) => `${formatName(host)} ${address}`),
     ttl: Math.max(delegation.ttl, own[0]?.ttl ?? 0),
     delegated: states
       .filter((state) => isDelegated(delegation, apex, state))
-      .map(({ host, address }) => ({ host: printName(host), address })),
+      .map(({ host, address }) => ({ host: formatName(host), address })),
     findings: [
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
@@ -94,16 +94,16 @@ export async function askParent(
   if (parent !== undefined) return readDelegation(host.dns, apex, parent)
   const resolvers = resolversOf(options)
   // Resolvers shuffle the names. A parent whose servers differ must not give another result at each check.
-  const names = (await findParent(apex, resolvers)).toSorted((a, b) => printName(a).localeCompare(printName(b)))
+  const names = (await findParent(apex, resolvers)).toSorted((a, b) => formatName(a).localeCompare(formatName(b)))
   if (names.length === 0) throw new Error('the parent zone has no name server')
   return askInTurn(host.clock, names, async (name) => {
     const addresses = await resolveHost(name, resolvers)
-    if (addresses.length === 0) throw new Error(`${printName(name)}, a name server of the parent zone, has no address`)
+    if (addresses.length === 0) throw new Error(`${formatName(name)}, a name server of the parent zone, has no address`)
     const answer = await askInTurn(host.clock, addresses, (address) =>
       readDelegation(host.dns, apex, { address, port }),
     )
     if (names.length === 1 || isEnough(answer)) return answer
-    throw new Error(`no other name server of the parent zone agrees with ${printName(name)}`)
+    throw new Error(`no other name server of the parent zone agrees with ${formatName(name)}`)
   })
 }
 
@@ -152,16 +152,16 @@ function isDelegated({ hosts, glueOf }: Delegation, apex: Name, { host, address 
 
 /** Compares the NS records of the parent with those of the zone. */
 function compareNames({ hosts }: Delegation, own: readonly Rr[], apex: Name): readonly DelegationFinding[] {
-  const zone = printName(apex)
+  const zone = formatName(apex)
   const missing = own.filter((record) => !hosts.some((host) => equalNames(host, hostOf(record))))
   const foreign = hosts.filter((host) => !own.some((record) => equalNames(host, hostOf(record))))
   return [
     ...missing.map((record): DelegationFinding => {
-      const message = `the parent has no NS record for ${printName(hostOf(record))}, a name server of ${zone}`
-      return { level: 'warn', message, hint: `add there: ${printNs(record)}` }
+      const message = `the parent has no NS record for ${formatName(hostOf(record))}, a name server of ${zone}`
+      return { level: 'warn', message, hint: `add there: ${formatNs(record)}` }
     }),
     ...foreign.map((host): DelegationFinding => {
-      const message = `the parent has an NS record for ${printName(host)}, which the zone file of ${zone} lacks`
+      const message = `the parent has an NS record for ${formatName(host)}, which the zone file of ${zone} lacks`
       return { level: 'warn', message, hint: 'remove the NS record there, or add it to the zone file' }
     }),
   ]
@@ -177,7 +177,7 @@ function checkAddresses(
   host: Name,
   addresses: readonly string[] | string,
 ): readonly DelegationFinding[] {
-  const name = printName(host)
+  const name = formatName(host)
   if (typeof addresses === 'string' || addresses.length === 0) {
     const reason = typeof addresses === 'string' ? `: ${addresses}` : ''
     return [
@@ -226,13 +226,13 @@ function glueLines(zone: DelegatedZone, hosts: readonly Name[]): readonly string
     .filter((host) => isWithin(host, zone.apex))
     .flatMap((host) =>
       addressesOf(zone, host).map(
-        (address) => `${printName(host)} IN ${address.includes(':') ? 'AAAA' : 'A'} ${address}`,
+        (address) => `${formatName(host)} IN ${address.includes(':') ? 'AAAA' : 'A'} ${address}`,
       ),
     )
 }
 
-function printNs(record: Rr): string {
-  return `${printName(record.owner)} IN NS ${printName(hostOf(record))}`
+function formatNs(record: Rr): string {
+  return `${formatName(record.owner)} IN NS ${formatName(hostOf(record))}`
 }
 
 function hostOf({ rdata }: Rr): Name {

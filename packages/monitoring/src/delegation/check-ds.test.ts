@@ -1,4 +1,4 @@
-import { Algorithm, type Name, printRr, readMasterFile, readName } from '@windrose/dns'
+import { Algorithm, formatRr, type Name, readMasterFile, readName } from '@windrose/dns'
 import { buildZone, linkZones } from '@windrose/zone'
 import { dsRdata } from '../../../dnssec/src/ds-record.ts'
 import type { KeyTimes } from '../../../dnssec/src/key-times.ts'
@@ -21,7 +21,7 @@ const check = (...named: readonly ZoneKey[]): readonly string[] => checkWith('',
 function zoneWith(more: string) {
   const { signer, records } = signingOf(apex, [old, next], NOW)!
   const foreign = { ...records[0]!, rdata: ofOtherProvider.dnskey }
-  const text = `$TTL 60\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\n${[...records, foreign].map(printRr).join('\n')}\n${more}`
+  const text = `$TTL 60\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\n${[...records, foreign].map(formatRr).join('\n')}\n${more}`
   const { records: all } = readMasterFile({ file: 'zone', text, origin: apex })
   const { zone } = buildZone({ apex, records: all, steered: [], position: all[0]!.position, isSigned: true })
   return { apex, zones: linkZones([zone!]), signer }

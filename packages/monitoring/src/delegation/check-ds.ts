@@ -1,5 +1,5 @@
-import { printTime } from '@windrose/core'
-import { type Name, printName, printRdata, Rtype } from '@windrose/dns'
+import { formatTime } from '@windrose/core'
+import { formatName, formatRdata, type Name, Rtype } from '@windrose/dns'
 import { hasKnownDigest, isOfKey } from '@windrose/dnssec'
 import { type EntryKey, entryKeysOf } from '@windrose/snapshot'
 import { maxOf } from '@windrose/system'
@@ -15,7 +15,7 @@ export function checkDs(
   { apex, zones, signer }: Pick<DelegatedZone, 'apex' | 'zones' | 'signer'>,
   now: number,
 ): readonly DelegationFinding[] {
-  const zone = printName(apex)
+  const zone = formatName(apex)
   if (signer === undefined) {
     if (ds.length === 0) return []
     const message = `the parent has a DS record, but ${zone} is not signed: validating resolvers refuse its answers`
@@ -23,7 +23,7 @@ export function checkDs(
   }
   // CDS records contain the DS records that the parent should have (RFC 7344).
   const cds = recordsAt(zones, apex, Rtype.CDS)
-  const wanted = cds.map(({ rdata }) => `${zone} IN DS ${printRdata(Rtype.DS, rdata)}`)
+  const wanted = cds.map(({ rdata }) => `${zone} IN DS ${formatRdata(Rtype.DS, rdata)}`)
   if (ds.length === 0) {
     // With algorithm 0 the zone asks for that: RFC 8078 section 4.
     if (cds.some(({ rdata }) => rdata[2] === 0)) return []
@@ -44,7 +44,7 @@ export function checkDs(
     ]
   }
   if (end > now + WARNED_SECONDS) return []
-  const date = printTime(end * 1000).slice(0, 10)
+  const date = formatTime(end * 1000).slice(0, 10)
   const message = `the DS records of the parent name only a key of ${zone} that is withdrawn on ${date}: validating resolvers will refuse its answers`
   return [{ level: 'error', message, hint: `replace them with: ${wanted.join('; ')}` }]
 }

@@ -1,4 +1,4 @@
-import { printName, Rtype } from '@windrose/dns'
+import { formatName, Rtype } from '@windrose/dns'
 import { recordsAt } from '@windrose/zone'
 import type { NameServerState } from './ask-name-server.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
@@ -8,7 +8,7 @@ export function compareServers(
   { apex, zones, hasOwnSerials }: DelegatedZone,
   states: readonly NameServerState[],
 ): readonly DelegationFinding[] {
-  const zone = printName(apex)
+  const zone = formatName(apex)
   const answering = states.filter(({ udp }) => udp === undefined)
   const keys = recordsAt(zones, apex, Rtype.DNSKEY)
     .map(({ rdata }) => Buffer.from(rdata).toString('hex'))
@@ -69,5 +69,5 @@ function compare(
 }
 
 function nameOf({ host, address }: NameServerState): string {
-  return `${printName(host)} (${address})`
+  return `${formatName(host)} (${address})`
 }

@@ -1,4 +1,4 @@
-import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { formatName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -16,7 +16,7 @@ test('a wrong delegation stays a problem while the parent cannot be asked, until
     if (address === '192.0.2.1') return { ...response, rcode, aa: true }
     return {
       ...response,
-      answers: records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype),
+      answers: records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype),
     }
   }
   const clock = new TestClock()

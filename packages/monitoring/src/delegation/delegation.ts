@@ -87,7 +87,7 @@ export function startDelegation(server: Server): void {
     const everyMs = checkDelegationMs ?? checkDsMs
     followed = {
       schedule: `${checkDelegationMs} ${checkDsMs} ${impliedChecks.delegation}`,
-      keys: everyMs === undefined ? '' : printKeys(server),
+      keys: everyMs === undefined ? '' : formatKeys(server),
     }
     if (followed.schedule === before?.schedule && followed.keys === before.keys) return
     // The DS records may have been replaced while this server was stopped, and its page should then end soon.
@@ -143,7 +143,7 @@ function findBrokenAtStart({ served }: Server): ReadonlySet<string> {
 }
 
 /** Changes whenever the DS records must be compared again. */
-function printKeys(server: Server): string {
+function formatKeys(server: Server): string {
   if (server.served.current.compiled.keys === undefined) return ''
   const signed = zonesOf(server).filter(([, { signer }]) => signer !== undefined)
   return JSON.stringify(

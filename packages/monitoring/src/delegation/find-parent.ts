@@ -1,15 +1,17 @@
-import { isWithin, type Name, nameInRdata, parentName, printName, type Rr, Rtype } from '@windrose/dns'
+import { formatName, isWithin, type Name, nameInRdata, parentName, type Rr, Rtype } from '@windrose/dns'
 import { lookUpAddresses, type Resolvers } from '@windrose/dns-client'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 
 /** IPv4 first. Rejects with a ResolverFailure. */
 export async function resolveHost(host: Name, resolvers: Resolvers): Promise<readonly string[]> {
   const found = await Promise.all([Rtype.A, Rtype.AAAA].map((qtype) => lookUpAddresses(resolvers, host, qtype)))
-  return found.flatMap(({ addresses }) => addresses.map((address) => printAddress(address)))
+  return found.flatMap(({ addresses }) => addresses.map((address) => formatAddress(address)))
 }
 
 export function addressesIn(records: readonly Rr[]): readonly string[] {
-  return records.flatMap(({ rtype, rdata }) => (rtype === Rtype.A || rtype === Rtype.AAAA ? [printAddress(rdata)] : []))
+  return records.flatMap(({ rtype, rdata }) =>
+    rtype === Rtype.A || rtype === Rtype.AAAA ? [formatAddress(rdata)] : [],
+  )
 }
 
 /** The hosts in the NS records of an owner. */
@@ -25,7 +27,7 @@ export async function findParent(apex: Name, resolvers: Resolvers): Promise<read
   const above = parentName(apex)
   const { answers, authorities } = await resolvers.ask(above, Rtype.SOA)
   const soa = [...answers, ...authorities].find(({ rtype, owner }) => rtype === Rtype.SOA && isWithin(above, owner))
-  if (soa === undefined) throw new Error(`no zone found above ${printName(apex)}`)
+  if (soa === undefined) throw new Error(`no zone found above ${formatName(apex)}`)
   const { answers: records } = await resolvers.ask(soa.owner, Rtype.NS)
   return hostsIn(records, soa.owner)
 }

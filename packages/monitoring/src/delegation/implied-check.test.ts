@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printName, queryMessage, Rcode, ROOT, Rtype, readMasterFile } from '@windrose/dns'
+import { formatName, queryMessage, Rcode, ROOT, Rtype, readMasterFile } from '@windrose/dns'
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -39,10 +39,12 @@ const recordsOf = (text: string) => readMasterFile({ file: 'zone', origin: ROOT,
 
 async function ask(question) {
   const { address, qname, qtype } = question
-  asked.push({ address, name: printName(qname) })
+  asked.push({ address, name: formatName(qname) })
   const text = world[address]
   if (text === undefined) throw Object.assign(new Error('no response'), { reason: 'no response' })
-  const answers = recordsOf(text).filter(({ owner, rtype }) => printName(owner) === printName(qname) && rtype === qtype)
+  const answers = recordsOf(text).filter(
+    ({ owner, rtype }) => formatName(owner) === formatName(qname) && rtype === qtype,
+  )
   return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: true, answers, ...alter(question) }
 }
 

@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printName, printRdata, queryMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { formatName, formatRdata, queryMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { openApi } from '@windrose/server/testing/control-api'
 import { PatientClock } from '@windrose/server/testing/patient-clock'
@@ -9,7 +9,7 @@ import { Verdict } from '@windrose/steering'
 
 const apex = readName('gslb.example.com.')
 const [KEY, OTHER] = [0, 1].map(() => makeZoneKey(apex, ALGORITHMS.ecdsa, { Publish: 1, Activate: 1 }))
-const dsOf = (key) => `gslb.example.com. DS ${printRdata(Rtype.DS, dsRdata(apex, key))}\n`
+const dsOf = (key) => `gslb.example.com. DS ${formatRdata(Rtype.DS, dsRdata(apex, key))}\n`
 const PARENT =
   '$TTL 60\nexample.com. SOA ns h 1 2 3 4 5\nexample.com. NS ns.example.com.\nns.example.com. A 192.0.2.1\n'
 const OTHER_SERVER = 'example.com. 60 NS bad.example.com.\nbad.example.com. 60 A 192.0.2.66\n'
@@ -33,7 +33,7 @@ async function ask({ address, qname, qtype }) {
   const response = { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: parent !== 'lame' }
   if (address === '192.0.2.1' && parent === 'fails') return { ...response, rcode: Rcode.SERVFAIL }
   if (address === '192.0.2.1' && parent === 'hangs') return new Promise(() => {})
-  const isOfOther = printName(qname) === 'bad.example.com.'
+  const isOfOther = formatName(qname) === 'bad.example.com.'
   if (isOfOther && other === 'has no address') return response
   if (isOfOther && other === 'has a name that fails') return { ...response, rcode: Rcode.SERVFAIL }
   if (isOfOther && other === 'has a name that hangs') return new Promise(() => {})
@@ -43,7 +43,7 @@ async function ask({ address, qname, qtype }) {
     origin: ROOT,
     text: (other === undefined ? '' : OTHER_SERVER) + PARENT + (parent.includes(' ') ? parent : ''),
   })
-  const isAsked = ({ owner, rtype }) => printName(owner) === printName(qname) && rtype === qtype
+  const isAsked = ({ owner, rtype }) => formatName(owner) === formatName(qname) && rtype === qtype
   return { ...response, answers: records.filter(isAsked) }
 }
 

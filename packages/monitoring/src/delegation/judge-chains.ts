@@ -3,7 +3,7 @@ import type { Server } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import type { ChainRisk } from '@windrose/snapshot'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import { type ChainFinding, describeChain } from '@windrose/what-if'
 import { askParent } from './check-delegation.ts'
 import { trustedUntil } from './check-ds.ts'
@@ -36,7 +36,7 @@ export async function judgeChains(
     })
   })
   waiting.length = 0
-  const late = { unknown: `no answer within ${printSpan(WAIT_MS)}` }
+  const late = { unknown: `no answer within ${formatSpan(WAIT_MS)}` }
   return risks.map((risk) => describeChain(risk, findings.get(risk) ?? late))
 }
 

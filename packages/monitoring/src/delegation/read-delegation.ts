@@ -1,4 +1,4 @@
-import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { equalNames, formatRcode, type Message, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { type DnsClient, NoResponse, type ServerAddress } from '@windrose/dns-client'
 import { addressesIn, hostsIn } from './find-parent.ts'
 
@@ -34,7 +34,7 @@ export async function readDelegation(dns: DnsClient, apex: Name, parent: ServerA
 async function askOne(dns: DnsClient, parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
   const response = await dns.ask({ ...parent, qname, qtype, tcp: false, timeoutMs: PARENT_MS })
   if (response.rcode === Rcode.NOERROR || response.rcode === Rcode.NXDOMAIN) return response
-  throw new NoResponse(parent, `returned ${printRcode(response.rcode)}`)
+  throw new NoResponse(parent, `returned ${formatRcode(response.rcode)}`)
 }
 
 function isDsOf({ rtype, owner }: Rr, apex: Name): boolean {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printName, queryMessage, ROOT, readMasterFile, readName } from '@windrose/dns'
+import { formatName, queryMessage, ROOT, readMasterFile, readName } from '@windrose/dns'
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -43,7 +43,7 @@ async function ask({ address, qname, qtype }) {
   }[address]
   if (text === undefined) throw Object.assign(new Error('no response'), { reason: 'no response' })
   const { records } = readMasterFile({ file: 'zone', origin: ROOT, text: `$TTL 60\n${text}` })
-  const answers = records.filter(({ owner, rtype }) => printName(owner) === printName(qname) && rtype === qtype)
+  const answers = records.filter(({ owner, rtype }) => formatName(owner) === formatName(qname) && rtype === qtype)
   return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, aa: true, answers }
 }
 

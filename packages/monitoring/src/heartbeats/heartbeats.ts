@@ -1,7 +1,7 @@
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { NoticeRefused, type Server } from '@windrose/core'
 import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
-import { hasScope, printUrl } from '../notices/receivers/receivers.ts'
+import { formatUrl, hasScope } from '../notices/receivers/receivers.ts'
 
 interface Paging {
   /** When the notifier last completed a poll, in milliseconds of LivedClock. */
@@ -26,7 +26,7 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
     } catch (error) {
       // The path of the URL is a secret, and the reply may quote it.
       const reason = error instanceof NoticeRefused ? error.summary : (error as Error).message
-      return [`${printUrl(target)}: ${reason}`]
+      return [`${formatUrl(target)}: ${reason}`]
     }
   }
 

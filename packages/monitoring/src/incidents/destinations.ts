@@ -1,5 +1,5 @@
 import type { DestinationsBody } from '@windrose/api'
-import { printTime, printTimeOrNull } from '@windrose/core'
+import { formatTime, formatTimeOrNull } from '@windrose/core'
 import { PERIODS_MAX } from './periods.ts'
 
 /** Where the clients of a failed pool went in one period. Times are in epoch milliseconds. */
@@ -41,7 +41,7 @@ export function lengthOf({ from, to = Number.MAX_SAFE_INTEGER }: Destinations): 
 
 /** A period as the control API shows it. */
 export function printDestinations({ from, to, ...shares }: Destinations): DestinationsBody {
-  return { from: printTime(from), to: printTimeOrNull(to), ...shares }
+  return { from: formatTime(from), to: formatTimeOrNull(to), ...shares }
 }
 
 /** Without the short period, the one before it may go on. */

@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import { movedShare } from '@windrose/messages'
 import { maxOf } from '@windrose/system'
 import { lengthOf, printDestinations } from './destinations.ts'
@@ -27,7 +27,7 @@ function printCourse({ services, servers, downAt }: Incident): Pick<IncidentBody
       // A team sees an incident from the last failure of its own services.
       .filter(([, to]) => to >= downAt)
       .slice(-SPANS_MAX)
-      .map(([from, to]) => ({ from: printTime(from), to: to === Infinity ? null : printTime(to) }))
+      .map(([from, to]) => ({ from: formatTime(from), to: to === Infinity ? null : formatTime(to) }))
   const largest = findLargestMove(services)
   return {
     outages: print(services.flatMap(({ outages = [] }) => outages.map((one): Span => [one.seenAt, endOf(one)]))),

@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { printTime, printTimeOrNull } from '@windrose/core'
+import { formatTime, formatTimeOrNull } from '@windrose/core'
 import type { Destinations } from './destinations.ts'
 import { type Cause, isOngoing, type Periods } from './periods.ts'
 
@@ -85,16 +85,16 @@ export function printIncident(whole: Incident): IncidentBody {
       ...printService(hurt),
       ...(incident.upAt === undefined && onlyFlaps(hurt) && { isFlapping: true as const }),
     })),
-    firstFailureAt: printTime(incident.firstFailureAt),
-    downAt: printTime(incident.downAt),
-    cachesExpireAt: printTime(incident.cachesExpireAt),
+    firstFailureAt: formatTime(incident.firstFailureAt),
+    downAt: formatTime(incident.downAt),
+    cachesExpireAt: formatTime(incident.cachesExpireAt),
     servers: incident.servers.map(({ server, answersChangedAt }) => {
-      return { server, answersChangedAt: printTimeOrNull(answersChangedAt) }
+      return { server, answersChangedAt: formatTimeOrNull(answersChangedAt) }
     }),
     full: incident.full.map(({ site, since, until }) => {
-      return { site, since: printTime(since), until: printTimeOrNull(until) }
+      return { site, since: formatTime(since), until: formatTimeOrNull(until) }
     }),
-    upAt: printTimeOrNull(incident.upAt),
+    upAt: formatTimeOrNull(incident.upAt),
   }
 }
 
@@ -118,10 +118,10 @@ function printService(hurt: HurtService): IncidentBody['services'][number] {
   return {
     ...service,
     moved,
-    ...(destinations.length > 1 && { movedAt: printTime(destinations.at(-1)!.from) }),
-    ...(joinedAt !== undefined && { joinedAt: printTime(joinedAt) }),
-    ...(partialUntil !== undefined && { partialUntil: printTimeOrNull(partialUntil ?? undefined) }),
-    ...(first !== undefined && { leftAt: printTimeOrNull(first.leftAt) }),
+    ...(destinations.length > 1 && { movedAt: formatTime(destinations.at(-1)!.from) }),
+    ...(joinedAt !== undefined && { joinedAt: formatTime(joinedAt) }),
+    ...(partialUntil !== undefined && { partialUntil: formatTimeOrNull(partialUntil ?? undefined) }),
+    ...(first !== undefined && { leftAt: formatTimeOrNull(first.leftAt) }),
     ...(hurt.outages?.at(-1)?.isUnreliable && { isUnreliable: true }),
     ...(hurt.outages?.at(-1)?.isIdle && { isIdle: true }),
     ...(unserved.length > 0 && { unserved: [...new Set(unserved.map(({ clients }) => clients))] }),

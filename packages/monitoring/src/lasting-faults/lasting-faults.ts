@@ -2,7 +2,7 @@ import type { NoteKind } from '@windrose/api'
 import { openSavedValue, type Server } from '@windrose/core'
 import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { TimeSlice } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { BrokenPaths } from './broken-paths.ts'
 import { findDeadEndpoints } from './dead-endpoints.ts'
@@ -70,7 +70,7 @@ function addNotes(
       return {
         subject: service,
         about: { services: [service] },
-        message: `service ${service}: ${printFirst(texts, NAMED)}`,
+        message: `service ${service}: ${formatFirst(texts, NAMED)}`,
       }
     })
   }

@@ -1,7 +1,7 @@
 import type { Fleet, FoundNote } from '@windrose/fleet'
 import { isUpState, positionsIn, TargetState } from '@windrose/health'
 import { healthOf, isTakenOut } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
 
 type Voter = ReturnType<Fleet['voters']>[number]
@@ -33,11 +33,11 @@ export class UnreliablePaths {
     return [...byPlaces].map(([subject, all]) => {
       const untold = all.filter(({ isDormant }) => !isDormant)
       const named = (untold.length > 0 ? untold : all).sort((a, b) => (a.name < b.name ? -1 : 1))
-      const names = printFirst([...new Set(named.map(({ name }) => name))], NAMED)
+      const names = formatFirst([...new Set(named.map(({ name }) => name))], NAMED)
       return {
         subject,
         about: { site: named[0]!.site },
-        message: `the path ${printEnds(named[0]!, vantages)} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
+        message: `the path ${formatEnds(named[0]!, vantages)} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
         isSymptom: untold.length === 0,
       }
     })
@@ -110,7 +110,7 @@ class Ties {
 }
 
 /** Only its name tells at which site a vantage stands. Without that, the two directions of a path cannot be joined. */
-function printEnds({ vantage, site }: { vantage: string; site: string }, vantages: ReadonlySet<string>): string {
+function formatEnds({ vantage, site }: { vantage: string; site: string }, vantages: ReadonlySet<string>): string {
   if (vantage === site) return `from vantage ${vantage} to its own site`
   return vantages.has(site)
     ? `between ${[vantage, site].sort().join(' and ')}`

@@ -1,5 +1,5 @@
 import type { Server } from '@windrose/core'
-import { type Name, printName, Rtype, readName } from '@windrose/dns'
+import { formatName, type Name, Rtype, readName } from '@windrose/dns'
 import { NameFollower, Resolvers, resolverAddresses } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
 import { addressesIn, hostsIn, resolveHost } from '../delegation/find-parent.ts'
@@ -82,7 +82,7 @@ export function groupZones({ served }: Server): readonly ZoneGroup[] {
   for (const { apex } of configuration.zones) {
     const owner = readName(apex) as Name
     const names = hostsIn(recordsAt(zones, owner, Rtype.NS), owner)
-      .map((name) => printName(name).toLowerCase())
+      .map((name) => formatName(name).toLowerCase())
       .sort()
     const group = groups.get(names.join()) ?? { zones: [], names }
     group.zones.push(apex)

@@ -1,10 +1,10 @@
 import { isLoopback, type Server } from '@windrose/core'
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type DnsCheck, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import type { Traffic } from '@windrose/history'
-import { printAddress } from '@windrose/ip'
-import { printList } from '@windrose/text'
+import { formatAddress } from '@windrose/ip'
+import { formatList } from '@windrose/text'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
 import { Arrivals } from './arrivals.ts'
 import { followNameServers, type NameServerSet } from './follow-name-servers.ts'
@@ -57,11 +57,11 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     const own = dnsAddresses(server).addresses
     const probed = new Set(queried.map(({ zone }) => zone.toLowerCase()))
     for (const { resolver, qname, service } of traffic.samples.current) {
-      const source = printAddress(resolver)
+      const source = formatAddress(resolver)
       if (
         !isLoopback(source) &&
         !own.includes(source) &&
-        (service !== undefined || !probed.has(printName(qname).toLowerCase()))
+        (service !== undefined || !probed.has(formatName(qname).toLowerCase()))
       )
         arrivals.add()
     }
@@ -169,8 +169,8 @@ function addressProblem({ name, zone, target: { address } }: Queried, hasOneWitn
 
 function zoneProblem({ zones, hosts, evidence }: LostSet): FoundProblem {
   const names = hosts.map(({ name }) => bare(name))
-  const ofZones = printList(zones.map(bare), 3)
-  const ofHosts = printList(names, 5)
+  const ofZones = formatList(zones.map(bare), 3)
+  const ofHosts = formatList(names, 5)
   const message = {
     'most vantages': `all name servers of ${ofZones} are unreachable: most vantages get no valid answer from ${ofHosts}`,
     'one vantage': `no name server of ${ofZones} is known to be reachable: this server sees no queries arrive at ${ofHosts}, and one vantage for each gets no valid answer. The fault may be in the path from that vantage`,

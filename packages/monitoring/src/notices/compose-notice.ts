@@ -1,7 +1,7 @@
 import type { IncidentBody, Kind, Severity } from '@windrose/api'
 import type { ServiceChoice } from '@windrose/core'
 import { connectedClientsWords, type Headline, incidentText } from '@windrose/messages'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { type Incident, printIncident } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { describeFindings } from './describe-findings.ts'
@@ -64,7 +64,7 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const what = findings ? describeFindings({ ...alert, findings }, titleOf) : ofIncident()
   const label = status === 'up' ? 'Resolved' : news.length > 0 ? 'New' : 'Ongoing'
   const text = [
-    ...withHeading(`${label}${printDoubt(seenFrom)}: ${what}.`, kind, status, context),
+    ...withHeading(`${label}${formatDoubt(seenFrom)}: ${what}.`, kind, status, context),
     ...(context.remarks ?? []),
     ...(kind === 'site_down' && status === 'down' ? describeConnected(alert.incident, context) : []),
     ...describeFlapping(told),
@@ -119,7 +119,7 @@ function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
   )
 }
 
-function printDoubt(seenFrom: readonly string[]): string {
+function formatDoubt(seenFrom: readonly string[]): string {
   return seenFrom.length > 0 ? `, seen from ${seenFrom.join(', ')} only` : ''
 }
 
@@ -134,7 +134,7 @@ export function describeAlso(
   const what = findings
     ? describeFindings({ ...alert, findings }, titleOf)
     : describeHarms({ ...alert, titleOf, harms: worst })
-  return `Also${printDoubt(seenFrom)}: ${what}.`
+  return `Also${formatDoubt(seenFrom)}: ${what}.`
 }
 
 /** A receiver hears only of its own services, and a repeated alert only of its own harms. */
@@ -151,7 +151,7 @@ function describeConnected(
 function describeFlapping(harms: readonly NoticedHarm[]): readonly string[] {
   const names = [...new Set(harms.flatMap(({ service, isFlapping }) => (isFlapping ? service : [])))]
   if (names.length === 0) return []
-  const which = names[0] === '' ? '' : ` for ${printFirst(names, NAMED)}`
+  const which = names[0] === '' ? '' : ` for ${formatFirst(names, NAMED)}`
   return [`It is flapping${which}, so this stays open until 15 minutes after the last failure.`]
 }
 
@@ -167,7 +167,7 @@ function describeHarms({
   const reason = services[0]!.outages?.at(-1)?.reason ?? incident.reason
   const pools = incidentText(printIncident({ ...incident, services, reason }), titleOf)
   const unserved = harms.flatMap(({ kind, clients }) => (kind === 'no_address' ? clients : []))
-  return unserved.length === 0 ? pools : `no healthy address for ${printFirst(unserved, NAMED)}; ${pools}`
+  return unserved.length === 0 ? pools : `no healthy address for ${formatFirst(unserved, NAMED)}; ${pools}`
 }
 
 const NAMED = 10

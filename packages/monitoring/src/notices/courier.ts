@@ -14,7 +14,7 @@ import { hasNoAddress } from './harms.ts'
 import type { Ledger } from './ledger.ts'
 import { alertsOf } from './open-alerts.ts'
 import { viewOf } from './receiver-view.ts'
-import { printReceiver, printTarget, type Receivers } from './receivers/receivers.ts'
+import { formatReceiver, formatTarget, type Receivers } from './receivers/receivers.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { Topic } from './topic.ts'
 import { composeShared, type Sharing } from './waits/compose-shared.ts'
@@ -73,8 +73,8 @@ export class Courier {
     const { notice, entry, alerts, others } = this.#compose(delivery)
     const ended = alerts?.ended.map((one) => one.update) ?? []
     const { status, text, update, incident } = notice
-    const fields = { target: printTarget(target), incident: incident.id, status }
-    const receiver = printReceiver(target, served.current.compiled.configuration.notify)
+    const fields = { target: formatTarget(target), incident: incident.id, status }
+    const receiver = formatReceiver(target, served.current.compiled.configuration.notify)
     const record = (error: string | null): void => {
       for (const one of [alert, ...others])
         this.#reporting.onPage(one.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })

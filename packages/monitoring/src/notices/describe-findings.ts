@@ -1,5 +1,5 @@
 import { KINDS } from '@windrose/api'
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import type { Alert, Finding } from './alert.ts'
 
 /** What a notice says about an alert without a real incident. */
@@ -21,20 +21,20 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
       return `server ${subject} is cut off: the connectivity test fails, so its health checks do not count`
     case 'answers_failing':
       if (isOver)
-        return `clients of ${printFirst(unserved, NAMED) || 'the reported services'} no longer get failing answers, unless an operator has announced that`
+        return `clients of ${formatFirst(unserved, NAMED) || 'the reported services'} no longer get failing answers, unless an operator has announced that`
       return unserved.length === 1
         ? messages[0]!
-        : `answers fail for ${printFirst(unserved, NAMED)}. For example, ${messages[0]}`
+        : `answers fail for ${formatFirst(unserved, NAMED)}. For example, ${messages[0]}`
     case 'requests_failing': {
-      const services = printFirst(distinct(findings.map(({ service }) => service)), NAMED)
+      const services = formatFirst(distinct(findings.map(({ service }) => service)), NAMED)
       if (isOver)
         return 'the failed share of all reported services is low again, unless an operator has announced an outage'
       return messages.length === 1 ? messages[0]! : `requests fail for ${services}. For example, ${messages[0]}`
     }
     case 'isolated': {
       if (isOver) return `${title} no longer reports that it is isolated`
-      const sites = printList(distinct(findings.map(({ site = '' }) => titleOf(site))).sort(), NAMED)
-      const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${printFirst(unserved, NAMED)}`
+      const sites = formatList(distinct(findings.map(({ site = '' }) => titleOf(site))).sort(), NAMED)
+      const lacks = unserved.length === 0 ? '' : `, and has no healthy address for ${formatFirst(unserved, NAMED)}`
       return `${title} cannot reach ${sites}${lacks} (${messages[0]}). It hears fewer than half of the vantages, so the fault may be its own`
     }
     case 'zone_unresolvable':
@@ -54,7 +54,7 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
 function withServices(findings: readonly Finding[]): readonly string[] {
   return [...Map.groupBy(findings, ({ message }) => message)].map(([message, same]) => {
     const services = distinct(same.map(({ service }) => service))
-    return `${services.length === 1 ? 'service' : 'services'} ${printFirst(services, MESSAGES)}: ${message}`
+    return `${services.length === 1 ? 'service' : 'services'} ${formatFirst(services, MESSAGES)}: ${message}`
   })
 }
 

@@ -1,4 +1,4 @@
-import { printListenAddress } from '@windrose/answering'
+import { formatListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { isLoopback, type Server } from '@windrose/core'
 import { fieldsOf, type SharedPart } from '@windrose/fleet'
@@ -8,7 +8,7 @@ type Control = Configuration['control']
 
 /** Where people open the dashboard of this server, without a slash at the end. On a loopback address only its own machine can. */
 export function dashboardUrl({ url, listen, tls }: Control): string {
-  const own = `${tls === undefined ? 'http' : 'https'}://${printListenAddress(listen.at(-1)!)}`
+  const own = `${tls === undefined ? 'http' : 'https'}://${formatListenAddress(listen.at(-1)!)}`
   return url?.replace(/\/+$/, '') ?? own
 }
 

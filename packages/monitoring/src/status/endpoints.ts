@@ -1,7 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { type Configuration, teamOfService } from '@windrose/config'
 import type { Server, ServiceChoice } from '@windrose/core'
-import { countEndpoints, printTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
+import { countEndpoints, formatTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
 import { cellVerdict, type HealthTable, healthOf, Verdict } from '@windrose/steering'
 
@@ -76,7 +76,7 @@ function endpointBody(
       ...(isForced ? (['forced'] as const) : []),
       ...(report.isDegraded ? (['degraded'] as const) : []),
     ],
-    since: since === undefined ? null : printTime(since),
+    since: since === undefined ? null : formatTime(since),
     reason,
     latencyMs,
     disagreeing: disagreeing.map((one) => ({ ...one, verdict: wordFor(one.verdict) })),

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { type Call, requireTeam, type Server } from '@windrose/core'
 import type { FastifyRequest } from 'fastify'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import { printControl, type Summary } from './summary.ts'
+import { formatControl, type Summary } from './summary.ts'
 
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
@@ -50,7 +50,7 @@ export function addEventsRoute(
   }
 
   async function* follow({ request, signal }: Call, team: string | undefined): AsyncGenerator<Buffer> {
-    const control = printControl(request.socket)
+    const control = formatControl(request.socket)
     let sent: typeof last | undefined
     const end = clock.monotonicMs() + STREAM_MS
     while (clock.monotonicMs() < end && !signal.aborted && isAllowed(request) && exists(team)) {

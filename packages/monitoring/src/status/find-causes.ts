@@ -1,9 +1,9 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import type { FleetProblem } from '@windrose/fleet'
 import { countAlive } from '@windrose/messages'
 import { maxOf } from '@windrose/system'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 
 type Problem = StatusBody['problems'][number] & Pick<FleetProblem, 'notVoting' | 'about'>
 type Facts = Pick<StatusBody, 'incidents' | 'sites' | 'servers' | 'agents'> & { readonly problems: readonly Problem[] }
@@ -60,8 +60,8 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         level: following.some(({ level }) => level === 'error') ? 'error' : 'warn',
         kind: 'site_lost',
         subject: site,
-        message: `site ${site} is lost, with ${printList(lost)}`,
-        since: printTime(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))),
+        message: `site ${site} is lost, with ${formatList(lost)}`,
+        since: formatTime(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))),
         problems: following.map((problem) => problems.indexOf(problem)),
         incident: incident?.id ?? null,
       },

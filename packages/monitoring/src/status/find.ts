@@ -1,6 +1,6 @@
 import type { FoundBody } from '@windrose/api'
 import { type Server, VERDICT_WORDS } from '@windrose/core'
-import { printName, ROOT, Rtype, readName } from '@windrose/dns'
+import { formatName, ROOT, Rtype, readName } from '@windrose/dns'
 import { steeredNames, zoneNames } from '@windrose/snapshot'
 import { cellVerdict, healthOf } from '@windrose/steering'
 import { TimeSlice } from '@windrose/system'
@@ -52,7 +52,7 @@ function lookUp(zones: ZoneSet, text: string): ZoneName | undefined {
   const name = readName(text, ROOT)
   if ('problem' in name) return undefined
   const { kind, service } = lookupName(zones, name, Rtype.A)
-  return kind === Found.outside || kind === Found.nxdomain ? undefined : { name: printName(name), service }
+  return kind === Found.outside || kind === Found.nxdomain ? undefined : { name: formatName(name), service }
 }
 
 /** The first matches. There may be a million candidates, so other work can run in between. */

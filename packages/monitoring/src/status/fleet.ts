@@ -1,6 +1,6 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
-import { findDiffering, peerState, printTime, type Server } from '@windrose/core'
+import { findDiffering, formatTime, peerState, type Server } from '@windrose/core'
 import {
   findGaps,
   inputsOfLosses,
@@ -54,7 +54,7 @@ export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['sto
   return stores.map(({ label, link }) => ({
     store: label,
     up: link.up,
-    since: printTime(link.since),
+    since: formatTime(link.since),
     reason: link.reason,
   }))
 }

@@ -12,7 +12,7 @@ import { addEventsRoute } from './events-route.ts'
 import { MovedClients } from './moved-clients.ts'
 import { addServiceRoutes } from './service-routes.ts'
 import { addSetupRoute } from './setup.ts'
-import { buildSummary, printControl, type Summary } from './summary.ts'
+import { buildSummary, formatControl, type Summary } from './summary.ts'
 import { limitToTeam } from './team-status.ts'
 
 export interface Status {
@@ -69,7 +69,7 @@ export function startStatus(
     }
     const views = all && { ...all, moved: all.moved.filter((one) => isChosen(one.service)) }
     reply.type('application/json; charset=utf-8')
-    const control = printControl(request.socket)
+    const control = formatControl(request.socket)
     const head = (): Summary => ({ ...forReaders(control, team), views })
     return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })

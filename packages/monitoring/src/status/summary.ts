@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net'
-import { printListenAddress, type ThreadStatus } from '@windrose/answering'
+import { formatListenAddress, type ThreadStatus } from '@windrose/answering'
 import type { SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { countEndpoints, noteBody, printOverride, printTime, publicProblem, tokenFile } from '@windrose/core'
+import { countEndpoints, formatTime, noteBody, printOverride, publicProblem, tokenFile } from '@windrose/core'
 import type { SiteUse } from '@windrose/fleet'
-import { printPrefix } from '@windrose/ip'
+import { formatPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
 import type { Incident } from '../incidents/incident.ts'
@@ -32,7 +32,7 @@ export function buildSummary(
   const answering = server.answering.current
   const transport = answering?.transport
   const { running, results, skipped, checks } = fleet.prober.stats()
-  const problems = fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
+  const problems = fleet.problems.all.map((problem) => ({ ...problem, since: formatTime(problem.since) }))
   const { unheardServers } = fleet.roster
   const facts = {
     incidents: incidents.map(printWithCourse),
@@ -62,12 +62,12 @@ export function buildSummary(
     version: host.process.version,
     commit: host.process.commit,
     pid: host.process.pid,
-    startedAt: printTime(server.lifecycle.startedAt),
-    now: printTime(nowMs),
+    startedAt: formatTime(server.lifecycle.startedAt),
+    now: formatTime(nowMs),
     config: configBody(configuration, loadStatus),
     stateDir,
     tokenFile: tokenFile(stateDir),
-    listen: (answering?.addresses ?? configuration.listen).map(printListenAddress),
+    listen: (answering?.addresses ?? configuration.listen).map(formatListenAddress),
     control,
     transport: { name: transport?.name ?? 'none', reason: transport?.reason ?? 'queries are not answered yet' },
     threads: answering?.threads().map(threadBody) ?? [],
@@ -90,9 +90,9 @@ function endingNetworks(
     .sort((a, b) => a.until - b.until)
     .slice(0, NETWORKS_SHOWN)
     .map(({ prefix, until, comment, ...rule }) => ({
-      prefix: printPrefix(prefix),
+      prefix: formatPrefix(prefix),
       sites: rule.sites.map((site) => sites[site]!.name),
-      until: printTime(until),
+      until: formatTime(until),
       comment,
     }))
 }
@@ -130,11 +130,11 @@ function configBody(
     lastFailure === undefined
       ? {}
       : { lastError: { ...failureBody(lastFailure), problems: lastFailure.problems.map(publicProblem) } }
-  return { file, revision, loadedAt: printTime(loadedAt), restartNeeded, ...error }
+  return { file, revision, loadedAt: formatTime(loadedAt), restartNeeded, ...error }
 }
 
 function failureBody({ at, message }: ReloadFailure): { at: string; message: string } {
-  return { at: printTime(at), message }
+  return { at: formatTime(at), message }
 }
 
 function threadBody({
@@ -158,10 +158,10 @@ function databaseBody(
 ): StatusBody['geo']['databases'][number] {
   const ageDays = Math.round((nowMs - builtAt) / 8_640_000) / 10
   const shown = attribution === '' ? {} : { attribution }
-  return { file, type, precision, built: printTime(builtAt), ageDays, ...shown }
+  return { file, type, precision, built: formatTime(builtAt), ageDays, ...shown }
 }
 
 /** The local address of a request's connection. */
-export function printControl({ localAddress: address = '', localPort: port = 0 }: Socket): string {
-  return printListenAddress({ address, family: address.includes(':') ? 6 : 4, port })
+export function formatControl({ localAddress: address = '', localPort: port = 0 }: Socket): string {
+  return formatListenAddress({ address, family: address.includes(':') ? 6 : 4, port })
 }

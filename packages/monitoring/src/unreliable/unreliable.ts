@@ -14,7 +14,7 @@ import {
 import { leafPools } from '@windrose/guarantees'
 import type { Service } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, LastResult } from '@windrose/system'
-import { parsePoolId, poolOfId, printList, serviceOfId } from '@windrose/text'
+import { formatList, parsePoolId, poolOfId, serviceOfId } from '@windrose/text'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
 export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
@@ -127,7 +127,7 @@ function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, 
   return new Map(
     overloads.map((one) => [
       one.taker,
-      `pool ${describeOverload(one)}, so ${printList(one.pools)} share their clients; ${ADVICE}`,
+      `pool ${describeOverload(one)}, so ${formatList(one.pools)} share their clients; ${ADVICE}`,
     ]),
   )
 }

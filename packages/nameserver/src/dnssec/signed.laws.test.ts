@@ -3,14 +3,14 @@ import {
   compareNames,
   concatNames,
   equalNames,
+  formatRdata,
+  formatRr,
   isWithin,
   type Message,
   type Name,
   nameKey,
   nameLength,
   parentName,
-  printRdata,
-  printRr,
   type Rr,
   Rtype,
   readName,
@@ -31,18 +31,18 @@ test('every record is signed, and no proof denies records that the same client g
         // The SOA of a steered name has at most the TTL of the decision. The proof must not outlive it.
         const soa = response.authorities.find(({ rtype }) => rtype === Rtype.SOA)
         const proofs = response.authorities.filter((one) => isNsec(one) && !provesOnlyWildcard(one, response))
-        if (soa !== undefined) expect(proofs.filter(({ ttl }) => ttl > soa.ttl).map(printRr)).toEqual([])
+        if (soa !== undefined) expect(proofs.filter(({ ttl }) => ttl > soa.ttl).map(formatRr)).toEqual([])
       }
       const records = responses.flatMap(({ answers, authorities }) => [...answers, ...authorities])
-      const nsecs = [...new Map(records.filter(isNsec).map((nsec) => [printRr(nsec), nsec])).values()]
+      const nsecs = [...new Map(records.filter(isNsec).map((nsec) => [formatRr(nsec), nsec])).values()]
       for (const { answers } of responses) {
         // The CNAME made from a DNAME has an owner below it, which validators accept.
         if (answers.some(({ rtype }) => rtype === Rtype.DNAME)) continue
         for (const record of answers) {
           if (record.rtype === Rtype.RRSIG || record.rtype === Rtype.NSEC) continue
           const denied = nsecs.filter((nsec) => denies(nsec, record, nsecs))
-          expect({ record: printRr(record), denied: denied.map(printRr) }).toEqual({
-            record: printRr(record),
+          expect({ record: formatRr(record), denied: denied.map(formatRr) }).toEqual({
+            record: formatRr(record),
             denied: [],
           })
         }
@@ -60,7 +60,7 @@ test('behind a wildcard CNAME, only the denial of a steered name has the TTL of 
     signed: { 'example.org.': key },
   })
   const response = fixture.ask('a.c.example.org. A', { dnssecOk: true, tcp: true })
-  expect(response.authorities.filter(isNsec).map((one) => [printRr(one), provesOnlyWildcard(one, response)])).toEqual([
+  expect(response.authorities.filter(isNsec).map((one) => [formatRr(one), provesOnlyWildcard(one, response)])).toEqual([
     ['*.c.example.org. 60 IN NSEC www.example.org. CNAME RRSIG NSEC', true],
     ['www.example.org. 5 IN NSEC example.org. AAAA RRSIG NSEC', false],
   ])
@@ -82,8 +82,9 @@ function plainOf({ rcode, aa, tc, answers, authorities, additionals }: Message):
   const isPlain = (record: Rr): boolean => isAsked(record) && !isNsec(record) && record.rtype !== Rtype.DS
   const sections = [answers.filter(isAsked), authorities.filter(isPlain), additionals.filter(isAsked)]
   // A compressed name has the case of the name that it points to, and DO changes what it can point to.
-  const print = (record: Rr): string => (record.rtype === Rtype.TXT ? printRr(record) : printRr(record).toLowerCase())
-  return { rcode, aa, tc, sections: sections.map((records) => records.map(print)) }
+  const format = (record: Rr): string =>
+    record.rtype === Rtype.TXT ? formatRr(record) : formatRr(record).toLowerCase()
+  return { rcode, aa, tc, sections: sections.map((records) => records.map(format)) }
 }
 
 test('a response with DO equals the one without, but for the records of DNSSEC', async () => {
@@ -156,7 +157,7 @@ function nextOf({ rdata }: Rr): Name {
 }
 
 function lists(nsec: Rr, rtype: number): boolean {
-  const types = printRdata(Rtype.NSEC, nsec.rdata).split(' ').slice(1)
+  const types = formatRdata(Rtype.NSEC, nsec.rdata).split(' ').slice(1)
   return types.includes(Object.entries(Rtype).find(([, number]) => number === rtype)![0])
 }
 
@@ -184,8 +185,8 @@ function expectSignatures({ answers, authorities, aa }: Message, { publicKey }: 
       const rtype = records[0]?.rtype
       if (rtype === undefined || (rtype === Rtype.NS && section === authorities)) continue
       if (rtype === Rtype.CNAME && isMade && rrsigs.length === 0) continue
-      expect([records.map(printRr), rrsigs.length, aa || section === authorities]).toEqual([
-        records.map(printRr),
+      expect([records.map(formatRr), rrsigs.length, aa || section === authorities]).toEqual([
+        records.map(formatRr),
         1,
         true,
       ])

@@ -1,4 +1,4 @@
-import { composeMessage, printRr, Rtype, rtypeOf } from '@windrose/dns'
+import { composeMessage, formatRr, Rtype, rtypeOf } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { Fixture, nameOf, scope } from '../testing/fixture.ts'
@@ -37,7 +37,7 @@ const answersTo = (text: string, client?: string): string[] =>
   new DryRun(fixture.snapshot)
     .likelyAnswers(questionOf(text, client))
     .map(({ share, response }) =>
-      [share, ...response.answers.map((rr) => printRr(rr).replace(/ \d+ IN/, ''))].join(', '),
+      [share, ...response.answers.map((rr) => formatRr(rr).replace(/ \d+ IN/, ''))].join(', '),
     )
 
 describe('likely answers', () => {
@@ -135,7 +135,7 @@ test('for any configuration, questions for one name with equal keys have equal l
         const question = questionOf(text, client)
         const answers = dryRun
           .likelyAnswers(question)
-          .map(({ share, response }) => [share, response.rcode, ...response.answers.map(printRr)].join(' '))
+          .map(({ share, response }) => [share, response.rcode, ...response.answers.map(formatRr)].join(' '))
           .join('\n')
         const key = dryRun.source(question).key
         expect(byKey.get(key) ?? answers).toBe(answers)

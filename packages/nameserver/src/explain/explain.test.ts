@@ -1,4 +1,4 @@
-import { equalNames, printName, Rtype, rtypeOf } from '@windrose/dns'
+import { equalNames, formatName, Rtype, rtypeOf } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { Fixture, lines, nameOf, scope } from '../testing/fixture.ts'
@@ -61,7 +61,7 @@ describe('explain', () => {
   ])('the explanation of %s lists the names that were looked up', (question, expected) => {
     const { names } = why(fixture(), question)
     const summarize = names.map(
-      ({ owner, kind, zone }) => `${printName(owner)} ${kind}${zone ? ` in ${printName(zone)}` : ''}`,
+      ({ owner, kind, zone }) => `${formatName(owner)} ${kind}${zone ? ` in ${formatName(zone)}` : ''}`,
     )
     expect(summarize).toEqual(expected)
   })
@@ -90,7 +90,7 @@ describe('explain', () => {
     })
     const { response, names } = why(server, 'alias.example.org. A')
     expect([response.rcode, response.answers]).toEqual([2, []])
-    expect(names.map(({ owner, kind }) => `${printName(owner)} ${kind}`)).toEqual([
+    expect(names.map(({ owner, kind }) => `${formatName(owner)} ${kind}`)).toEqual([
       'alias.example.org. cname',
       'app.example.org. steered',
     ])
@@ -108,7 +108,7 @@ describe('explain', () => {
     })
     const { response, names } = why(server, 'apex.example.org. A', '81.2.3.0/24')
     expect(lines(response.answers)).toEqual(['apex.example.org. 30 IN A 203.0.113.2'])
-    expect(names.map(({ owner, service, scope }) => [printName(owner), service?.name, scope])).toEqual([
+    expect(names.map(({ owner, service, scope }) => [formatName(owner), service?.name, scope])).toEqual([
       ['apex.example.org.', 'apex', 0],
       ['web.example.org.', 'web', 8],
     ])

@@ -1,4 +1,4 @@
-import { equalNames, type Name, nameKey, printName, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
+import { equalNames, formatName, type Name, nameKey, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { parseServiceReference } from '@windrose/text'
 import { APEX, Found, type Lookup, lookupName, nodeName, nodeRrsetCount } from '@windrose/zone'
@@ -16,7 +16,7 @@ export function findSiteKey({ settings }: Snapshot, apex: Name, key: TsigKey): S
 
 /** A name as sources write it: in lower case, and without the final dot. */
 export function hostNameOf(owner: Name): string {
-  return printName(owner).toLowerCase().slice(0, -1)
+  return formatName(owner).toLowerCase().slice(0, -1)
 }
 
 /** The name as that of a host, if its template is one of the key's. The zone may still have no room for it. */

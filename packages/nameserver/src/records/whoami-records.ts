@@ -1,5 +1,5 @@
 import { type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
-import { type Prefix, printAddress, printClientCode } from '@windrose/ip'
+import { formatAddress, formatClientCode, type Prefix } from '@windrose/ip'
 import { type ClientClass, DEFAULT_AREA, type Service } from '@windrose/steering'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
@@ -31,22 +31,22 @@ export function whoamiRecords(exchange: Exchange, runtime: Runtime, owner: Name)
 }
 
 function describeClient(exchange: Exchange, runtime: Runtime): string[] {
-  const lines = [`resolver ${printAddress(sourceAddress(exchange))}`]
+  const lines = [`resolver ${formatAddress(sourceAddress(exchange))}`]
   lines.push(`transport ${exchange.isConnected ? 'tcp' : 'udp'}`)
-  lines.push(`client-subnet ${printSubnet(exchange.query)}`)
+  lines.push(`client-subnet ${formatSubnet(exchange.query)}`)
   const { maps } = runtime.snapshot
   for (const service of firstServicePerMap(runtime.snapshot)) {
     const clientClass = classFor(exchange, runtime, service)
     const classOf = maps[service.clientMap]!.classes[clientClass]!
     const sites = classOf.sites.map((site) => siteName(runtime.snapshot, site))
     lines.push(
-      `class ${service.clientMap}/${clientClass} scope ${runtime.client.scope} sites ${sites.join(',') || '-'}${printAreas(service, classOf)}`,
+      `class ${service.clientMap}/${clientClass} scope ${runtime.client.scope} sites ${sites.join(',') || '-'}${formatAreas(service, classOf)}`,
     )
   }
   if (maps.length > MAPS_MAX) lines.push(`and ${maps.length - MAPS_MAX} more classes`)
   const { seenAt } = runtime.snapshot.health
   // `seenAt` is written at most twice a second, so verdicts may have changed up to 500 ms after it.
-  if (seenAt !== undefined) lines.push(`code ${printClientCode({ at: seenAt[0]! + 500, ...placeOf(exchange) })}`)
+  if (seenAt !== undefined) lines.push(`code ${formatClientCode({ at: seenAt[0]! + 500, ...placeOf(exchange) })}`)
   return lines
 }
 
@@ -61,7 +61,7 @@ function placeOf(exchange: Exchange): { readonly prefix: Prefix; readonly isReso
 }
 
 /** The areas of the service's geo steps. */
-function printAreas({ steps }: Service, { areas }: ClientClass): string {
+function formatAreas({ steps }: Service, { areas }: ClientClass): string {
   const labels = steps.flatMap((step) =>
     step.kind === 'geo' ? [step.areas[areas[step.table] ?? DEFAULT_AREA]!.label] : [],
   )
@@ -72,9 +72,9 @@ function sourceAddress(exchange: Exchange): Uint8Array {
   return exchange.source.slice(0, exchange.family === 4 ? 4 : 16)
 }
 
-function printSubnet({ subnetLength, subnetFamily, subnetSource, subnetAddress }: Query): string {
+function formatSubnet({ subnetLength, subnetFamily, subnetSource, subnetAddress }: Query): string {
   if (subnetLength === 0) return 'none'
-  return `${printAddress(subnetAddress.slice(0, subnetFamily === 1 ? 4 : 16))}/${subnetSource}`
+  return `${formatAddress(subnetAddress.slice(0, subnetFamily === 1 ? 4 : 16))}/${subnetSource}`
 }
 
 /** A line for each of a thousand client maps would not fit into a message. `explain --code` knows all services. */

@@ -1,10 +1,10 @@
 import {
+  formatRr,
   isWildcard,
   MESSAGE_OCTETS_MAX,
   type Name,
   nameInRdata,
   nameKey,
-  printRr,
   Rclass,
   Rtype,
   Writer,
@@ -142,7 +142,7 @@ function describeHost(zones: ZoneSet, host: Name): string {
   const found = findName(zones, host)
   if (found === undefined || found.node < 0) return ''
   if (nodeService(found.image, found.node) >= 0) return 'steered'
-  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => recordsAt(zones, host, rtype).map(printRr)).join()
+  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => recordsAt(zones, host, rtype).map(formatRr)).join()
 }
 
 /*

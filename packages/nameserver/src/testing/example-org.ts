@@ -1,5 +1,5 @@
 /** A zone with every kind of record, steered names and three client classes, used by the tests of answers. */
-import { type Message, printName, Rcode } from '@windrose/dns'
+import { formatName, type Message, Rcode } from '@windrose/dns'
 import { Fixture, lines, type QueryParts } from './fixture.ts'
 
 const ZONE = `
@@ -80,6 +80,6 @@ export const summarize = (message: Message): string[] => {
 
 export const ask = (question: string, parts: QueryParts = {}): string[] => {
   const response = fixture().ask(question, parts)
-  expect(response.questions.map(({ qname }) => printName(qname))).toEqual([question.split(' ')[0]])
+  expect(response.questions.map(({ qname }) => formatName(qname))).toEqual([question.split(' ')[0]])
   return summarize(response)
 }

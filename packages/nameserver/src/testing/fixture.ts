@@ -10,12 +10,12 @@ import {
   composeMessage,
   EdnsOption,
   type EdnsOptionValue,
+  formatRr,
   keyTag,
   type Message,
   type Name,
   nameKey,
   parseMessage,
-  printRr,
   Rclass,
   type Rr,
   Rtype,
@@ -230,7 +230,7 @@ export function parse(octets: Uint8Array | undefined): Message {
 
 /** The records of a section as lines of a master file. */
 export function lines(records: readonly Rr[]): string[] {
-  return records.map(printRr)
+  return records.map(formatRr)
 }
 
 /** The client subnet option of a response as `FAMILY ADDRESS-OCTETS/SOURCE/SCOPE`; undefined if there is none. */

@@ -1,4 +1,4 @@
-import { Opcode, printName, Rcode, Rtype } from '@windrose/dns'
+import { formatName, Opcode, Rcode, Rtype } from '@windrose/dns'
 import { composeQuery, Fixture, lines, nameOf, parse, type QueryParts } from '../testing/fixture.ts'
 
 const octets = (hex: string): Uint8Array =>
@@ -173,7 +173,7 @@ describe('questions', () => {
 
   test('names keep binary octets and the case of letters, in the question and in every owner', () => {
     const response = fixture().ask('\\000\\255.BiN.eXample.oRg. TXT')
-    expect(printName(response.questions[0]!.qname)).toBe('\\000\\255.BiN.eXample.oRg.')
+    expect(formatName(response.questions[0]!.qname)).toBe('\\000\\255.BiN.eXample.oRg.')
     expect(lines(response.answers)).toEqual(['\\000\\255.BiN.eXample.oRg. 300 IN TXT "odd"'])
   })
 

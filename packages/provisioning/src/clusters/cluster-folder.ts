@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { CLUSTERS_FILE } from '../folder/layout.ts'
 import type { Member } from '../folder/member.ts'
-import { printMembers, type RecordedServer, readMembers } from '../folder/members-file.ts'
+import { formatMembers, type RecordedServer, readMembers } from '../folder/members-file.ts'
 import { openFolder } from '../folder/open-folder.ts'
 
 /*
@@ -44,9 +44,9 @@ export function readClusterFolder(dir: string): ClusterFleet {
   return { dir, zone, clusters, agents }
 }
 
-export function printClusters({ zone, clusters, agents }: ClusterFleet): string {
+export function formatClusters({ zone, clusters, agents }: ClusterFleet): string {
   const header = '# The clusters and agents of the fleet. "windrose fleet add" rewrites this file.'
-  return printMembers({ zone, servers: clusters, agents }).replace(/^#.*/, header)
+  return formatMembers({ zone, servers: clusters, agents }).replace(/^#.*/, header)
 }
 
 /** The replicas of a cluster share one key and one Redis user. */

@@ -18,7 +18,7 @@ import fc from 'fast-check'
 import { parse } from 'yaml'
 import { readCertificates } from '../folder/authorities.ts'
 import { withFolderTokens } from '../folder/derived/folder-tokens.ts'
-import { printTokenList } from '../folder/derived/token-list.ts'
+import { formatTokenList } from '../folder/derived/token-list.ts'
 import { readClusters } from '../init/init-clusters.ts'
 import { init } from '../init/init-verb.ts'
 import { addMachine } from '../members/add-verb.ts'
@@ -104,7 +104,7 @@ test('sync changes nothing in a new folder, carries later edits to all clusters,
   appendFileSync(join(dir, 'gslb/gslb.example.com.zone'), '  ; indented\r\nnew IN TXT "ü # x"\r\n')
   put('shared/receivers.yaml', 'notify: [{ url_file: notify.url, format: json }]')
   const tokens = [{ name: 'ci', role: 'read', sha256: 'c'.repeat(64) }]
-  withFolderTokens(dir, (file) => writeFileSync(file, printTokenList({ tokens, revoked: [] })))
+  withFolderTokens(dir, (file) => writeFileSync(file, formatTokenList({ tokens, revoked: [] })))
   const edited = everything()
   await synced({ dryRun: true })
   expect(everything()).toEqual(edited)

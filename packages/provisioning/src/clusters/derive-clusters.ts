@@ -7,11 +7,11 @@ import { hashToken, reasonOf, writerKey } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import * as z from 'zod'
 import { STORE_PORT } from '../folder/addresses.ts'
-import { AGENT_FILE, agentOptions, printAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
+import { AGENT_FILE, agentOptions, formatAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
 import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { idOfReceiver, readReceivers } from '../folder/derived/derive-receivers.ts'
-import { printTokenList, readTokenList } from '../folder/derived/token-list.ts'
+import { formatTokenList, readTokenList } from '../folder/derived/token-list.ts'
 import { hashOctets } from '../folder/file-content.ts'
 import {
   CA_FILE,
@@ -23,15 +23,15 @@ import {
   SHARED_FOLDER,
   TOKENS_FILE,
 } from '../folder/layout.ts'
-import { agentAt, hashPassword, type Member, machineOf, printKeyFile } from '../folder/member.ts'
-import { printStore } from '../folder/own-values.ts'
+import { agentAt, formatKeyFile, hashPassword, type Member, machineOf } from '../folder/member.ts'
+import { formatStore } from '../folder/own-values.ts'
 import { withPort } from '../folder/read-answers.ts'
-import { printRedis, printUser } from '../folder/store-files.ts'
+import { formatRedis, formatUser } from '../folder/store-files.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
 import { checkCluster } from './check-cluster.ts'
 import { type Cluster, type ClusterFleet, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
 import { readFleetFiles } from './read-fleet-files.ts'
-import { type OwnSecrets, printSecret, readSecret, type SecretFiles } from './secret-file.ts'
+import { formatSecret, type OwnSecrets, readSecret, type SecretFiles } from './secret-file.ts'
 import { findStoreAddress } from './store-address.ts'
 import { CONTROL_HOST, readValues, STORE_HOST, type Values, withDerived } from './values-file.ts'
 
@@ -61,12 +61,12 @@ export async function deriveClusters(
   const clusters = fleet.clusters.map((one) => readCluster(dir, one))
   refuseCopies(clusters)
   const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
-  const keys = printKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
+  const keys = formatKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const { settings, shared, warning: ofSize } = readFleetFiles(dir)
   const receivers = readReceivers(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
   if (receivers === undefined) throw missing(join(dir, SHARED_FOLDER, RECEIVERS_FILE))
-  const common = { 'ca.crt': authority.cert, 'fleet.yaml': keys, [TOKENS_FILE]: printTokens(dir, clusters) }
-  const redis = printRedis(
+  const common = { 'ca.crt': authority.cert, 'fleet.yaml': keys, [TOKENS_FILE]: formatTokens(dir, clusters) }
+  const redis = formatRedis(
     '* -::*',
     logins.map(({ user }) => user),
   )
@@ -88,15 +88,15 @@ export async function deriveClusters(
       token: before.token,
     }
     // The chart compares it with that in the values, to catch a Secret that was forgotten or is another cluster's.
-    const checksum = digestOf(printSecret(site, secret))
-    const secretText = printSecret(site, { ...secret, ...asOctets({ checksum }) })
+    const checksum = digestOf(formatSecret(site, secret))
+    const secretText = formatSecret(site, { ...secret, ...asOctets({ checksum }) })
     const file = join(dir, site, VALUES_FILE)
     const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
     const last = readRecord(dir, cluster, settings)
     const text = withDerived(file, cluster, {
       checksum,
       files: settings,
-      stores: urls.map((url) => printStore(url, site)),
+      stores: urls.map((url) => formatStore(url, site)),
       receivers,
       formerReceivers: last.receivers,
     })
@@ -154,7 +154,7 @@ function loginOfCluster(cluster: ReadCluster): Login {
   return {
     member: replicasOf(cluster),
     publicKey: publicKeyOf(`fleet.key in ${vantage}/${SECRET_FILE}`, secret['fleet.key']),
-    user: printUser({ kind: 'server', vantage, name: vantage }, hashPassword(String(secret['redis.password']).trim())),
+    user: formatUser({ kind: 'server', vantage, name: vantage }, hashPassword(String(secret['redis.password']).trim())),
   }
 }
 
@@ -164,7 +164,7 @@ function loginOfAgent(dir: string, vantage: string): Login {
   return {
     member,
     publicKey: publicKeyOf(key!, readTextFile(key!)),
-    user: printUser(member, hashPassword(readTextFile(password!).trim())),
+    user: formatUser(member, hashPassword(readTextFile(password!).trim())),
   }
 }
 
@@ -177,7 +177,7 @@ function publicKeyOf(name: string, pem: string | Buffer): KeyObject {
 }
 
 /** Each controller may only list endpoints at its own site, and in its networks if it has any. */
-function printTokens(dir: string, clusters: readonly ReadCluster[]): string {
+function formatTokens(dir: string, clusters: readonly ReadCluster[]): string {
   const file = join(dir, SHARED_FOLDER, TOKENS_FILE)
   if (!existsSync(file)) throw missing(file)
   const controllers = clusters.map(
@@ -189,7 +189,7 @@ function printTokens(dir: string, clusters: readonly ReadCluster[]): string {
       sha256: hashToken(String(secret.token).trim()),
     }),
   )
-  return printTokenList({ tokens: [...readTokenList(file).tokens, ...controllers], revoked: [] })
+  return formatTokenList({ tokens: [...readTokenList(file).tokens, ...controllers], revoked: [] })
 }
 
 function missing(file: string): CommandFailure {
@@ -240,7 +240,7 @@ function agentFiles(
   const file = join(dir, folder, AGENT_FILE)
   const { options, variables } = readAgentFile(existsSync(file) ? readTextFile(file) : '')
   const others = withoutOption(options || agentOptions(vantage, [], INSTALLED), 'store')
-  const text = printAgentFile([others, ...stores.map((url) => `--store ${url}`)].join(' '), variables)
+  const text = formatAgentFile([others, ...stores.map((url) => `--store ${url}`)].join(' '), variables)
   return [
     { path: `${folder}/${AGENT_FILE}`, text },
     { path: `${folder}/${CA_FILE}`, text: common['ca.crt'] },

@@ -46,7 +46,7 @@ export function parseSecret(text: string): OwnSecrets | undefined {
 }
 
 /** Throws a CommandFailure if it is too large. */
-export function printSecret(site: string, files: SecretFiles): string {
+export function formatSecret(site: string, files: SecretFiles): string {
   const lines = Object.entries(files).map(([name, octets]) => `  "${name}": "${octets.toString('base64')}"\n`)
   const text = `# The keys of the cluster ${site}, and the files of shared/. "windrose fleet sync" rewrites it. Do not commit it.
 apiVersion: v1

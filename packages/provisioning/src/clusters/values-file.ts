@@ -14,7 +14,7 @@ export const STORE_HOST: string = `${OBJECT_NAME}-store`
 export const CONTROL_HOST: string = `${OBJECT_NAME}-control`
 
 /** The values of a new cluster, without what `withDerived` adds. `image` is `REPOSITORY` or `REPOSITORY:TAG`. */
-export function printNewValues({ vantage, addresses, hasStore }: Cluster, image: string | undefined): string {
+export function formatNewValues({ vantage, addresses, hasStore }: Cluster, image: string | undefined): string {
   const { address, family } = addresses[0]!
   const [, repository = 'localhost/windrose', tag = ''] = /^(.+?)(?::([\w.-]+))?$/.exec(image ?? '') ?? []
   const any = family === 4 ? '0.0.0.0' : '[::]'

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { agentOptions, printAgentFile, readAgentFile, valuesOf, withIdentity } from './agent-file.ts'
+import { agentOptions, formatAgentFile, readAgentFile, valuesOf, withIdentity } from './agent-file.ts'
 
 const word = fc.stringMatching(/^[a-z][a-z\d/:.]{0,10}$/)
 const option = fc.record({
@@ -19,7 +19,7 @@ test('the options in force are found, however the file is written', async () => 
       expect(variables).toEqual(['TZ=UTC'])
       for (const { name } of given) expect(valuesOf(options, name)).toEqual(expected(name))
 
-      const own = readAgentFile(printAgentFile(withIdentity(options, 'gru', '/x'))).options
+      const own = readAgentFile(formatAgentFile(withIdentity(options, 'gru', '/x'))).options
       expect(['vantage', 'username'].map((name) => valuesOf(own, name))).toEqual([['gru'], ['windrose-agent-gru']])
       for (const name of ['store', 'sentinel-username', 'server-name'])
         expect(valuesOf(own, name)).toEqual(expected(name))

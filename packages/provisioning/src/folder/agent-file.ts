@@ -7,7 +7,7 @@ import type { NewFile } from './write-new-files.ts'
 export const AGENT_FILE = 'windrose-agent'
 
 /** `variables` are further lines. */
-export function printAgentFile(options: string, variables: readonly string[] = []): string {
+export function formatAgentFile(options: string, variables: readonly string[] = []): string {
   return [`# For /etc/default/${AGENT_FILE}`, ...variables, `OPTIONS="${options}"`, ''].join('\n')
 }
 

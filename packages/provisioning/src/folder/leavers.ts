@@ -6,7 +6,7 @@ import { KEY_FILE } from './layout.ts'
 import { readProgress, writeProgress } from './machine-progress.ts'
 import { AGENT_PREFIX, agentAt } from './member.ts'
 import { readMembers } from './members-file.ts'
-import { asFolderServer, type FolderMember, printRecord } from './read-folder.ts'
+import { asFolderServer, type FolderMember, formatRecord } from './read-folder.ts'
 
 /** A machine, and its folder. */
 export interface Filed {
@@ -37,7 +37,7 @@ export function readLeavers(dir: string): Filed[] {
 }
 
 export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
-  replaceFileSync(join(folder, MEMBER_FILE), `${printRecord(zone, [member])}lost: ${isLost}\n`)
+  replaceFileSync(join(folder, MEMBER_FILE), `${formatRecord(zone, [member])}lost: ${isLost}\n`)
   // Resolvers have not learnt of a server that `fleet sync` has begun to add, unless a look still finds it in a zone.
   const { phase, agreed } = readProgress(folder)
   const isUnpublished = phase === 'joining' && Object.keys(agreed).length > 0

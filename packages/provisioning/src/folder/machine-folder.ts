@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { AGENT_FILE, readAgentFile, valuesOf } from './agent-file.ts'
 import { parseSettings, type WrittenSettings } from './edits/edits.ts'
 import { OWN_FILE } from './layout.ts'
@@ -104,7 +104,7 @@ function notAMachine(dir: string): CommandFailure {
   const machines = inner.filter((name) => existsSync(join(dir, name, 'windrose')))
   return new CommandFailure(
     machines.length > 0
-      ? `${dir} has the secrets of all machines: copy only one of ${printList(machines)} to this machine, and name that`
+      ? `${dir} has the secrets of all machines: copy only one of ${formatList(machines)} to this machine, and name that`
       : `${dir} is not the folder of a machine: expected ${OWN_FILE} with health.name, or ${AGENT_FILE}, as "windrose init --servers" writes them`,
   )
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { readText, reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import type { NewAddresses } from './edits/replace-addresses.ts'
@@ -76,7 +76,7 @@ export function readProgress(folder: string): Progress {
 function readPairs(pairs: object): NewAddresses {
   for (const text of Object.entries(pairs).flat()) {
     const address = readAddress(String(text))
-    if (address === undefined || printAddress(address) !== text) throw new Error('invalid address')
+    if (address === undefined || formatAddress(address) !== text) throw new Error('invalid address')
   }
   return { ...pairs }
 }

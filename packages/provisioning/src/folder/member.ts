@@ -1,6 +1,6 @@
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
 import type { EntryWriter } from '@windrose/system'
-import { type FleetKeys, printFleetKeys } from '@windrose/system'
+import { type FleetKeys, formatFleetKeys } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import type { ServerAddress } from './read-answers.ts'
 import type { NewFile } from './write-new-files.ts'
@@ -69,6 +69,6 @@ export function userOf(machine: string): string {
 }
 
 /** fleet.yaml. */
-export function printKeyFile(keys: FleetKeys): string {
-  return `# Public keys of all servers and agents\n${printFleetKeys(keys)}`
+export function formatKeyFile(keys: FleetKeys): string {
+  return `# Public keys of all servers and agents\n${formatFleetKeys(keys)}`
 }

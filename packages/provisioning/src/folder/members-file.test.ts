@@ -1,6 +1,6 @@
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
-import { printMembers, readMembers } from './members-file.ts'
+import { formatMembers, readMembers } from './members-file.ts'
 
 const label = fc.oneof(fc.stringMatching(/^[a-z][a-z\d]{0,8}$/), fc.constantFrom('no', 'null', 'on', 'true'))
 const address = fc
@@ -23,13 +23,13 @@ const members = fc.record({
 })
 
 test('the record of a fleet is read as it was written', async () => {
-  await fc.assert(fc.property(members, (one) => void expect(readMembers('file', printMembers(one))).toEqual(one)))
+  await fc.assert(fc.property(members, (one) => void expect(readMembers('file', formatMembers(one))).toEqual(one)))
 })
 
 test('a damaged record is read or refused, and never crashes the command', async () => {
   await fc.assert(
     fc.property(members, fc.nat(), fc.nat(20), fc.string(), (one, place, length, inserted) => {
-      const text = printMembers(one)
+      const text = formatMembers(one)
       const at = place % text.length
       try {
         readMembers('file', text.slice(0, at) + inserted + text.slice(at + length))

@@ -26,7 +26,7 @@ export interface Members {
 
 const CHARACTERS_MAX = 65_536
 
-export function printMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
+export function formatMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
   const lines = servers.map(({ name, vantage, addresses, hasStore, storeAddress }) => {
     const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
     const inner = addresses.flatMap((one) => one.private ?? [])

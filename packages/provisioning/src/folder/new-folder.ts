@@ -7,7 +7,7 @@ import {
   AGENT_FILE,
   agentFile,
   agentOptions,
-  printAgentFile,
+  formatAgentFile,
   readAgentFile,
   valuesOf,
   withIdentity,
@@ -128,7 +128,7 @@ export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFold
       ? agentOptions(agent.vantage, storesOfInit(fleet), INSTALLED)
       : withIdentity(leftOut.reduce(withoutOption, options), agent.vantage, INSTALLED)
   return {
-    files: [...files, agentFile(agent.vantage, printAgentFile(own, variables))],
+    files: [...files, agentFile(agent.vantage, formatAgentFile(own, variables))],
     leftOut: leftOut.map((name) => `--${name}`),
   }
 }

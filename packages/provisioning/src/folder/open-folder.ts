@@ -1,6 +1,6 @@
 import { migrateFolder } from '@windrose/migrations'
 import { CommandFailure, printNote } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { MEMBERS_FILE } from './members-file.ts'
 
 /** Call it before anything else reads a fleet's folder: it then has today's format. Throws a CommandFailure. */
@@ -8,8 +8,8 @@ export function openFolder(dir: string): void {
   const done = migrateFolder(dir)
   if ('problem' in done) throw new CommandFailure(done.problem)
   const { changed, backups, assumptions } = done
-  const kept = backups.length === 0 ? '' : `. The former files are in ${printList(backups.map((one) => `${one}/`))}`
-  if (changed.length > 0) printNote(`Upgraded the folder, and wrote ${printList(changed, Infinity)}${kept}`)
+  const kept = backups.length === 0 ? '' : `. The former files are in ${formatList(backups.map((one) => `${one}/`))}`
+  if (changed.length > 0) printNote(`Upgraded the folder, and wrote ${formatList(changed, Infinity)}${kept}`)
   if (assumptions.length > 0)
     printNote(`Assumed, and now recorded in ${MEMBERS_FILE}:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
 }

@@ -18,6 +18,6 @@ export function ownValues(designed: DesignedServer, isTrial: boolean) {
 }
 
 /** An entry of `health.stores` of the server with this name. */
-export function printStore(url: string, name: string): string {
+export function formatStore(url: string, name: string): string {
   return `{ url: "${url}", username: ${userOf(name)}, password_file: redis.password, ca_file: ca.crt }`
 }

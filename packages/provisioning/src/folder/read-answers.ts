@@ -1,5 +1,5 @@
 import { domainToASCII } from 'node:url'
-import { isLoopback, isWildcard, printAddress, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import { formatAddress, isLoopback, isWildcard, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /*
@@ -71,7 +71,7 @@ export function readSite(text: string): GivenSite {
   const addresses = words(list).map((one) => {
     const address = readAddress(one)
     if (address === undefined) throw invalid('endpoint', one, 'expected an IP address; the port belongs to --check')
-    return printAddress(address)
+    return formatAddress(address)
   })
   if (addresses.length === 0) throw invalid('site', text, 'expected an IP address after "="')
   return { name: readLabel('site name', name), place: place?.trim(), addresses }
@@ -82,7 +82,7 @@ export function readServers(text: string): GivenServer[] {
   return words(text).map((one) => {
     const [, label, site, written = '', inner] = /^(?:([^@=]+)(?:@([^=]+))?=)?([^/]*)(?:\/(.*))?$/s.exec(one)!
     const bare = readAddress(written)
-    const address = readSocketAddress(bare === undefined ? written : withPort(printAddress(bare), 53))
+    const address = readSocketAddress(bare === undefined ? written : withPort(formatAddress(bare), 53))
     if ('problem' in address || address.port === 0 || /^(?:0\.0\.0\.0|::)$/.test(address.address)) {
       throw invalid('server', one, "expected SITE=ADDRESS with the machine's own address, such as fra=192.0.2.53")
     }

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { isLoopback, printAddress, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import { formatAddress, isLoopback, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
 import { FOLDER_FORMAT } from '@windrose/migrations'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { fromInside, storeUrl } from './addresses.ts'
@@ -9,7 +9,7 @@ import { parseSettings, storesOf } from './edits/edits.ts'
 import { CLUSTERS_FILE, KEY_FILE, OWN_FILE } from './layout.ts'
 import type { DesignedServer } from './member.ts'
 import { agentAt, type Member, machineOf } from './member.ts'
-import { MEMBERS_FILE, printMembers, type RecordedServer, readMembers } from './members-file.ts'
+import { formatMembers, MEMBERS_FILE, type RecordedServer, readMembers } from './members-file.ts'
 import { openFolder } from './open-folder.ts'
 import { readLabel, type ServerAddress, withPort } from './read-answers.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from './store-files.ts'
@@ -118,8 +118,8 @@ export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>
 }
 
 /** The text of members.yaml. */
-export function printRecord(zone: string, members: readonly FolderMember[]): string {
-  return printMembers({
+export function formatRecord(zone: string, members: readonly FolderMember[]): string {
+  return formatMembers({
     zone,
     servers: members.filter(isServer).map((one) => ({ ...one, hasStore: one.store !== undefined })),
     agents: members.flatMap((one) => (isServer(one) ? [] : one.vantage)),
@@ -198,5 +198,5 @@ export function certifiedNames({ subjectAltName }: X509Certificate): CertifiedNa
   const names = subjectAltName?.split(', ') ?? []
   const ofKind = (kind: string): string[] =>
     names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
-  return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => printAddress(readAddress(one)!)) }
+  return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => formatAddress(readAddress(one)!)) }
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type FleetKeys, printPublicKey, writerKey } from '@windrose/system'
+import { type FleetKeys, formatPublicKey, writerKey } from '@windrose/system'
 import { readTextFile } from '@windrose/terminal'
 import { type Change, parseKeys } from './changes/change-machine.ts'
 import type { Edits } from './edits/edits.ts'
@@ -13,7 +13,7 @@ export const REMOVED_FILE = 'windrose/removed-keys'
 /** A member with each of its public keys, as `server:fra/ns1 BASE64`. A name alone may pass on to another machine. */
 export function identitiesOf(member: Member, keys: FleetKeys): readonly string[] {
   const writer = writerKey(member)
-  return (keys.get(writer) ?? []).map((key) => `${writer} ${printPublicKey(key)}`)
+  return (keys.get(writer) ?? []).map((key) => `${writer} ${formatPublicKey(key)}`)
 }
 
 /** The fleet.yaml of a machine's folder, or of its /etc. Servers without a store have none. */
@@ -33,6 +33,6 @@ export function changeRemoved(edits: Edits, dir: string, { member, joins }: Chan
   const after =
     joins === undefined
       ? [...before, ...identitiesOf(member, keysIn(dir)).filter((one) => !before.includes(one))]
-      : before.filter((one) => !one.endsWith(` ${printPublicKey(joins.publicKey)}`))
+      : before.filter((one) => !one.endsWith(` ${formatPublicKey(joins.publicKey)}`))
   if (after.length !== before.length) edits.set(file, after.map((line) => `${line}\n`).join(''))
 }

@@ -15,9 +15,9 @@ export const ADMINISTRATOR = 'windrose_admin'
 /** The files of the store beside a server, except its certificate. `trialDir` has the folders of a fleet that runs from them. */
 export function storeFiles(server: DesignedServer, users: readonly string[], trialDir: string | undefined): NewFile[] {
   const password = randomSecret()
-  const text = printRedis(
+  const text = formatRedis(
     addressOf(fromInside(server)),
-    [printAdministrator(password), ...users],
+    [formatAdministrator(password), ...users],
     trialDir && join(trialDir, server.name, 'redis'),
   )
   return [
@@ -27,17 +27,17 @@ export function storeFiles(server: DesignedServer, users: readonly string[], tri
 }
 
 /** A line of redis.conf. */
-export function printUser(member: Member, passwordHash: string, namespace = 'default'): string {
+export function formatUser(member: Member, passwordHash: string, namespace = 'default'): string {
   const rules = member.kind === 'server' ? serverAcl(namespace) : agentAcl(namespace, member, WRITTEN_BY_AGENTS)
   return `user ${userOf(machineOf(member))} #${passwordHash} ${rules}`
 }
 
-export function printAdministrator(password: string): string {
+export function formatAdministrator(password: string): string {
   return `user ${ADMINISTRATOR} #${hashPassword(password)} ${ADMINISTRATOR_ACL}`
 }
 
 /** For Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; for a pod; or to run from `trialFolder`. */
-export function printRedis(bind: string, users: readonly string[], trialFolder?: string): string {
+export function formatRedis(bind: string, users: readonly string[], trialFolder?: string): string {
   const pathOf = (name: string): string => JSON.stringify(join(trialFolder ?? '/etc/redis', name))
   return `# A store for windrose, for Redis 7 or Valkey. Made by "windrose init".
 bind ${bind}

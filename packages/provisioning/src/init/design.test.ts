@@ -4,7 +4,7 @@ import { readWritten } from '../../../config/src/testing/written-configuration.t
 import { parentRecords } from '../folder/parent-records.ts'
 import { askQuestions } from './ask-questions.ts'
 import { design, refuseLostRecords } from './design.ts'
-import { printOwnFile, printSingleFile } from './print-configuration.ts'
+import { formatOwnFile, formatSingleFile } from './print-configuration.ts'
 
 const BASE = { zone: 'gslb.example.com', site: ['fra=192.0.2.10', 'iad=198.51.100.10'], check: 'tcp:443' }
 const siteOf = (text: string) => design({ ...BASE, site: [text] }).sites[0]
@@ -188,7 +188,7 @@ test.each([
   ['https://ns1.gslb.example.com/', '{ www: web }'],
   ['https://a*b.gslb.example.com/', '{ www: web }'],
 ])('with the check %s, init steers %s', (check, steer) => {
-  expect(printSingleFile(design({ ...BASE, check }))).toContain(`steer: ${steer}\n`)
+  expect(formatSingleFile(design({ ...BASE, check }))).toContain(`steer: ${steer}\n`)
 })
 
 test.each([
@@ -215,7 +215,7 @@ test.each(['fra=192.0.2.53', 'fra=192.0.2.53,iad=198.51.100.53/10.0.0.5', 'fra=1
   'for the servers %s, init leaves the checks of the delegation and the name servers to their defaults',
   (text) => {
     const designed = design({ ...BASE, servers: [text] })
-    expect(printOwnFile(designed, designed.servers[0])).not.toMatch(/^server:|check_/m)
+    expect(formatOwnFile(designed, designed.servers[0])).not.toMatch(/^server:|check_/m)
   },
 )
 
@@ -248,14 +248,14 @@ test.each([
   [['one@50.04,8.56=192.0.2.1', 'two@50.11,8.74=192.0.2.2'], 'policy: { nearest: { tolerance: 50km } }'],
   [['fra=192.0.2.1', 'ams=192.0.2.2'], 'policy: nearest\n'],
 ])('init writes a tolerance only for sites in one city: %s', (site, policy) => {
-  expect(printSingleFile(design({ ...BASE, site }))).toContain(policy)
+  expect(formatSingleFile(design({ ...BASE, site }))).toContain(policy)
 })
 
 test.each([
   ['https://www.example.com/healthz', { keepConnectionMs: 600_000 }],
   ['tcp:443', {}],
 ])('the check of init for %s is fast without a tuning key', async (check, kept) => {
-  const text = printSingleFile(design({ ...BASE, check }))
+  const text = formatSingleFile(design({ ...BASE, check }))
   expect(text).not.toMatch(/check_defaults|interval|down_after|keep_connection|when_unreliable|vantages|linger/)
   const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
   const advice = { intervalMs: 5000, fastIntervalMs: 1000, downAfterMs: 2000, whenUnreliable: 'avoid' }
@@ -264,7 +264,7 @@ test.each([
 })
 
 test('the check of init follows redirects, and leaves the statuses to their default', async () => {
-  const text = printSingleFile(design({ ...BASE, check: 'https://www.example.com/' }))
+  const text = formatSingleFile(design({ ...BASE, check: 'https://www.example.com/' }))
   expect(text).toContain('web: { type: https, host: www.example.com, path: /, redirects: on }')
   const { configuration } = await readWritten(text.slice(0, text.indexOf('zones:')))
   expect(configuration.checks).toMatchObject([{ followsSite: true, expectStatus: [[200, 299]], verify: true }])

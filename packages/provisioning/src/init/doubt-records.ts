@@ -1,4 +1,4 @@
-import { type Name, nameInRdata, printName, Rtype } from '@windrose/dns'
+import { formatName, type Name, nameInRdata, Rtype } from '@windrose/dns'
 import type { ExportedRecord } from '@windrose/importers'
 
 /** Why a line of a zone file is refused, and what to do. */
@@ -88,5 +88,5 @@ export function targetOf({ rtype, rdata }: ExportedRecord): string | undefined {
 }
 
 function hostOf(name: Name): string {
-  return printName(name).toLowerCase().slice(0, -1)
+  return formatName(name).toLowerCase().slice(0, -1)
 }

@@ -1,11 +1,11 @@
 import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { agentSteps, installStep, writeDerived } from '../clusters/carry-out.ts'
-import { type Cluster, OBJECT_NAME, printClusters, SECRET_FILE, VALUES_FILE } from '../clusters/cluster-folder.ts'
+import { type Cluster, formatClusters, OBJECT_NAME, SECRET_FILE, VALUES_FILE } from '../clusters/cluster-folder.ts'
 import { deriveClusters } from '../clusters/derive-clusters.ts'
-import { makeOwnSecrets, printSecret } from '../clusters/secret-file.ts'
-import { printNewValues } from '../clusters/values-file.ts'
+import { formatSecret, makeOwnSecrets } from '../clusters/secret-file.ts'
+import { formatNewValues } from '../clusters/values-file.ts'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from '../folder/authority.ts'
 import { scalar } from '../folder/edits/edit-yaml.ts'
@@ -16,10 +16,10 @@ import { parentRecords } from '../folder/parent-records.ts'
 import { type GivenSite, invalid, readSite } from '../folder/read-answers.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
-import { printSteps, type Step, step } from '../steps/step.ts'
+import { formatSteps, type Step, step } from '../steps/step.ts'
 import { type Design, design, type InitAnswers, type Leniency } from './design.ts'
 import { configurationFiles, operatorFiles } from './machine-files.ts'
-import { formatCheck, printAliases, printSites, printVantages } from './print-configuration.ts'
+import { formatCheck, formatSites, formatVantages, printAliases } from './print-configuration.ts'
 
 /** Reads `fra=192.0.2.53,dc2@Ashburn=198.51.100.53`. Throws a usage error. */
 export function readClusters(texts: readonly string[]): GivenSite[] {
@@ -84,8 +84,8 @@ const LENIENT: Leniency = { statuses: '200-499', takesAnyCertificate: true }
 export function clusterFiles(cluster: Cluster, image: string | undefined): NewFile[] {
   const site = cluster.vantage
   return [
-    { path: `${site}/${SECRET_FILE}`, text: printSecret(site, makeOwnSecrets()), isSecret: true },
-    { path: `${site}/${VALUES_FILE}`, text: printNewValues(cluster, image) },
+    { path: `${site}/${SECRET_FILE}`, text: formatSecret(site, makeOwnSecrets()), isSecret: true },
+    { path: `${site}/${VALUES_FILE}`, text: formatNewValues(cluster, image) },
   ]
 }
 
@@ -99,11 +99,11 @@ export async function writeClusters(
   const clusters = designed.servers.map((server) => ({ ...server, hasStore: designed.stores.includes(server) }))
   const fleet = { dir, zone, clusters, agents }
   const authority = await createPrivateAuthority(new Date())
-  const steps = printSteps(firstSteps(designed, clusters))
+  const steps = formatSteps(firstSteps(designed, clusters))
   const files = [
-    ...configurationFiles(designed, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(designed)),
+    ...configurationFiles(designed, `${FLEET_FOLDER}/${FLEET_FILE}`, formatFleetFile(designed)),
     ...operatorFiles(designed, authority, secret),
-    { path: CLUSTERS_FILE, text: printClusters(fleet) },
+    { path: CLUSTERS_FILE, text: formatClusters(fleet) },
     ...clusters.flatMap((one) => clusterFiles(one, image)),
     ...agents.flatMap((vantage) => secretFiles(agentAt(vantage), makeSecrets())),
     { path: STEPS_FILE, text: `${steps}\n` },
@@ -133,7 +133,7 @@ function firstSteps(designed: Design, clusters: readonly Cluster[]): Step[] {
   const stores = clusters.flatMap(({ hasStore, addresses }) => (hasStore ? addresses[0]!.address : []))
   return [
     step(
-      `Open UDP and TCP port 53 of all addresses to everybody, and TCP port ${STORE_PORT} of ${printList(stores, Infinity)} to the other clusters and to agents.\n` +
+      `Open UDP and TCP port 53 of all addresses to everybody, and TCP port ${STORE_PORT} of ${formatList(stores, Infinity)} to the other clusters and to agents.\n` +
         `The store shares its address with the name servers. If your load balancer cannot do that, edit store.service in each ${VALUES_FILE}, and run "windrose fleet sync".\n` +
         'On AWS, first follow the example in docs/how-to/clusters.md: without it, the load balancers are private.',
     ),
@@ -156,7 +156,7 @@ const ROUTED_HOST = '  # It asks for the host that the Ingress of each applicati
 const ANY_ANSWER = `${ROUTED_HOST} Any answer below 500 passes, so an application needs no
   # health page. The controller also reports whether it has a ready pod.`
 
-function printFleetFile(designed: Design): string {
+function formatFleetFile(designed: Design): string {
   const { zone, sites, check, leniency } = designed
   const { services, steer } = printAliases(designed)
   const template = (policy: string): string => `  ${policy}:
@@ -165,8 +165,8 @@ function printFleetFile(designed: Design): string {
   return `${[
     `# Made by "windrose init". The settings of all clusters, without any secret. Keep ${FLEET_FOLDER}/ in git.
 # After a change: windrose fleet sync, then helm upgrade in each cluster.`,
-    printVantages(designed),
-    printSites(sites),
+    formatVantages(designed),
+    formatSites(sites),
     ...(check === undefined
       ? []
       : [

@@ -11,7 +11,7 @@ import {
   reportProblems,
   surroundings,
 } from '@windrose/terminal'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from '../folder/authority.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { IGNORE_FILE, ignoreSecrets } from '../folder/ignore-secrets.ts'
@@ -19,13 +19,13 @@ import { STEPS_FILE } from '../folder/layout.ts'
 import { parentRecords } from '../folder/parent-records.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { writeNewFiles } from '../folder/write-new-files.ts'
-import { printNextCommand } from '../steps/step.ts'
+import { formatNextCommand } from '../steps/step.ts'
 import { askQuestions } from './ask-questions.ts'
 import { type Design, design, type InitAnswers, refuseLostRecords } from './design.ts'
 import { designClusters, writeClusters } from './init-clusters.ts'
 import { configurationFiles, machineFiles } from './machine-files.ts'
 import { nextSteps } from './next-steps.ts'
-import { printSingleFile } from './print-configuration.ts'
+import { formatSingleFile } from './print-configuration.ts'
 
 interface InitInput extends Partial<InitAnswers> {
   readonly dir: string
@@ -69,14 +69,14 @@ export async function init({ dir, json = false, kubernetes = false, image, ...fl
   }
   print(`Wrote ${[...written].sort().join(', ')} in ${resolve(dir)}`)
   show('Steered to the nearest healthy site', steered)
-  if (taken !== undefined) print(`\nKept ${printCount(taken.kept.length, 'record')} of the zone file.`)
+  if (taken !== undefined) print(`\nKept ${formatCount(taken.kept.length, 'record')} of the zone file.`)
   show('Replaced', shorten(replaced))
   show('Added, to keep the former addresses', shorten(added))
   show('Because', shorten(reasons))
   show('Assumed', assumptions)
   show('Warnings', warnings.flatMap(shorten))
   const where = resolve(dir) === process.cwd() ? '' : ', in that folder'
-  print(hasMachines ? `\n${printNextCommand(where, true, STEPS_FILE)}` : `\nNext steps${where}:\n\n${steps}`)
+  print(hasMachines ? `\n${formatNextCommand(where, true, STEPS_FILE)}` : `\nNext steps${where}:\n\n${steps}`)
 }
 
 /** The first lines of a long list, and a count of the rest. */
@@ -93,7 +93,7 @@ async function writeChecked(dir: string, designed: Design): ReturnType<typeof wr
   const steps = nextSteps(designed)
   const files = [
     ...(isAlone
-      ? configurationFiles(designed, 'windrose.yaml', printSingleFile(designed))
+      ? configurationFiles(designed, 'windrose.yaml', formatSingleFile(designed))
       : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()), await secretOf(designed))),
     { path: STEPS_FILE, text: `${steps}\n` },
   ]

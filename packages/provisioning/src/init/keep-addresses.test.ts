@@ -6,7 +6,7 @@ import { Rtype } from '@windrose/dns'
 import fc from 'fast-check'
 import { parse } from 'yaml'
 import { design } from './design.ts'
-import { printSingleFile, printZoneFile } from './print-configuration.ts'
+import { formatSingleFile, formatZoneFile } from './print-configuration.ts'
 import { composeSpf, formatFixedTerm, readAddressTerm, readSpf } from './spf.ts'
 import { takeZoneFile } from './take-zone-file.ts'
 
@@ -201,13 +201,13 @@ test.each<[string, object | undefined]>([
   const zoneFile = join(dir, 'old.zone')
   writeFileSync(zoneFile, ['$TTL 60', ...WEB, '@ MX 0 @', '@ TXT "v=spf1 a mx -all"', 'ftp CNAME @'].join('\n'))
   const designed = design({ zone: 'example.org', site: ['fra=192.0.2.53', 'iad=198.51.100.53'], check, zoneFile })
-  writeFileSync(join(dir, 'windrose.yaml'), printSingleFile(designed))
-  writeFileSync(join(dir, 'example.org.zone'), printZoneFile(designed))
+  writeFileSync(join(dir, 'windrose.yaml'), formatSingleFile(designed))
+  writeFileSync(join(dir, 'example.org.zone'), formatZoneFile(designed))
   const { problems } = await readConfiguration(join(dir, 'windrose.yaml'))
   rmSync(dir, { recursive: true })
-  const { checks, services, zones } = parse(printSingleFile(designed))
+  const { checks, services, zones } = parse(formatSingleFile(designed))
   expect(problems).toEqual([])
-  expect(printZoneFile(designed)).toContain('mx.example.org. 60 IN A 192.0.2.53')
+  expect(formatZoneFile(designed)).toContain('mx.example.org. 60 IN A 192.0.2.53')
   expect(zones['example.org'].steer).toEqual({ www: 'web', '@': apex ? 'apex' : 'web' })
   expect(checks?.apex).toEqual(apex && { ...apex, host: 'example.org' })
   expect(services.apex).toEqual(apex && { ...services.web, checks: ['apex'] })

@@ -1,6 +1,6 @@
-import { type Name, printRdata, printRtype, Rtype, readName } from '@windrose/dns'
+import { formatRdata, formatRtype, type Name, Rtype, readName } from '@windrose/dns'
 import { type ExportedRecord, findProviderService } from '@windrose/importers'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { isAlias, ownerOf, type Refusal, targetOf } from './doubt-records.ts'
 import { fixSpf } from './fix-spf.ts'
 import { isPointer } from './former-answers.ts'
@@ -40,7 +40,7 @@ export function keepAddresses(records: readonly ExportedRecord[], moving: Moving
     .map((record) => fixSpf(work, fixTarget(work, record)))
   if (pinned.size > 0)
     work.reasons.push(
-      `${printFirst(pinnedNames, 20)}: a CNAME or alias seems to mean one machine, so the former addresses replace it`,
+      `${formatFirst(pinnedNames, 20)}: a CNAME or alias seems to mean one machine, so the former addresses replace it`,
     )
   addImplicitMx(work)
   return {
@@ -195,7 +195,7 @@ function isProviderService(record: ExportedRecord): boolean {
 
 /** The type and the rdata, as in a zone file. */
 export function formatData({ rtype, rdata }: ExportedRecord): string {
-  return `${printRtype(rtype)} ${printRdata(rtype, rdata)}`
+  return `${formatRtype(rtype)} ${formatRdata(rtype, rdata)}`
 }
 
 /** The port of an SRV record. */

@@ -2,34 +2,34 @@ import { dirname, join } from 'node:path'
 import { FOLDER_FORMAT } from '@windrose/migrations'
 import { hashToken, writerKey } from '@windrose/system'
 import { storeUrl } from '../folder/addresses.ts'
-import { agentFile, agentOptions, printAgentFile } from '../folder/agent-file.ts'
+import { agentFile, agentOptions, formatAgentFile } from '../folder/agent-file.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { certificateFiles } from '../folder/authority.ts'
-import { printReceivers } from '../folder/derived/derive-receivers.ts'
-import { printTokenList } from '../folder/derived/token-list.ts'
+import { formatReceivers } from '../folder/derived/derive-receivers.ts'
+import { formatTokenList } from '../folder/derived/token-list.ts'
 import { FLEET_FOLDER, INSTALLED, RECEIVERS_FILE, SHARED_FOLDER, TOKENS_FILE } from '../folder/layout.ts'
 import {
   agentAt,
+  formatKeyFile,
   hashPassword,
   type Member,
   machineOf,
   makeSecrets,
-  printKeyFile,
   randomSecret,
   secretFiles,
 } from '../folder/member.ts'
-import { MEMBERS_FILE, printMembers } from '../folder/members-file.ts'
+import { formatMembers, MEMBERS_FILE } from '../folder/members-file.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
-import { printUser, storeFiles } from '../folder/store-files.ts'
+import { formatUser, storeFiles } from '../folder/store-files.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
 import type { Design } from './design.ts'
-import { printFleetFile, printOwnFile, printZoneFile } from './print-configuration.ts'
+import { formatFleetFile, formatOwnFile, formatZoneFile } from './print-configuration.ts'
 
 /** A configuration, and the zone file beside it. */
 export function configurationFiles(design: Design, path: string, text: string): NewFile[] {
   return [
     { path, text },
-    { path: join(dirname(path), `${design.zone}.zone`), text: printZoneFile(design) },
+    { path: join(dirname(path), `${design.zone}.zone`), text: formatZoneFile(design) },
   ]
 }
 
@@ -46,22 +46,22 @@ export async function machineFiles(
   const { zone, isTrial } = design
   const servers = design.servers.map(({ name, vantage }): Member => ({ kind: 'server', name, vantage }))
   const machines = [...servers, ...design.agents.map(agentAt)].map((member) => ({ member, ...makeSecrets() }))
-  const keys = printKeyFile(new Map(machines.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
+  const keys = formatKeyFile(new Map(machines.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const recorded = design.servers.map((server) => ({ ...server, hasStore: design.stores.includes(server) }))
   const files: NewFile[] = [
-    ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, printFleetFile(design)),
+    ...configurationFiles(design, `${FLEET_FOLDER}/${FLEET_FILE}`, formatFleetFile(design)),
     ...operatorFiles(design, authority, secret),
-    { path: MEMBERS_FILE, text: printMembers({ ...design, servers: recorded }) },
+    { path: MEMBERS_FILE, text: formatMembers({ ...design, servers: recorded }) },
   ]
   for (const { member, ...secrets } of machines) {
     files.push({ path: `${machineOf(member)}/windrose/ca.crt`, text: authority.cert })
     if (design.stores.length > 0)
       files.push({ path: `${machineOf(member)}/windrose/fleet.yaml`, text: keys }, ...secretFiles(member, secrets))
   }
-  const users = machines.map(({ member, password }) => printUser(member, hashPassword(password)))
+  const users = machines.map(({ member, password }) => formatUser(member, hashPassword(password)))
   for (const server of design.servers) {
     const { name } = server
-    files.push({ path: `${name}/windrose/windrose.yaml`, text: printOwnFile(design, server) })
+    files.push({ path: `${name}/windrose/windrose.yaml`, text: formatOwnFile(design, server) })
     if (!isTrial) files.push(...(await certificateFiles(authority, zone, server, `windrose/${name}`)))
     if (!design.stores.includes(server)) continue
     files.push(
@@ -71,7 +71,7 @@ export async function machineFiles(
   }
   const stores = design.stores.map(storeUrl)
   for (const vantage of isTrial ? [] : design.agents)
-    files.push(agentFile(vantage, printAgentFile(agentOptions(vantage, stores, INSTALLED))))
+    files.push(agentFile(vantage, formatAgentFile(agentOptions(vantage, stores, INSTALLED))))
   return files
 }
 
@@ -84,10 +84,10 @@ export function operatorFiles({ receiver }: Design, authority: PrivateAuthority,
     { path: 'operator/ca.crt', text: authority.cert },
     { path: 'operator/ca.key', text: authority.key, isSecret: true },
     { path: 'operator/admin.token', text: `${token}\n`, isSecret: true },
-    { path: `${SHARED_FOLDER}/${TOKENS_FILE}`, text: printTokenList({ tokens: [admin], revoked: [] }) },
+    { path: `${SHARED_FOLDER}/${TOKENS_FILE}`, text: formatTokenList({ tokens: [admin], revoked: [] }) },
     {
       path: `${SHARED_FOLDER}/${RECEIVERS_FILE}`,
-      text: printReceivers(receiver ? [receiver.entry] : []),
+      text: formatReceivers(receiver ? [receiver.entry] : []),
       isSecret: true,
     },
   ]

@@ -8,13 +8,13 @@ import { asFolderServer, membersOf } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { trialAgentCommand } from '../steps/joining-steps.ts'
 import { listSteps } from '../steps/list-steps.ts'
-import { printSteps, type Step, step } from '../steps/step.ts'
+import { formatSteps, type Step, step } from '../steps/step.ts'
 import { NO_WORK } from '../steps/work.ts'
 import type { Design } from './design.ts'
 
 /** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
 export function nextSteps(design: Design): string {
-  return printSteps(design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design))
+  return formatSteps(design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design))
 }
 
 function alone(design: Design): Step[] {

@@ -35,7 +35,7 @@ export function placeSite({ name, place, addresses: [address = ''] }: GivenSite)
     const hint = `name an airport, a city or coordinates, such as ${name}@Frankfurt=${address}`
     throw new CommandFailure(`cannot tell where site ${name} is from its name or address: ${hint}`, ExitCode.usage)
   }
-  const assumption = `${name} is in ${country} near ${printPoint(coordinates)}, from the address ${address} (good to about 500 km)`
+  const assumption = `${name} is in ${country} near ${formatPoint(coordinates)}, from the address ${address} (good to about 500 km)`
   return { title: undefined, country, at: coordinates, assumption }
 }
 
@@ -60,6 +60,6 @@ function fromNamed(name: string, { airport, city, country, at }: NamedPlace): Si
 }
 
 /** `[50.04, 8.56]` */
-export function printPoint({ latitude, longitude }: Coordinates): string {
+export function formatPoint({ latitude, longitude }: Coordinates): string {
   return `[${Number(latitude.toFixed(2))}, ${Number(longitude.toFixed(2))}]`
 }

@@ -4,36 +4,36 @@ import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { list, scalar } from '../folder/edits/edit-yaml.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import type { DesignedServer } from '../folder/member.ts'
-import { ownValues, printStore } from '../folder/own-values.ts'
+import { formatStore, ownValues } from '../folder/own-values.ts'
 import { addressRecords, nameServers } from '../folder/parent-records.ts'
 import type { GivenCheck } from '../folder/read-answers.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import type { Design, DesignedSite, Leniency } from './design.ts'
-import { printPoint } from './place-site.ts'
+import { formatPoint } from './place-site.ts'
 
 /** windrose.yaml for a first try on this machine. */
-export function printSingleFile(design: Design): string {
+export function formatSingleFile(design: Design): string {
   const header = '# Made by "windrose init". After a change: windrose check, then windrose reload.'
-  return [header, ALONE, printSteering(design)].join('\n\n')
+  return [header, ALONE, formatSteering(design)].join('\n\n')
 }
 
 /** The fleet settings. */
-export function printFleetFile(design: Design): string {
+export function formatFleetFile(design: Design): string {
   const header = `# Made by "windrose init". The settings of all servers, without any secret. Edit them only in ${FLEET_FOLDER}/, and keep that in git.
 # After a change: windrose check ${FLEET_FOLDER}/${FLEET_FILE}, then windrose apply ${FLEET_FOLDER}/${FLEET_FILE}.`
   // Without a store, a server would miss the votes of the others.
-  return [header, ...(design.stores.length > 0 ? [printVantages(design)] : []), printSteering(design)].join('\n\n')
+  return [header, ...(design.stores.length > 0 ? [formatVantages(design)] : []), formatSteering(design)].join('\n\n')
 }
 
-export function printVantages({ servers, agents }: Design): string {
+export function formatVantages({ servers, agents }: Design): string {
   const vantages = new Set([...servers.map(({ vantage }) => vantage), ...agents])
   return `health:
   # Each place with a server or an agent has one vote on what is healthy.
   vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
 }
 
-export function printSites(sites: readonly DesignedSite[]): string {
-  return `sites:\n${sites.map(printSite).join('\n')}`
+export function formatSites(sites: readonly DesignedSite[]): string {
+  return `sites:\n${sites.map(formatSite).join('\n')}`
 }
 
 export function formatCheck({ redirects, ...check }: GivenCheck, leniency: Leniency = {}): string {
@@ -62,7 +62,7 @@ function formatApexCheck(check: GivenCheck): string {
 
 const EVERY_CERTIFICATE = `    acme: ["**"]   # Every name of the zone can get a certificate.\n`
 
-function printSteering(design: Design): string {
+function formatSteering(design: Design): string {
   const { zone, sites, servers, check, apexCheck, steered } = design
   const aliases = printAliases(design)
   const sharesCity = sites.some(({ at }, i) =>
@@ -75,13 +75,13 @@ function printSteering(design: Design): string {
 ${sites.map((site) => `      ${scalar(site.name)}: ${list(site.addresses)}`).join('\n')}`
   const apex = apexCheck && { check: `\n${formatApexCheck(apexCheck)}`, service: `\n${formatService('apex')}` }
   return [
-    printSites(sites),
+    formatSites(sites),
     ...(check === undefined ? [] : [`checks:\n  web: ${formatCheck(check)}${apex?.check ?? ''}`]),
     `services:\n${formatService('web')}${apex?.service ?? ''}${aliases.services}`,
     `zones:
   ${zone}:
     records: ${zone}.zone
-    steer: { ${[...steered.map((host) => printSteer(zone, host, apex && host === zone ? 'apex' : 'web')), ...aliases.steer].join(', ')} }
+    steer: { ${[...steered.map((host) => formatSteer(zone, host, apex && host === zone ? 'apex' : 'web')), ...aliases.steer].join(', ')} }
 ${servers.length > 0 ? EVERY_CERTIFICATE : ''}`,
   ].join('\n\n')
 }
@@ -102,11 +102,11 @@ export function printAliases({ zone, sites, steered, taken }: Design): { service
   )
   return {
     services: services.join(''),
-    steer: aliases.map(([host, target]) => printSteer(zone, host, serviceOf(target))),
+    steer: aliases.map(([host, target]) => formatSteer(zone, host, serviceOf(target))),
   }
 }
 
-function printSteer(zone: string, host: string, service: string): string {
+function formatSteer(zone: string, host: string, service: string): string {
   return `${host === zone ? "'@'" : scalar(host.slice(0, -zone.length - 1))}: ${service}`
 }
 
@@ -115,13 +115,13 @@ listen: [127.0.0.1:5300]
 state_dir: state`
 
 /** A server's own file, with its machine settings. */
-export function printOwnFile({ stores, isTrial }: Design, server: DesignedServer): string {
+export function formatOwnFile({ stores, isTrial }: Design, server: DesignedServer): string {
   const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
   const own = ownValues(server, isTrial)
   const sharing = `  keys: fleet.yaml
   signing_key: fleet.key
   stores:
-${stores.map((store) => `    - ${printStore(storeUrl(store === server ? fromInside(store) : store), server.name)}\n`).join('')}`
+${stores.map((store) => `    - ${formatStore(storeUrl(store === server ? fromInside(store) : store), server.name)}\n`).join('')}`
   return `# Made by "windrose init". The settings of this machine. After a change: windrose check, then windrose reload.
 # For sites, checks, services and zones, edit and apply ${FLEET_FOLDER}/${FLEET_FILE}. "windrose fleet sync" keeps this copy of it for the first start:
 include: ${FLEET_FILE}
@@ -143,12 +143,12 @@ health:
 ${stores.length > 0 ? sharing : ''}`
 }
 
-export function printSite({ name, title, at, country }: DesignedSite): string {
+export function formatSite({ name, title, at, country }: DesignedSite): string {
   const titled = title === undefined ? '' : `title: ${scalar(title)}, `
-  return `  ${scalar(name)}: { ${titled}at: ${printPoint(at)}, country: ${scalar(country)} }`
+  return `  ${scalar(name)}: { ${titled}at: ${formatPoint(at)}, country: ${scalar(country)} }`
 }
 
-export function printZoneFile(design: Design): string {
+export function formatZoneFile(design: Design): string {
   const servers = nameServers(design)
   const formatPart = (comment: string, records: readonly string[] = []): string =>
     records.length === 0 ? '' : `\n; ${comment}\n${records.join('\n')}\n`

@@ -1,5 +1,5 @@
 import { type Rr, Rtype } from '@windrose/dns'
-import { maskAddress, printAddress } from '@windrose/ip'
+import { formatAddress, maskAddress } from '@windrose/ip'
 
 /** The text of an SPF record, with one character for each octet. Undefined for other records. RFC 7208 sections 3.3 and 4.5. */
 export function readSpf({ rtype, rdata }: Pick<Rr, 'rtype' | 'rdata'>): string | undefined {
@@ -43,6 +43,6 @@ export function formatFixedTerm({ qualifier, length4, length6 }: AddressTerm, va
   if (typeof value === 'string')
     return `${qualifier}a:${value}${length4 === undefined ? '' : `/${length4}`}${length6 === undefined ? '' : `//${length6}`}`
   const [mechanism, length] = value.length === 4 ? ['ip4', length4] : ['ip6', length6]
-  const network = length === undefined ? printAddress(value) : `${printAddress(maskAddress(value, length))}/${length}`
+  const network = length === undefined ? formatAddress(value) : `${formatAddress(maskAddress(value, length))}/${length}`
   return `${qualifier}${mechanism}:${network}`
 }

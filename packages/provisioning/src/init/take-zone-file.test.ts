@@ -5,7 +5,7 @@ import { readConfiguration } from '@windrose/config'
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
 import { design } from './design.ts'
-import { printSingleFile, printZoneFile } from './print-configuration.ts'
+import { formatSingleFile, formatZoneFile } from './print-configuration.ts'
 import { readZoneFile, takeZoneFile } from './take-zone-file.ts'
 
 const ZONE = {
@@ -250,8 +250,8 @@ test.each(Object.entries(EXPORTS))(
       warnings: warned.map((pattern) => expect.stringMatching(pattern)),
     })
     const dir = mkdtempSync(join(tmpdir(), 'windrose-zone-'))
-    writeFileSync(join(dir, 'windrose.yaml'), printSingleFile(designed))
-    writeFileSync(join(dir, 'example.org.zone'), printZoneFile(designed))
+    writeFileSync(join(dir, 'windrose.yaml'), formatSingleFile(designed))
+    writeFileSync(join(dir, 'example.org.zone'), formatZoneFile(designed))
     const { configuration, zones, problems } = await readConfiguration(join(dir, 'windrose.yaml'))
     rmSync(dir, { recursive: true })
     expect(problems).toEqual([])

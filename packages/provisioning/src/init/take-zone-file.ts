@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from 'node:fs'
 import { isIPv4, isIPv6 } from 'node:net'
-import { printRr, Rtype, settleRrsets } from '@windrose/dns'
+import { formatRr, Rtype, settleRrsets } from '@windrose/dns'
 import { type ExportedRecord, findProviderService, readExport } from '@windrose/importers'
 import { decodeKeepingOctets, reasonOf } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
-import { printCount, printFirst } from '@windrose/text'
+import { formatCount, formatFirst } from '@windrose/text'
 import { findDoubts, isAddress, isAlias, isInZone, ownerOf, type Refusal, targetOf } from './doubt-records.ts'
 import { FormerAnswers, isWwwTheApex } from './former-answers.ts'
 import { formatData, keepAddresses } from './keep-addresses.ts'
@@ -109,11 +109,11 @@ export function takeZoneFile(
     steered.length > 0 && !apex.path.some((host) => steered.includes(host)) && apex.records?.length !== 0
   return {
     steered,
-    kept: kept.map(printRr),
+    kept: kept.map(formatRr),
     replaced: unsigned
       .filter((record) => !unchanged.has(record))
-      .map((record) => (record.remarks.standsFor ? record.remarks.written : printRr(record))),
-    added: added.map(printRr),
+      .map((record) => (record.remarks.standsFor ? record.remarks.written : formatRr(record))),
+    added: added.map(formatRr),
     reasons,
     aliases: new Map(flattened.map((record) => [ownerOf(record), targetOf(record)!])),
     recordWarnings: [
@@ -121,7 +121,7 @@ export function takeZoneFile(
       ...settled.problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
     ],
     warnings: [
-      ...(dropped > 0 ? [`left out ${printCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`] : []),
+      ...(dropped > 0 ? [`left out ${formatCount(dropped, 'record')} of DNSSEC, so the zone is no longer signed`] : []),
       ...(leavesApex
         ? [
             `${zone} did not have the addresses of www, so it keeps its own, and does not fail over: to steer it, give its URL to --check`,
@@ -180,7 +180,7 @@ function warnOfLostFamilies(former: FormerAnswers, steered: readonly string[], a
 function warnOfProxy(records: readonly ExportedRecord[]): string[] {
   const hosts = new Set(records.filter(({ remarks }) => remarks.isProxied).map(ownerOf))
   if (hosts.size === 0) return []
-  const names = printFirst([...hosts], SHOWN_MAX)
+  const names = formatFirst([...hosts], SHOWN_MAX)
   return [`requests for ${names} no longer pass Cloudflare's proxy, so the addresses behind it become public`]
 }
 
@@ -189,7 +189,7 @@ function warnOfProviderServices(records: readonly ExportedRecord[]): string[] {
   const byService = Map.groupBy(records, (record) => findProviderService(formatData(record)))
   return [...byService].flatMap(([service, group]) => {
     if (service === undefined) return []
-    return `${printFirst([...new Set(group.map(ownerOf))], SHOWN_MAX)}: ${service.what}: ${service.hint}`
+    return `${formatFirst([...new Set(group.map(ownerOf))], SHOWN_MAX)}: ${service.what}: ${service.hint}`
   })
 }
 
@@ -200,7 +200,7 @@ function warnOfChanges(
   steered: readonly string[],
 ): string[] {
   const warn = (records: readonly ExportedRecord[], text: (names: string) => string): string[] =>
-    records.length === 0 ? [] : [text(printFirst([...new Set(records.map(ownerOf))], SHOWN_MAX))]
+    records.length === 0 ? [] : [text(formatFirst([...new Set(records.map(ownerOf))], SHOWN_MAX))]
   const naming = (rtype: number, hosts: readonly string[]): ExportedRecord[] =>
     plain.filter((record) => record.rtype === rtype && hosts.includes(targetOf(record)!))
   // An alias of a steered name gets the service of that name.

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { findUnfinished, readAddressChanges } from '../folder/address-change.ts'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
@@ -29,7 +29,7 @@ import { STORE_FILE } from '../folder/store-files.ts'
 import { writeNewFiles } from '../folder/write-new-files.ts'
 import { listSteps } from '../steps/list-steps.ts'
 import { report } from '../steps/report.ts'
-import { printSteps, type Step, step } from '../steps/step.ts'
+import { formatSteps, type Step, step } from '../steps/step.ts'
 import { NO_WORK } from '../steps/work.ts'
 import { addToClusters } from './change-clusters.ts'
 
@@ -79,7 +79,7 @@ export async function addMachine(input: AddInput): Promise<void> {
   ]
   const steps = [...hints, ...listSteps(grown, work)]
   const file = `${name}/${STEPS_FILE}`
-  const files = [...folder.files, ...secretFiles(member, secrets), { path: file, text: `${printSteps(steps)}\n` }]
+  const files = [...folder.files, ...secretFiles(member, secrets), { path: file, text: `${formatSteps(steps)}\n` }]
   const undo = writeNewFiles(fleet.dir, files)
   try {
     const { derived, receivers } = readProgress(join(fleet.dir, fleet.servers[0]!.name))
@@ -148,7 +148,7 @@ function nameLeftOut(member: Member, settings: readonly string[]): Step[] {
   const name = machineOf(member)
   return [
     step(
-      `These settings of the first ${member.kind} belong to that machine, so ${name} does not have them: ${printList(settings, Infinity)}.\n` +
+      `These settings of the first ${member.kind} belong to that machine, so ${name} does not have them: ${formatList(settings, Infinity)}.\n` +
         `If ${name} needs its own, add them to ${name}/${member.kind === 'server' ? OWN_FILE : AGENT_FILE}.`,
     ),
   ]

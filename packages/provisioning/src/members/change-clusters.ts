@@ -5,7 +5,7 @@ import { agentSteps, installStep, listChanged, writeDerived } from '../clusters/
 import {
   type Cluster,
   type ClusterFleet,
-  printClusters,
+  formatClusters,
   readClusterFolder,
   VALUES_FILE,
 } from '../clusters/cluster-folder.ts'
@@ -27,8 +27,8 @@ import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { STORES_MAX } from '../init/design.ts'
 import { clusterFiles, readClusters } from '../init/init-clusters.ts'
 import { placeSite } from '../init/place-site.ts'
-import { printSite } from '../init/print-configuration.ts'
-import { printSteps, type Step, step, stepBody } from '../steps/step.ts'
+import { formatSite } from '../init/print-configuration.ts'
+import { formatSteps, type Step, step, stepBody } from '../steps/step.ts'
 
 /* The verbs of `windrose fleet` in the folder of `init --kubernetes`. */
 
@@ -83,7 +83,7 @@ export async function addToClusters(input: AddInput): Promise<void> {
     input.server === undefined
       ? withAgent(fleet, readLabel('agent', input.agent!), edits)
       : withCluster(fleet, input.server, input.store ?? false, edits)
-  edits.set(join(dir, CLUSTERS_FILE), printClusters(grown))
+  edits.set(join(dir, CLUSTERS_FILE), formatClusters(grown))
   const authority = await readAuthority(dir)
   const former = edits.files.map((file) => ({ path: relative(dir, file), text: readTextFile(file) }))
   const undo = writeNewFiles(dir, files)
@@ -141,7 +141,7 @@ function withCluster(fleet: ClusterFleet, texts: readonly string[], wantsStore: 
   if (!Object.hasOwn(sites, site.name)) {
     const place = placeSite(site)
     printNote(`assumed: ${place.assumption}`)
-    text = addItem(text, ['sites'], printSite({ ...site, ...place }).trim())
+    text = addItem(text, ['sites'], formatSite({ ...site, ...place }).trim())
   }
   for (const name of new Set(Object.values(zones ?? {}).flatMap((zone) => Object.values(zone?.templates ?? {})))) {
     if (!Object.hasOwn(services[name]?.pools ?? {}, site.name))
@@ -193,5 +193,5 @@ function report(
   for (const warning of warnings) printNote(`warning: ${warning}`)
   print(changed.length === 0 ? headline : `${headline}:\n${changed.map((file) => `  ${file}`).join('\n')}`)
   if (steps.length > 0)
-    print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${printSteps(steps)}`)
+    print(`\nNext steps${resolve(dir) === process.cwd() ? '' : `, in ${dir}`}:\n\n${formatSteps(steps)}`)
 }

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isLoopback, isWildcard, printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, isLoopback, isWildcard, readAddress } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import {
   type AddressChange,
   addressesFor,
@@ -26,9 +26,9 @@ import {
   type Fleet,
   type FolderMember,
   type FolderServer,
+  formatRecord,
   isServer,
   membersOf,
-  printRecord,
   readFolder,
 } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
@@ -53,7 +53,7 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
   const member = membersOf(fleet).find((one) => machineOf(one) === machine)
   if (member === undefined)
     throw new CommandFailure(
-      `no machine ${JSON.stringify(machine.slice(0, 100))} in ${dir}: it has ${printList(membersOf(fleet).map(machineOf))}`,
+      `no machine ${JSON.stringify(machine.slice(0, 100))} in ${dir}: it has ${formatList(membersOf(fleet).map(machineOf))}`,
     )
   const folder = join(dir, machine)
   const { moving, former } = readProgress(folder)
@@ -85,11 +85,11 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
     for (const path of WITH_ADDRESSES) replaceIn(sourceOf(join(dir, machineOf(one)), path), one)
   if (unseen.size > 0)
     throw new CommandFailure(
-      `no file in ${dir} has ${printList([...unseen.keys()])}: check the former address; nothing has changed`,
+      `no file in ${dir} has ${formatList([...unseen.keys()])}: check the former address; nothing has changed`,
     )
   const hints = [...(isServer(member) ? await certify(dir, member, change, edits) : []), ...nameOtherFiles(dir, change)]
   // This comes last, so that the same command can finish a run that was interrupted.
-  if (isServer(member)) edits.set(join(dir, MEMBERS_FILE), printRecord(fleet.zone, members))
+  if (isServer(member)) edits.set(join(dir, MEMBERS_FILE), formatRecord(fleet.zone, members))
 
   // A public address that only moves behind NAT still leads to the machine.
   const given = Object.entries({ ...change.inner, ...change.outer })
@@ -108,7 +108,7 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
     ...changeGlue(moved, [change]),
   ]
   const pairs = given.map(([from, to]) => `from ${from} to ${to}`)
-  report(fleet, json, { headline: `Moved ${machine} ${printList(pairs)}`, written: [], changed: edits.files, steps })
+  report(fleet, json, { headline: `Moved ${machine} ${formatList(pairs)}`, written: [], changed: edits.files, steps })
 }
 
 /** Reads `NEW`, `PUBLIC/PRIVATE` and `OLD=NEW`. The member of the result has the new addresses. `pending` is its unfinished move. */
@@ -154,7 +154,7 @@ function readChange(member: FolderMember, texts: readonly string[], pending: New
 
 function readOne(word: string, text: string): string {
   const read = readAddress(word)
-  const address = read && printAddress(read)
+  const address = read && formatAddress(read)
   if (address === undefined || isWildcard(address) || isLoopback({ address }) || MULTICAST.test(address))
     throw invalid('address', text, "expected the machine's IP address without a port, such as 192.0.2.54")
   return address
@@ -211,7 +211,7 @@ function refuseUsed(
     const way =
       pending === undefined ? `write ${from}=${to}` : `run "windrose fleet sync" first, and then write ${from}=${to}`
     throw new CommandFailure(
-      `${to} is already in ${printFirst(
+      `${to} is already in ${formatFirst(
         using.map(({ name }) => name),
         3,
       )}. If that is the same machine, ${way}; nothing has changed`,
@@ -259,5 +259,5 @@ function nameOtherFiles(dir: string, { outer }: { readonly outer: NewAddresses }
     return replaceAddresses(text, outer) !== text
   })
   const names = naming.map(({ name }) => name)
-  return names.length === 0 ? [] : [step(`Look at ${printFirst(names, 10)}: the former address still stands there.`)]
+  return names.length === 0 ? [] : [step(`Look at ${formatFirst(names, 10)}: the former address still stands there.`)]
 }

@@ -2,7 +2,7 @@ import { existsSync, renameSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { changeFolder } from '../folder/changes/change-folder.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { STEPS_FILE } from '../folder/layout.ts'
@@ -11,7 +11,7 @@ import { machineOf } from '../folder/member.ts'
 import { type Fleet, membersOf, readChangeableFolder, storesOfInit } from '../folder/read-folder.ts'
 import { listSteps } from '../steps/list-steps.ts'
 import { report } from '../steps/report.ts'
-import { printSteps, type Step, step } from '../steps/step.ts'
+import { formatSteps, type Step, step } from '../steps/step.ts'
 import { NO_WORK } from '../steps/work.ts'
 
 interface RemoveInput {
@@ -52,7 +52,7 @@ export function removeMachine({ machine, dir, lost = false, json }: RemoveInput)
   for (let i = 2; kept !== folder && existsSync(kept); i++) kept = `${folder}.removed-${i}`
   changed.write()
   recordLeaver({ member, folder }, fleet.zone, lost)
-  replaceFileSync(join(folder, STEPS_FILE), `${printSteps(steps)}\n`)
+  replaceFileSync(join(folder, STEPS_FILE), `${formatSteps(steps)}\n`)
   renameSync(folder, kept)
   derive(others)
   const filed = { file: `${basename(kept)}/${STEPS_FILE}`, hints }
@@ -67,7 +67,7 @@ function findMachine(fleet: Fleet, name: string, isLost: boolean): Filed {
   const found = members.find(isNamed) ?? (isLost ? readLeavers(fleet.dir).findLast(isNamed) : undefined)
   if (found !== undefined) return found
   throw new CommandFailure(
-    `no machine ${JSON.stringify(name.slice(0, 100))} in ${fleet.dir}: it has ${printList(membersOf(fleet).map(machineOf))}`,
+    `no machine ${JSON.stringify(name.slice(0, 100))} in ${fleet.dir}: it has ${formatList(membersOf(fleet).map(machineOf))}`,
   )
 }
 
@@ -83,7 +83,7 @@ function warnOfRest(others: Fleet, name: string, isLost: boolean): Step[] {
     ...(isLost ? [] : [`If ${name} is dead or stolen, run "windrose fleet remove ${name} --lost" first.`]),
     ...(lacking.length === 0
       ? []
-      : [`Production needs ${printList(lacking)}, and fewer will remain. Add a machine with "windrose fleet add".`]),
+      : [`Production needs ${formatList(lacking)}, and fewer will remain. Add a machine with "windrose fleet add".`]),
   ]
   return lines.length === 0 ? [] : [step(lines.join('\n'))]
 }

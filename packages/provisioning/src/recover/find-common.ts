@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { outlineFile } from '@windrose/config'
 import { replaceFileSync } from '@windrose/system'
-import { idOfReceiver, printReceivers, type Receiver } from '../folder/derived/derive-receivers.ts'
+import { formatReceivers, idOfReceiver, type Receiver } from '../folder/derived/derive-receivers.ts'
 import { sharedFolderIn } from '../folder/derived/sources.ts'
 import { digestOf } from '../folder/file-content.ts'
 import { CA_FILE, FLEET_FOLDER, KEY_FILE, OWN_FILE, pathOf, RECEIVERS_FILE, TOKENS_FILE } from '../folder/layout.ts'
@@ -37,7 +37,7 @@ export function shareCommon({ dir, servers }: Fleet, machines: readonly Copy[]):
   const isOnAll = (entry: Receiver): boolean =>
     copies.every((one) => receiversOf(one).map(idOfReceiver).includes(idOfReceiver(entry)))
   const receivers = receiversOf(first).filter((entry) => !isHeartbeat(entry) && isOnAll(entry))
-  replaceFileSync(join(top, RECEIVERS_FILE), printReceivers(receivers), { mode: 0o600 })
+  replaceFileSync(join(top, RECEIVERS_FILE), formatReceivers(receivers), { mode: 0o600 })
 }
 
 /** A server's copy of the fleet settings may be that of its first day, and must not count as an edit. Returns its paths below /etc. */

@@ -1,6 +1,6 @@
 import { readWriterKey, writerKey } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { listZoneFiles } from '../folder/changes/change-settings.ts'
 import { findAddresses } from '../folder/edits/edit-zone.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
@@ -52,7 +52,7 @@ export async function gather(
   const open = members.filter((one) => !named.some((copied) => copied.name === machineOf(one)))
   const stray = lostNames.find((lost) => !open.some((one) => machineOf(one) === lost))
   if (stray !== undefined)
-    throw invalid('lost machine', stray, `${name} lists ${printList(open.map(machineOf)) || 'no other'}`)
+    throw invalid('lost machine', stray, `${name} lists ${formatList(open.map(machineOf)) || 'no other'}`)
   const lost = open.filter((one) => lostNames.includes(checkName(machineOf(one))))
   const others = await sideBySide(
     open.filter((one) => !lost.includes(one)),
@@ -124,7 +124,7 @@ export function refuseDisagreement(machines: readonly Pick<Copy, 'name' | 'sight
       const views = [...Map.groupBy(machines, keysOn)]
       if (views.length === 1) return []
       return views.map(
-        ([keys, some]) => `\n  ${writer} has ${keys || 'no key'} on ${printList(some.map(({ name }) => name))}`,
+        ([keys, some]) => `\n  ${writer} has ${keys || 'no key'} on ${formatList(some.map(({ name }) => name))}`,
       )
     })
   if (lines.length > 0)

@@ -8,7 +8,7 @@ import { storeUrl } from '../folder/addresses.ts'
 import { beginRenewal, isAmong } from '../folder/authorities.ts'
 import { changeFolder } from '../folder/changes/change-folder.ts'
 import { derive } from '../folder/derived/derive.ts'
-import { printReceivers } from '../folder/derived/derive-receivers.ts'
+import { formatReceivers } from '../folder/derived/derive-receivers.ts'
 import { storesOf } from '../folder/edits/edits.ts'
 import { ignoreSecrets } from '../folder/ignore-secrets.ts'
 import { FLEET_FOLDER, KEY_FILE, RECEIVERS_FILE, SHARED_FOLDER, TOKEN_FILE } from '../folder/layout.ts'
@@ -23,8 +23,8 @@ import {
   certifiedZones,
   type Fleet,
   type FolderMember,
+  formatRecord,
   isServer,
-  printRecord,
   readFolder,
   readServer,
 } from '../folder/read-folder.ts'
@@ -62,7 +62,7 @@ export async function recover({ server, lost = [], dir, json }: RecoverInput): P
     // With a file here, a failure also deletes what is added to that folder later.
     {
       path: `${machines.some(({ name }) => name === SHARED_FOLDER) ? 'operator/' : ''}${SHARED_FOLDER}/${RECEIVERS_FILE}`,
-      text: printReceivers([]),
+      text: formatReceivers([]),
     },
     ...[...revision.texts].map(([path, text]) => ({ path: `${FLEET_FOLDER}/${path}`, text: octetsOfText(text) })),
     ...machines.flatMap(({ name, files }) =>
@@ -121,7 +121,7 @@ function record(dir: string, gathered: Gathered): Fleet {
     )
   const servers = members.filter(isServer)
   const zone = findZone(dir, servers, gathered)
-  replaceFileSync(join(dir, MEMBERS_FILE), printRecord(zone, members))
+  replaceFileSync(join(dir, MEMBERS_FILE), formatRecord(zone, members))
   const { server, rollout, content } = revision.body
   writeBase(join(dir, FLEET_FOLDER), { server, rollout: rollout && { ...rollout, content }, isPulled: true })
   for (const { name, files } of machines) {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { readSocketAddress } from '@windrose/ip'
 import { CommandFailure, reportProblems } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { parseSettings } from '../folder/edits/edits.ts'
 import { OWN_FILE } from '../folder/layout.ts'
 import type { MachineFolder } from '../folder/machine-folder.ts'
@@ -25,7 +25,7 @@ export async function refuseMisplaced({ dir, name }: MachineFolder): Promise<voi
   // A server waits for an address that is missing, so it would start on the wrong machine too.
   if (addresses.length === 0 || (await Promise.all(addresses.map(hasAddress))).includes(true)) return
   throw new CommandFailure(
-    `${name} listens on ${printList(addresses)}, which this machine does not have. Nothing has changed.\n` +
+    `${name} listens on ${formatList(addresses)}, which this machine does not have. Nothing has changed.\n` +
       `Is ${dir} the folder of this machine? ${BEHIND_NAT}.`,
   )
 }

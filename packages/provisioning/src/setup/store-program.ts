@@ -81,11 +81,11 @@ async function installUnit(program: string): Promise<void> {
     )
     if (!isDone) throw failure('cannot create the user redis', output)
   }
-  replaceFileSync(OWN_UNIT, printUnit(program), { mode: 0o644 })
+  replaceFileSync(OWN_UNIT, formatUnit(program), { mode: 0o644 })
   await systemctl('daemon-reload')
 }
 
-function printUnit(program: string): string {
+function formatUnit(program: string): string {
   return `# Made by "windrose setup".
 [Unit]
 Description=Store of windrose

@@ -1,4 +1,4 @@
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { Unit } from '../folder/machine-folder.ts'
 import { machineOf } from '../folder/member.ts'
 import type { Fleet, FolderMember } from '../folder/read-folder.ts'
@@ -45,5 +45,5 @@ function stop({ isTrial }: Fleet, { member, isRunning }: Leaving, unit: Unit): S
 function secretsOf({ kind, store }: FolderMember): string {
   if (kind === 'agent') return 'the files of checks, and the passwords and tokens that checks send'
   const secrets = ['DNSSEC keys', 'TSIG keys', 'cookie secrets', 'the files of checks', 'the URLs of receivers']
-  return printList(store === undefined ? secrets : [...secrets, 'all Redis passwords'], Infinity)
+  return formatList(store === undefined ? secrets : [...secrets, 'all Redis passwords'], Infinity)
 }

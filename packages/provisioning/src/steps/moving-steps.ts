@@ -1,4 +1,4 @@
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import { type AddressChange, addressesFor } from '../folder/address-change.ts'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
@@ -14,7 +14,7 @@ export function admitNewAddresses({ sharesNothing }: Fleet, changes: readonly Ad
   const addresses = [...new Set(Object.values(addressesFor(changes)))]
   if (addresses.length === 0) return []
   const where = `${sharesNothing ? '' : `port ${STORE_PORT} of the stores, `}your endpoints, and your primary or secondaries`
-  return [step(`Where a firewall admits only the former address, admit ${printList(addresses)}: at ${where}.`)]
+  return [step(`Where a firewall admits only the former address, admit ${formatList(addresses)}: at ${where}.`)]
 }
 
 /** The machines that have moved come first, so that they answer before another one restarts. */
@@ -42,7 +42,7 @@ export function publishAddresses({ readdressing: { changes, publishers: machines
   const title = `Put the new address of ${namesOfMoved(changes)} into the pools and the records.`
   if (lacksRevisions)
     return [step(`${title}\nThe servers take no revisions, so deploy ${FLEET_FOLDER}/ with your own tools.`)]
-  const reason = `move ${printFirst(
+  const reason = `move ${formatFirst(
     changes.map(({ member }) => machineOf(member)),
     4,
   )}`

@@ -1,5 +1,5 @@
 import { FALLBACKS_MAX } from '@windrose/api'
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import { apiOf } from '../folder/addresses.ts'
 import type { PublishedMove } from '../folder/changes/change-settings.ts'
 import { FLEET_FOLDER, TOKEN_FILE } from '../folder/layout.ts'
@@ -38,12 +38,12 @@ function exportApis({ servers, sharesNothing }: Fleet): string {
 export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
   const byHand = work.moves.flatMap(({ member, isJoining, zonesByHand }) => {
     const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
-    const text = `${verb} the NS record and the addresses of ${member.name}.${zone}. ${where} ${printList(zonesByHand, Infinity)} yourself: this command could not.`
+    const text = `${verb} the NS record and the addresses of ${member.name}.${zone}. ${where} ${formatList(zonesByHand, Infinity)} yourself: this command could not.`
     return zonesByHand.length === 0 ? [] : step(text)
   })
   const moves = work.moves.filter(({ needsApply }) => needsApply)
   if (moves.length === 0) return byHand
-  const reason = printFirst(
+  const reason = formatFirst(
     moves.map(({ member, isJoining }) => `${isJoining ? 'add' : 'remove'} ${machineOf(member)}`),
     4,
   )

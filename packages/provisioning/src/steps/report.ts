@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { print, printJson } from '@windrose/terminal'
 import { MEMBERS_FILE } from '../folder/members-file.ts'
 import type { Fleet } from '../folder/read-folder.ts'
-import { printNextCommand, printSteps, type Step, stepBody } from './step.ts'
+import { formatNextCommand, formatSteps, type Step, stepBody } from './step.ts'
 
 interface Done {
   readonly headline: string
@@ -35,12 +35,12 @@ export function report(
     print(`\nAssumed, and now recorded in ${MEMBERS_FILE}:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
   const where = resolve(dir) === process.cwd() ? '' : `, in ${dir}`
   if (filed === undefined || isTrial) {
-    print(`\nNext steps${where}:\n\n${printSteps(steps)}`)
+    print(`\nNext steps${where}:\n\n${formatSteps(steps)}`)
     return
   }
   for (const { text } of filed.hints) print(`\n${text}`)
   print(
-    `\n${printNextCommand(
+    `\n${formatNextCommand(
       where,
       steps.some(({ task }) => task?.kind === 'set up'),
       filed.file,

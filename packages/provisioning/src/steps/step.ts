@@ -1,4 +1,4 @@
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { Move } from '../folder/changes/change-settings.ts'
 import { type Member, machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
@@ -41,7 +41,7 @@ export function stepFor(task: Task, text: string, lines: readonly string[] = [])
 }
 
 export function namesOf(machines: readonly Member[]): string {
-  return printList(machines.map(machineOf), Infinity)
+  return formatList(machines.map(machineOf), Infinity)
 }
 
 /** The line that runs a command on these machines, or none. */
@@ -52,13 +52,13 @@ export function onEach(machines: readonly Member[], command: string, onFailure =
 }
 
 /** The numbered steps, and which of them `fleet sync` does. */
-export function printSteps(steps: readonly Step[]): string {
+export function formatSteps(steps: readonly Step[]): string {
   const printed = steps.map(({ text, lines }, i) =>
     [`${i + 1}. ${text.replaceAll('\n', '\n   ')}`, ...lines.map((line) => `     ${line}`)].join('\n'),
   )
   const numbers = steps.flatMap(({ task }, i) => (task === undefined ? [] : `${i + 1}`))
   if (numbers.length === 0) return printed.join('\n\n')
-  const which = `${numbers.length === 1 ? 'step' : 'steps'} ${printList(numbers, Infinity)}`
+  const which = `${numbers.length === 1 ? 'step' : 'steps'} ${formatList(numbers, Infinity)}`
   const option = steps.some(({ task }) => task?.kind === 'set up') ? ` --package ${PACKAGE}` : ''
   return [
     ...printed,
@@ -67,7 +67,7 @@ export function printSteps(steps: readonly Step[]): string {
 }
 
 /** What to print in place of steps that `fleet sync` does or repeats. `file` has them all. */
-export function printNextCommand(where: string, needsPackage: boolean, file: string): string {
+export function formatNextCommand(where: string, needsPackage: boolean, file: string): string {
   return `Next${where}:
   windrose fleet sync${needsPackage ? ` --package ${PACKAGE}` : ''}
 

@@ -1,5 +1,5 @@
-import { printPublicKey, withoutPassword, writerKey } from '@windrose/system'
-import { printList } from '@windrose/text'
+import { formatPublicKey, withoutPassword, writerKey } from '@windrose/system'
+import { formatList } from '@windrose/text'
 import type { Change } from '../folder/changes/change-machine.ts'
 import { machineOf } from '../folder/member.ts'
 import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
@@ -10,7 +10,7 @@ import type { Telling, Work } from './work.ts'
 export function trustCommand({ member, joins, store }: Change): string {
   return [
     `windrose fleet ${joins === undefined ? 'distrust' : 'trust'} ${writerKey(member)}`,
-    ...(joins === undefined ? [] : [`--key ${printPublicKey(joins.publicKey)} --password-hash ${joins.passwordHash}`]),
+    ...(joins === undefined ? [] : [`--key ${formatPublicKey(joins.publicKey)} --password-hash ${joins.passwordHash}`]),
     ...(store === undefined ? [] : [`--store '${store}'`]),
   ].join(' ')
 }
@@ -66,7 +66,7 @@ export function tellUnknown({ unknown, leaving, trusted }: Work): Step[] {
 function tellOtherStores({ otherStores }: Fleet, { member, joins }: Change): Step[] {
   if (otherStores.length === 0) return []
   const name = machineOf(member)
-  const urls = printList(otherStores.map(withoutPassword), Infinity)
+  const urls = formatList(otherStores.map(withoutPassword), Infinity)
   if (joins === undefined)
     return [
       step(

@@ -1,4 +1,4 @@
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { AUTHORITY } from '../folder/authorities.ts'
 import { machineOf } from '../folder/member.ts'
 import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
@@ -28,8 +28,8 @@ export function update({ edited }: Work): Step[] {
   return edited.flatMap((update) => {
     const { member, paths, removed } = update
     const parts = [
-      ...(paths.length === 0 ? [] : [`Give ${machineOf(member)} the edited ${printList(paths)} of its folder`]),
-      ...(removed.length === 0 ? [] : [`Delete ${printList(removed)} on ${machineOf(member)}`]),
+      ...(paths.length === 0 ? [] : [`Give ${machineOf(member)} the edited ${formatList(paths)} of its folder`]),
+      ...(removed.length === 0 ? [] : [`Delete ${formatList(removed)} on ${machineOf(member)}`]),
     ]
     return stepFor({ kind: 'update', machines: [member], update }, `${parts.join('. ')}.`)
   })
@@ -39,8 +39,8 @@ export function mergeTokens({ tokens }: Work): Step[] {
   return tokens.flatMap((update) => {
     const { member, added, removed } = update
     const parts = [
-      ...(added.length === 0 ? [] : [`add or change ${printList(added)}`]),
-      ...(removed.length === 0 ? [] : [`remove ${printList(removed)}`]),
+      ...(added.length === 0 ? [] : [`add or change ${formatList(added)}`]),
+      ...(removed.length === 0 ? [] : [`remove ${formatList(removed)}`]),
     ]
     return stepFor(
       { kind: 'tokens', machines: [member], update },
@@ -87,7 +87,7 @@ export function endRenewal(needingOld: readonly string[]): Step {
   const next =
     needingOld.length === 0
       ? 'Let the clients of the APIs drop the old authority.'
-      : `Renew those of ${printList(needingOld, Infinity)} yourself, if they are from the old authority. Then remove that from each ca.crt.`
+      : `Renew those of ${formatList(needingOld, Infinity)} yourself, if they are from the old authority. Then remove that from each ca.crt.`
   return step(`The certificates are renewed. Back up this folder and each server.\n${next}`)
 }
 

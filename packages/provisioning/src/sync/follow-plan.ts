@@ -1,5 +1,5 @@
 import { asFailure, CommandFailure, printNote, progress } from '@windrose/terminal'
-import { printAge } from '@windrose/text'
+import { formatAge } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
 import { sideBySide } from '../remote/look.ts'
@@ -56,7 +56,7 @@ async function attempt(
   progress(`working on ${name}`)
   try {
     await runner.carryOut(task, member)
-    printNote(`      ${name}: done in ${printAge(performance.now() - startedAt)}`)
+    printNote(`      ${name}: done in ${formatAge(performance.now() - startedAt)}`)
     return undefined
   } catch (error) {
     const { message, code } = asFailure(error)

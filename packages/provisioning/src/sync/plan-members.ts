@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path'
 import { ExitCode } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
 import { replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { Unit } from '../folder/machine-folder.ts'
@@ -90,7 +90,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
   const { unknown } = membership
   if (unknown.length > 0)
     findings.notes.push(
-      `the fleet also has ${printList(unknown.map(machineOf))}, which this folder does not know. Nothing is changed there`,
+      `the fleet also has ${formatList(unknown.map(machineOf))}, which this folder does not know. Nothing is changed there`,
     )
   return {
     running,
@@ -156,7 +156,7 @@ function findMissingAddress({ name, moving, sight }: Machine): string | undefine
   )
   return missing.length === 0
     ? undefined
-    : `${name} does not have ${printList(missing)} yet. Add the address to its interface, and run this again. Behind NAT, run "windrose fleet move ${name} PUBLIC/PRIVATE"`
+    : `${name} does not have ${formatList(missing)} yet. Add the address to its interface, and run this again. Behind NAT, run "windrose fleet move ${name} PUBLIC/PRIVATE"`
 }
 
 function canTakeOver(running: readonly SeenMachine[], { member }: Machine, otherStores: readonly string[]): boolean {
@@ -202,7 +202,7 @@ function findJoinObstacle(
     const unasked = [...members, ...leavers.filter(({ phase }) => phase === 'leaving')].filter(
       (one) => isServer(one.member) && (one.sight === undefined || isSetUp(one)),
     )
-    const names = printList(unasked.map((one) => one.name))
+    const names = formatList(unasked.map((one) => one.name))
     return unasked.length === 0
       ? undefined
       : `${names} may have newer tokens and keys than this folder, and must not be left out`

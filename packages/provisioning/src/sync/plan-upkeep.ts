@@ -1,6 +1,6 @@
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { withoutPassword } from '@windrose/system'
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
 import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
 import { unitsOf } from '../remote/look.ts'
@@ -57,9 +57,9 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   const held = changing.filter(({ machine }) => unwell.length > 0 && !unwell.includes(machine))
   const due = changing.filter((one) => !held.includes(one) && mayRestart(one.machine))
   if (held.length > 0) {
-    const names = printList(held.map(({ machine }) => machine.name))
+    const names = formatList(held.map(({ machine }) => machine.name))
     findings.block(
-      `no new version or file for ${names} yet: first repair or remove ${printList(unwell.map(({ name }) => name))}`,
+      `no new version or file for ${names} yet: first repair or remove ${formatList(unwell.map(({ name }) => name))}`,
     )
   }
   const installs = due.flatMap(({ machine: { member }, offer }) =>
@@ -97,8 +97,8 @@ function findTrouble(machine: SeenMachine, { serving }: MemberPlan): string | un
     return isHeard || views.length === 0 ? undefined : 'is heard by no server: see "journalctl -u windrose-agent" there'
   }
   if (status === undefined) return 'does not respond to "windrose status"'
-  if (!status.ready) return `is not ready: it waits for ${printFirst(status.waitingFor, 3)}`
-  return runsEarlierProgram(machine) ? `runs ${printBuild(status)}, but has ${program} installed` : undefined
+  if (!status.ready) return `is not ready: it waits for ${formatFirst(status.waitingFor, 3)}`
+  return runsEarlierProgram(machine) ? `runs ${formatBuild(status)}, but has ${program} installed` : undefined
 }
 
 function isStopped({ member, sight }: SeenMachine): boolean {
@@ -107,7 +107,7 @@ function isStopped({ member, sight }: SeenMachine): boolean {
 
 /** A restart into an older program would be a downgrade that nobody has asked this command for. */
 function runsEarlierProgram({ sight: { status, program } }: SeenMachine): boolean {
-  if (status === undefined || printBuild(status) === program) return false
+  if (status === undefined || formatBuild(status) === program) return false
   return status.version.localeCompare(program.split(' ')[0]!, 'en', { numeric: true }) <= 0
 }
 
@@ -155,14 +155,14 @@ function planRenewal(
   const { untrusting, stores, apis, trustingOld } = authority.findStages(plan.serving)
   const missing = new Set([...plan.skipped, ...unwell].map(({ name }) => name))
   if (missing.size > 0)
-    findings.block(`no certificate is renewed yet: first repair or remove ${printList([...missing])}`)
+    findings.block(`no certificate is renewed yet: first repair or remove ${formatList([...missing])}`)
   if (missing.size > 0 || plan.bare.length > 0 || plan.departures.some(({ leaving }) => leaving?.isRunning))
     return only({ untrusting })
   if (clientsTrustCa)
     return only({ untrusting, stores, apis, trustingOld: needingOld.length === 0 ? trustingOld : [] }, 'done')
   if (plan.unknown.length === 0) return only({ untrusting, stores }, 'awaits clients')
   findings.notes.push(
-    `the stores keep their certificates too: add operator/ca.crt to the ca.crt of ${printList(plan.unknown.map(machineOf))} before you confirm`,
+    `the stores keep their certificates too: add operator/ca.crt to the ca.crt of ${formatList(plan.unknown.map(machineOf))} before you confirm`,
   )
   return only({ untrusting }, 'awaits clients')
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { asFailure } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { Move, PublishedMove } from '../folder/changes/change-settings.ts'
 import { derive } from '../folder/derived/derive.ts'
 import type { TokenList } from '../folder/derived/token-list.ts'
@@ -118,7 +118,7 @@ async function findMoves(
   const edited = editRevision(await fetchRevision(model.sight.shell), zone, moves, staying)
   for (const { member, files } of edited.remnants) {
     findings.block(
-      `${member.name} still has an NS record in ${printList(files)}, because sync edits no included file or zone. Correct the name servers there and in the parents, and apply that`,
+      `${member.name} still has an NS record in ${formatList(files)}, because sync edits no included file or zone. Correct the name servers there and in the parents, and apply that`,
     )
   }
   return edited.moves.map((move) => {

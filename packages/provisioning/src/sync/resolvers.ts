@@ -1,4 +1,4 @@
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Machine } from './survey.ts'
 
 /** What resolvers learn of the name servers of one zone. */
@@ -30,7 +30,7 @@ export function judgeMemory(leaver: Machine, zone: string, zones: readonly ZoneS
   const parents = zones.flatMap(({ apex, inParent, problem }) => (isIn(inParent) || problem ? apex : []))
   const naming = zones.flatMap(({ apex, anywhere }) => (isIn(anywhere) ? apex : []))
   if (naming.length > 0) {
-    const reason = `the NS records of ${printFirst(naming, 3)} name it, in the parent or in the zone. Run this again when they are gone`
+    const reason = `the NS records of ${formatFirst(naming, 3)} name it, in the parent or in the zone. Run this again when they are gone`
     return { parents, forgottenAt: undefined, reason }
   }
   const unasked = zones.find(({ problem }) => problem !== undefined)

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isLoopback, isWildcard, readSocketAddress } from '@windrose/ip'
-import { printPublicKey } from '@windrose/system'
+import { formatPublicKey } from '@windrose/system'
 import { asFailure, CommandFailure } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { AUTHORITY, isAmong, isOurs, readCertificates } from '../folder/authorities.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
 import type { NewAddresses } from '../folder/edits/replace-addresses.ts'
@@ -140,14 +140,14 @@ function refuseStranger(
       .flatMap((one) => ('problem' in one || isLoopback(one) ? [] : one.address))
     if (own.length === 0 || own.some((one) => isWildcard(one) || addresses.includes(one))) return
     throw refusal(
-      `a machine that does not have ${printList(own)}`,
+      `a machine that does not have ${formatList(own)}`,
       `${BEHIND_NAT}.\n  The certificates have the address too. To correct it, run "windrose fleet move ${name} ADDRESS"`,
     )
   }
   const purge = 'To give a machine a new identity, delete its keys and its state with "apt purge windrose"'
   if (identity !== name) throw refusal(JSON.stringify(identity), purge)
   const authorities = [join(dir, AUTHORITY.cert), join(folder, CA_FILE)].flatMap((file) => readCertificates(file))
-  const keys = [...keysIn(folder).values()].flat().map(printPublicKey)
+  const keys = [...keysIn(folder).values()].flat().map(formatPublicKey)
   // Several fleets may have their company's authority.
   const sharesAuthority = readCertificates(`/etc/${CA_FILE}`, textIn(files, CA_FILE)).some(
     (one) => isAmong(one, authorities) && (isOurs(one) || keys.length === 0),

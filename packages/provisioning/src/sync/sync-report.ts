@@ -1,8 +1,8 @@
 import { basename } from 'node:path'
 import { ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
-import { printCount } from '@windrose/text'
+import { formatCount } from '@windrose/text'
 import type { Derivation } from '../folder/derived/server-folder.ts'
-import { printSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
+import { formatSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
 import type { Findings } from './findings.ts'
 import type { Plan } from './plan.ts'
 import type { Machine } from './survey.ts'
@@ -46,12 +46,12 @@ export function printOutcome(steps: readonly Step[], findings: Findings, { json 
   const done = steps.filter(({ task }) => task !== undefined).length
   const { differences } = findings
   const differing =
-    differences === 0 ? '' : `, but ${printCount(differences, 'file')} ${differences === 1 ? 'differs' : 'differ'}`
+    differences === 0 ? '' : `, but ${formatCount(differences, 'file')} ${differences === 1 ? 'differs' : 'differ'}`
   if (done > 0) print('')
   printUsersSteps(steps)
   printFindings(findings, 'error')
-  if (findings.obstacles.length > 0) print(`not finished: ${printCount(done, 'step')} done`)
-  else print((done > 0 ? `${printCount(done, 'step')} done` : 'nothing to do on the machines') + differing)
+  if (findings.obstacles.length > 0) print(`not finished: ${formatCount(done, 'step')} done`)
+  else print((done > 0 ? `${formatCount(done, 'step')} done` : 'nothing to do on the machines') + differing)
 }
 
 /** Shows what `--folder-only` has done, and returns the exit code. */
@@ -78,7 +78,7 @@ function stateOf({ phase, sight, failure }: Machine): string {
 
 function printUsersSteps(steps: readonly Step[]): void {
   const own = withoutRepeats(steps).filter(({ task, isPreparation }) => task === undefined && !isPreparation)
-  if (own.length > 0) print(`Only you can do these steps:\n\n${printSteps(own)}\n`)
+  if (own.length > 0) print(`Only you can do these steps:\n\n${formatSteps(own)}\n`)
 }
 
 function printFindings({ notes, obstacles }: Findings, level: string): void {

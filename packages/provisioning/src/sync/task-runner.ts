@@ -1,4 +1,4 @@
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { asFailure, CommandFailure } from '@windrose/terminal'
 import { unpublishedAddresses } from '../folder/address-change.ts'
 import { Unit } from '../folder/machine-folder.ts'
@@ -127,9 +127,9 @@ export class TaskRunner {
     const said = await this.#package!.installOn(shell, offer!)
     await shell.change(startCommand(member))
     const status = isServer(member) ? await readStatus(shell) : undefined
-    if (status !== undefined && printBuild(status) !== String(await shell.read('windrose --version')).trim())
+    if (status !== undefined && formatBuild(status) !== String(await shell.read('windrose --version')).trim())
       throw new CommandFailure(
-        `the new version has not taken over, and ${printBuild(status)} goes on answering:${said}`,
+        `the new version has not taken over, and ${formatBuild(status)} goes on answering:${said}`,
       )
   }
 

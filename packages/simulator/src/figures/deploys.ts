@@ -1,7 +1,7 @@
 import { WARM_MS } from '../history.ts'
 import { addInitService, initFleet } from '../subjects/gray/init-fleet.ts'
 import { RESTART_MS, release, runJob, TIMEOUT_MS } from '../subjects/pipelines/runner.ts'
-import { playForPages, printSpread } from './moves.ts'
+import { formatSpread, playForPages } from './moves.ts'
 
 interface Scene {
   /** The share of the requests that the new release fails. */
@@ -53,7 +53,7 @@ export async function* deployFigures(seed: number): AsyncGenerator<string> {
       })
     }
     await playForPages(history)
-    yield `${name}: ${seconds.length} of ${RELEASES} releases pass${seconds.length === 0 ? '' : `, after their commands: ${printSpread(seconds, ' s')}`}`
+    yield `${name}: ${seconds.length} of ${RELEASES} releases pass${seconds.length === 0 ? '' : `, after their commands: ${formatSpread(seconds, ' s')}`}`
   }
 }
 

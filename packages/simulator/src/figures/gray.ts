@@ -1,10 +1,10 @@
 import { WARM_MS } from '../history.ts'
 import { addCompanyRoutine } from '../subjects/alarm/company.ts'
 import { addInitService, grayStep, initFleet } from '../subjects/gray/init-fleet.ts'
-import { type GrayFailure, printGrayFailure } from '../world/gray-failure.ts'
+import { formatGrayFailure, type GrayFailure } from '../world/gray-failure.ts'
 import { deployFigures } from './deploys.ts'
 import { limitFigures } from './limits.ts'
-import { playForPages, printSpread, watchMoves } from './moves.ts'
+import { formatSpread, playForPages, watchMoves } from './moves.ts'
 import { NIGHT_FIGURES } from './night.ts'
 import { noiseFigures } from './noise.ts'
 import { OVERLOAD_FIGURES } from './overload.ts'
@@ -45,18 +45,18 @@ function leavingFigures(effect: GrayFailure['effect'], shares: readonly number[]
       await playForPages(history)
       const during = moves.map((times) => times.filter((at) => at <= repairedAt))
       const isAway = (times: readonly number[]): boolean => times.length % 2 === 1
-      const print = (what: string, times: readonly number[], since: number): string => {
+      const format = (what: string, times: readonly number[], since: number): string => {
         const seconds = times.map((at) => (at - since) / 1000)
-        return `  ${times.length} ${what}${times.length === 0 ? '' : `: ${printSpread(seconds, ' s')}`}`
+        return `  ${times.length} ${what}${times.length === 0 ? '' : `: ${formatSpread(seconds, ' s')}`}`
       }
       const first = during.flatMap((times) => times[0] ?? [])
       const lasting = moves.flatMap((times) => findLastingLeave(times) ?? [])
       const back = moves.flatMap((times) => (!isAway(times) && times.at(-1)! > repairedAt ? times.at(-1)! : []))
-      yield `${printGrayFailure({ effect, share })} at one site for ${failingMs / 60_000} min, ${count} services:`
-      yield print('left it', first, WARM_MS)
-      yield print('left it for a minute or more', lasting, WARM_MS)
-      yield `  moves before the repair: ${printSpread(during.map(({ length }) => length))}`
-      yield print('returned after the repair', back, repairedAt)
+      yield `${formatGrayFailure({ effect, share })} at one site for ${failingMs / 60_000} min, ${count} services:`
+      yield format('left it', first, WARM_MS)
+      yield format('left it for a minute or more', lasting, WARM_MS)
+      yield `  moves before the repair: ${formatSpread(during.map(({ length }) => length))}`
+      yield format('returned after the repair', back, repairedAt)
       yield `  ${moves.filter(isAway).length} were still away at the end`
     }
   }
@@ -81,8 +81,8 @@ function stayingFigures(failure: GrayFailure, count: number): Figures {
       return history.layout.sites.map((site) => watchMoves(history, name, site))
     })
     const pages = await playForPages(history)
-    const spread = printSpread(moves.map((ofSites) => ofSites.flat().length))
-    yield `${printGrayFailure(failure)} at all sites, ${count} services: ${pages.length} pages; moves of a service, summed over the clients of three sites: ${spread}`
+    const spread = formatSpread(moves.map((ofSites) => ofSites.flat().length))
+    yield `${formatGrayFailure(failure)} at all sites, ${count} services: ${pages.length} pages; moves of a service, summed over the clients of three sites: ${spread}`
   }
 }
 

@@ -1,7 +1,7 @@
 import { play } from '../play.ts'
 import { stageScene } from '../subjects/limits/limits.ts'
 import { LIMIT_SCENES } from '../subjects/limits/scenes.ts'
-import { printSpread } from './moves.ts'
+import { formatSpread } from './moves.ts'
 
 const COPIES = 12
 
@@ -27,7 +27,7 @@ export async function* limitFigures(seed: number): AsyncGenerator<string> {
 }
 
 function formatSeconds(seconds: readonly number[]): string {
-  return printSpread(
+  return formatSpread(
     seconds.map((value) => Math.round(10 * value) / 10),
     ' s',
   )

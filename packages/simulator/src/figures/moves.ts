@@ -41,7 +41,7 @@ export async function playForPages(history: History): Promise<readonly string[]>
 }
 
 /** `mean 4.5, at most 7`. */
-export function printSpread(values: readonly number[], unit = ''): string {
+export function formatSpread(values: readonly number[], unit = ''): string {
   const mean = values.reduce((sum, one) => sum + one, 0) / values.length
   return `mean ${mean.toFixed(1)}${unit}, at most ${values.reduce((most, one) => Math.max(most, one), 0)}${unit}`
 }

@@ -22,7 +22,7 @@ async function* nightFigures(seed: number, receiver: object): AsyncGenerator<str
   const notices = await playForNotices(history)
   for (const [i, title] of Object.keys(EVENTS).entries()) {
     const [from, to = history.endMs] = history.startsAt.slice(i) as [number, number?]
-    yield `${title}: ${printNotices(
+    yield `${title}: ${formatNotices(
       notices.filter(({ at }) => at >= from && at < to),
       from,
     )}`
@@ -34,7 +34,7 @@ async function* wobbleFigures(seed: number, receiver: object): AsyncGenerator<st
   for (const origin of Object.keys(ORIGINS))
     for (const rhythm of RHYTHMS) {
       const notices = await playForNotices(wobbleHistory(seed, receiver, origin, rhythm))
-      yield `${origin}, failures of up to ${rhythm[0] / 1000} s: ${printNotices(notices, FAILS_AT)}`
+      yield `${origin}, failures of up to ${rhythm[0] / 1000} s: ${formatNotices(notices, FAILS_AT)}`
     }
 }
 
@@ -46,7 +46,7 @@ async function* outageFigures(seed: number, receiver: object): AsyncGenerator<st
   Object.assign(history.settings.more, { notify })
   const notices = await playForNotices(history)
   for (const [i, title] of Object.keys(OUTAGES).entries())
-    yield `${title}: ${printNotices(
+    yield `${title}: ${formatNotices(
       notices.filter((one) => isAboutService(one, names[i]!)),
       FAILS_AT,
     )}`
@@ -62,7 +62,7 @@ async function playForNotices(history: History): Promise<readonly Notice[]> {
   return notices
 }
 
-function printNotices(notices: readonly Notice[], from: number): string {
+function formatNotices(notices: readonly Notice[], from: number): string {
   const pages = notices.filter(isPage).map(({ kind, at }) => `${kind} after ${Math.round((at - from) / 1000)} s`)
   const tickets = notices.filter(({ status }) => status === 'down').length - pages.length
   return `${pages.length} pages${pages.length > 0 ? ` (${pages.slice(0, 4).join(', ')})` : ''}, ${tickets} tickets`

@@ -19,7 +19,7 @@ function writtenFigures(keepsConnections: boolean): Figures {
     for (const [title, scene] of Object.entries(REGRET_SCENES)) {
       const scenes = Array(scene.forMs > LONG_MS ? SERVICES : 4 * SERVICES).fill({ ...scene, keepsConnections })
       const goal = keepsConnections ? '' : ` (goal ${scene.goal})`
-      yield `${title}${goal}: ${printLosses(await playScenes(seed, scenes))}`
+      yield `${title}${goal}: ${formatLosses(await playScenes(seed, scenes))}`
     }
   }
 }
@@ -28,7 +28,7 @@ function randomFigures(keepsConnections: boolean): Figures {
   return async function* (seed) {
     const draw = new Draw(seed)
     const scenes = Array.from({ length: 100 }, () => ({ ...drawScene(draw), keepsConnections }))
-    yield `random scenes: ${printLosses(await playScenes(seed, scenes))}`
+    yield `random scenes: ${formatLosses(await playScenes(seed, scenes))}`
   }
 }
 
@@ -44,7 +44,7 @@ export async function playScenes(seed: number, scenes: readonly RegretScene[]): 
   return histories.flatMap(({ watchers }) => watchers)
 }
 
-function printLosses(watchers: readonly RegretJudge[]): string {
+function formatLosses(watchers: readonly RegretJudge[]): string {
   const losses = watchers.map(({ crowd }) => crowd.secondsLost)
   const mean = (field: 'steered' | 'fixed'): string =>
     (losses.reduce((sum, one) => sum + one[field], 0) / losses.length).toFixed(1)

@@ -3,7 +3,7 @@ import { type Notice, namesService, noticesOf } from '../evidence/notice.ts'
 import { play } from '../play.ts'
 import { drawQuiet, drawTrouble, QUIET_PLOTS } from '../subjects/shares/draw-scene.ts'
 import { observe, shareFleet } from '../subjects/shares/histories.ts'
-import { type Observed, printShare } from '../subjects/shares/judge-shares.ts'
+import { formatShare, type Observed } from '../subjects/shares/judge-shares.ts'
 import { FAILS_AT, type Scene } from '../subjects/shares/scene.ts'
 import { CRASH_LOOP, DEAD, erring, withStandby } from '../subjects/shares/written.ts'
 
@@ -29,7 +29,7 @@ async function* estimateFigures(seed: number, maxMs: number): AsyncGenerator<str
   for (const least of [0, 0.12]) {
     const errors = results.flatMap(({ truth, error }) => (truth >= least ? error : []))
     const [median, ninth, most] = [0.5, 0.9, 1].map((rank) => quantile(errors, rank).toFixed(1))
-    yield `  true share from ${printShare(least)}: ${errors.filter((one) => one <= 5).length} of ${errors.length} scenes are within 5 points; median ${median}, 9 of 10 within ${ninth}, at most ${most}`
+    yield `  true share from ${formatShare(least)}: ${errors.filter((one) => one <= 5).length} of ${errors.length} scenes are within 5 points; median ${median}, 9 of 10 within ${ninth}, at most ${most}`
   }
 }
 
@@ -60,13 +60,13 @@ async function* pagedFigures(seed: number, maxMs: number): AsyncGenerator<string
     const truths = noting.map(({ users }) => users.failedShare(FAILS_AT, FAILS_AT + forMs))
     const any = init.map(({ pages }) => pages[0])
     const own = noting.map(({ pages }) => pages.find(isOfShare))
-    yield `  ${name} (truly ${printShare(quantile(truths, 0.5))}, for ${forMs / 60_000} min): ${printDelays(any)}; ${printDelays(own)}`
+    yield `  ${name} (truly ${formatShare(quantile(truths, 0.5))}, for ${forMs / 60_000} min): ${formatDelays(any)}; ${formatDelays(own)}`
   }
 }
 
 const REPEATS = 5
 
-function printDelays(pages: readonly (Notice | undefined)[]): string {
+function formatDelays(pages: readonly (Notice | undefined)[]): string {
   const delays = pages.map((page) => ((page?.at ?? Number.POSITIVE_INFINITY) - FAILS_AT) / 1000)
   const median = quantile(delays, 0.5)
   return `${delays.filter(Number.isFinite).length} paged${Number.isFinite(median) ? `, median ${Math.round(median)} s` : ''}`
@@ -119,5 +119,5 @@ function isOfShare({ kind }: Notice): boolean {
 }
 
 function quantile(values: readonly number[], rank: number): number {
-  return values.toSorted((one, other) => one - other)[Math.ceil(rank * values.length) - 1] ?? Number.NaN
+  return values.toSorted((a, b) => a - b)[Math.ceil(rank * values.length) - 1] ?? Number.NaN
 }

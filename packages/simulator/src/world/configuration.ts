@@ -1,7 +1,7 @@
 import { createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
 import { resolve } from 'node:path'
 import type { Grant } from '@windrose/config'
-import { hashToken, printFleetKeys, writerKey } from '@windrose/system'
+import { formatFleetKeys, hashToken, writerKey } from '@windrose/system'
 import { STATE_DIR } from '../host/machine.ts'
 import { urlOf } from '../host/store.ts'
 import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress } from '../layout.ts'
@@ -59,7 +59,7 @@ export function filesOf(member: Member, layout: Layout, settings: Settings): Rea
   ])
   const keys = {
     'fleet.key': keyOf(member).export({ format: 'pem', type: 'pkcs8' }).toString(),
-    'fleet.yaml': printFleetKeys(new Map(writers)),
+    'fleet.yaml': formatFleetKeys(new Map(writers)),
   }
   if (member.role === 'agent') return keys
   const tokens = Object.entries(settings.tokens).map(([name, grant]) => [

@@ -1,4 +1,4 @@
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { Draw } from '../draw.ts'
 import type { Layout } from '../layout.ts'
 
@@ -63,8 +63,8 @@ export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as Fault
 /** The faults after which a server may lack what it has written. */
 export const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full', 'hung']
 
-export function printFault({ kind, at, to, skewMs }: Fault): string {
-  const skew = skewMs === undefined ? '' : ` ${printSpan(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead' : 'behind'}`
+export function formatFault({ kind, at, to, skewMs }: Fault): string {
+  const skew = skewMs === undefined ? '' : ` ${formatSpan(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead' : 'behind'}`
   return `${at} ${FAULTS[kind][1]}${to === undefined ? '' : ` ${to}`}${skew}`
 }
 

@@ -19,6 +19,6 @@ export function isSeenFrom({ effect, from }: GrayFailure, vantage: string, site:
 }
 
 /** For people: `40 % loss from sin`. */
-export function printGrayFailure({ effect, share, from }: GrayFailure): string {
+export function formatGrayFailure({ effect, share, from }: GrayFailure): string {
   return `${Math.round(100 * share)} % ${effect}${from === undefined ? '' : ` from ${from}`}`
 }

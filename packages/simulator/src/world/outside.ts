@@ -1,4 +1,4 @@
-import { type Message, printName, queryMessage, Rcode, type Rr } from '@windrose/dns'
+import { formatName, type Message, queryMessage, Rcode, type Rr } from '@windrose/dns'
 import { type DnsClient, NoResponse } from '@windrose/dns-client'
 import type { SimulatedProcess } from '../host/process.ts'
 import type { Timeline } from '../host/timeline.ts'
@@ -59,7 +59,7 @@ export class Outside {
       ask: async (question): Promise<Message> => {
         const { qname, qtype, tcp: isTcp = false, timeoutMs } = question
         const isLost = network.has('unresolved', from.name) || network.has('uplink', from.name)
-        const said = isLost ? 'silent' : (this.names.get(printName(qname))?.({ from, qtype, isTcp }) ?? 'servfail')
+        const said = isLost ? 'silent' : (this.names.get(formatName(qname))?.({ from, qtype, isTcp }) ?? 'servfail')
         await clock.sleep(said === 'silent' ? timeoutMs : chance.between(1, 50))
         if (said === 'silent') throw new NoResponse(question, 'no answer')
         const rcode = said === 'nxdomain' ? Rcode.NXDOMAIN : said === 'servfail' ? Rcode.SERVFAIL : Rcode.NOERROR

@@ -1,18 +1,18 @@
 import { sendZone, sign } from '@windrose/answering'
 import {
   composeMessage,
+  formatName,
+  formatRcode,
   type Message,
   type Name,
   parseMessage,
-  printName,
-  printRcode,
   queryMessage,
   type Rr,
   Rtype,
   readName,
   readSoa,
 } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
 import { ZONE } from './configuration.ts'
 
@@ -32,7 +32,7 @@ export function resolve(
     | undefined
   if (response === undefined) return undefined
   const { rcode, answers } = parseMessage(response) as Message
-  return { rcode: printRcode(rcode), records: answers.flatMap(printRecord) }
+  return { rcode: formatRcode(rcode), records: answers.flatMap(formatRecord) }
 }
 
 /** The A and TXT records that a secondary gets by AXFR. Undefined if it gets no copy. */
@@ -56,18 +56,18 @@ export function transferWithSerial({ process, dns }: ServerMachine): Copy | unde
   const messages = sendZone(queryFor(`${ZONE}.`, Rtype.AXFR), { source: SECONDARY, family: 4 }, options)
   if (messages === undefined) return undefined
   const answers = [...{ [Symbol.iterator]: () => messages }].flatMap((one) => (parseMessage(one) as Message).answers)
-  const copy = { serial: readSoa(answers[0]!).serial, records: answers.flatMap(printRecord) }
+  const copy = { serial: readSoa(answers[0]!).serial, records: answers.flatMap(formatRecord) }
   TRANSFERS.set(copies, copy)
   return copy
 }
 
 const SECONDARY = Uint8Array.of(198, 51, 100, 53)
 /** The setting that lets `transfer` succeed. */
-export const SECONDARIES: object = { allow: [`${printAddress(SECONDARY)}/32`] }
+export const SECONDARIES: object = { allow: [`${formatAddress(SECONDARY)}/32`] }
 
-function printRecord({ owner, rtype, rdata }: Rr): readonly string[] {
-  const label = printName(owner).slice(0, -ZONE.length - 2)
-  if (rtype === Rtype.A || rtype === Rtype.AAAA) return [`${label} ${printAddress(rdata)}`]
+function formatRecord({ owner, rtype, rdata }: Rr): readonly string[] {
+  const label = formatName(owner).slice(0, -ZONE.length - 2)
+  if (rtype === Rtype.A || rtype === Rtype.AAAA) return [`${label} ${formatAddress(rdata)}`]
   return rtype === Rtype.TXT ? [`${label} ${Buffer.from(rdata.subarray(1))}`] : []
 }
 

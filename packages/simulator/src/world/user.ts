@@ -1,15 +1,15 @@
 import type { Output, RouteKey } from '@windrose/api'
 import {
   composeMessage,
+  formatRcode,
   type Message,
   type Name,
   parseMessage,
-  printRcode,
   queryMessage,
   Rtype,
   readName,
 } from '@windrose/dns'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
 import { addressAt, type Member, OUTSIDE } from '../layout.ts'
 import { tokenOf, ZONE } from './configuration.ts'
@@ -65,12 +65,12 @@ export function askWithTtl(
   const response = server.dns?.respond(queryFor(label, qtype), client) as Uint8Array | undefined
   if (response === undefined) return undefined
   const { rcode, answers } = parseMessage(response) as Message
-  if (printRcode(rcode) === 'SERVFAIL' && resolve(server, '', Rtype.SOA)?.rcode === 'SERVFAIL') return undefined
-  const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? printAddress(rdata) : []))
-  return { rcode: printRcode(rcode), addresses: addresses.sort(), ttlSeconds: answers[0]?.ttl ?? 0 }
+  if (formatRcode(rcode) === 'SERVFAIL' && resolve(server, '', Rtype.SOA)?.rcode === 'SERVFAIL') return undefined
+  const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === qtype ? formatAddress(rdata) : []))
+  return { rcode: formatRcode(rcode), addresses: addresses.sort(), ttlSeconds: answers[0]?.ttl ?? 0 }
 }
 
-export function printAnswer({ rcode, addresses }: Answer): string {
+export function formatAnswer({ rcode, addresses }: Answer): string {
   return addresses.length > 0 ? addresses.join(' ') : rcode === 'NOERROR' ? 'NODATA' : rcode
 }
 

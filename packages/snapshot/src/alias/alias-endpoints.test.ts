@@ -1,6 +1,6 @@
-import { nameKey, printName, readName } from '@windrose/dns'
+import { formatName, nameKey, readName } from '@windrose/dns'
 import { evaluateRule, TargetState } from '@windrose/health'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { matchesOverride } from '@windrose/overrides'
 import { DOWN, decide, FULL_DRAIN, plainHealth, setHealth, UNPLACED, UP, Verdict } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
@@ -48,8 +48,8 @@ function answer(configuration, down = [], family = 'ipv4') {
     setHealth(health, endpoint.index, isDown ? DOWN : UP)
   }
   const { variants, ttl } = decide(configuration.services[0], family, UNPLACED, health)
-  const print = ({ kind, target }) => (kind === 'name' ? printName(target) : printAddress(target))
-  return { ttl, answers: variants.map(({ endpoints, share }) => `${endpoints.map(print)} ${share}`).sort() }
+  const format = ({ kind, target }) => (kind === 'name' ? formatName(target) : formatAddress(target))
+  return { ttl, answers: variants.map(({ endpoints, share }) => `${endpoints.map(format)} ${share}`).sort() }
 }
 
 test('an alias is answered with its addresses that are up, for at most their TTL', async () => {
@@ -121,7 +121,7 @@ test.each([Verdict.up, Verdict.down])(
     const addresses = ({ endpoints }) =>
       endpoints
         .slice(3)
-        .map(({ endpoint }) => printAddress(endpoint.target))
+        .map(({ endpoint }) => formatAddress(endpoint.target))
         .sort()
     const seeing = (ofNew) => (id) => (id.endsWith('.1') ? Verdict.up : ofNew)
     resolve(['192.0.2.1'])

@@ -2,7 +2,7 @@ import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { composeMessage, EdnsOption, parseClientSubnet, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { realDnsClient } from '@windrose/dns-client'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
@@ -59,7 +59,7 @@ test('an alias is resolved separately for each site with a client subnet, and on
   const names = aliasNames(served, linkZones([]))
   expect(names.map(({ text }) => text)).toEqual([
     'cdn.example.net',
-    `cdn.example.net for ${printPrefix(readPrefix('84.160.0.0/24')!.prefix)}`,
+    `cdn.example.net for ${formatPrefix(readPrefix('84.160.0.0/24')!.prefix)}`,
     'cdn.example.net for 71.0.0.0/16',
   ])
   resolver.setNames(names)

@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
-import { type Name, nameKey, printName } from '@windrose/dns'
-import { type Prefix, printPrefix } from '@windrose/ip'
+import { formatName, type Name, nameKey } from '@windrose/dns'
+import { formatPrefix, type Prefix } from '@windrose/ip'
 import { type AliasAddresses, cellsByEndpoint, poolAliasKey, type Snapshot } from '@windrose/nameserver'
 import type { ZoneSet } from '@windrose/zone'
 import type { AliasName } from './alias-resolver.ts'
@@ -17,12 +17,12 @@ export function aliasNames({ endpoints, services, sites }: Aliased, zones: ZoneS
   for (const { endpoint, site } of endpoints) {
     if (endpoint.isAlias !== true) continue
     for (const name of outsideNames(zones, services, endpoint.target)) {
-      const text = printName(name).replace(/\.$/, '')
+      const text = formatName(name).replace(/\.$/, '')
       names.set(nameKey(name), { key: nameKey(name), text, name })
       const subnet = sites[site]?.clientSubnet
       if (subnet === undefined) continue
       const key = subnetKey(name, subnet)
-      names.set(key, { key, text: `${text} for ${printPrefix(subnet)}`, name, subnet })
+      names.set(key, { key, text: `${text} for ${formatPrefix(subnet)}`, name, subnet })
     }
   }
   return [...names.values()]
@@ -59,5 +59,5 @@ export function aliasesByPool(
 }
 
 function subnetKey(name: Name, subnet: Prefix): string {
-  return `${nameKey(name)} ${printPrefix(subnet)}`
+  return `${nameKey(name)} ${formatPrefix(subnet)}`
 }

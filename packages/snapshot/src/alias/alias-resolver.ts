@@ -8,7 +8,7 @@ import {
   Resolvers,
   resolverAddresses,
 } from '@windrose/dns-client'
-import { type Prefix, printAddress } from '@windrose/ip'
+import { formatAddress, type Prefix } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
 import { type Clock, type Log, Value } from '@windrose/system'
 
@@ -158,7 +158,7 @@ async function lookUp(
   try {
     const { addresses, ttl, exists } = await lookUpAddresses(resolvers, name, qtype, subnet)
     // Resolvers rotate the records, which is no change.
-    const byText = new Map(addresses.map((address) => [printAddress(address), Uint8Array.from(address)]))
+    const byText = new Map(addresses.map((address) => [formatAddress(address), Uint8Array.from(address)]))
     const texts = [...byText.keys()].sort().slice(0, ADDRESSES_MAX)
     const failure = texts.length > 0 ? '' : exists ? 'the name has no address' : 'the name does not exist'
     return { addresses: texts.map((text) => byText.get(text)!), ttl: Math.max(1, ttl), failure }

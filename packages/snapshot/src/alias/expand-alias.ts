@@ -7,7 +7,7 @@ import {
   mapLeaves,
   type ProbeTarget,
 } from '@windrose/health'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { Endpoint } from '@windrose/steering'
 import { type CompiledEndpoint, withRule } from '../compiled-endpoint.ts'
@@ -42,7 +42,7 @@ export function expandAlias(
   const { isAlias: _, ...shared } = configured.endpoint
   const probes: ProbeTarget[] = []
   const addresses = [...ipv4, ...ipv6].map((target): CompiledEndpoint => {
-    const text = printAddress(target)
+    const text = formatAddress(target)
     const rule = mapLeaves(configured.rule, (leaf) => {
       const { address, family, check, connectTo } = probeOf(leaf.target)
       // A push and a `check_address` speak for the whole alias.

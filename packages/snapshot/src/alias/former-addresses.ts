@@ -1,5 +1,5 @@
 import type { Fleet } from '@windrose/fleet'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { EndpointHealth } from '@windrose/steering'
 import { type Family, healthOf, isDrained, presentResult, UNKNOWN, Verdict } from '@windrose/steering'
@@ -87,7 +87,7 @@ export function keepFormerAddresses(
 }
 
 function idsOf({ configured, addresses }: FoundAlias, family: Family): readonly string[] {
-  return (addresses?.[family] ?? []).map((address) => `${configured.endpoint.id}/${printAddress(address)}`)
+  return (addresses?.[family] ?? []).map((address) => `${configured.endpoint.id}/${formatAddress(address)}`)
 }
 
 const LAST_RESORT_MS = 86_400_000

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { composeMessage, parseMessage, printRr, queryMessage, readName, rtypeOf } from '@windrose/dns'
+import { composeMessage, formatRr, parseMessage, queryMessage, readName, rtypeOf } from '@windrose/dns'
 import { ambientFrom, Exchange, Runtime, respond } from '@windrose/nameserver'
 import { realMachine } from '@windrose/system'
 import { createGeneration } from '../served.ts'
@@ -53,7 +53,7 @@ function ask(compiled, name, type) {
   exchange.takeTransport(true)
   exchange.take(composeMessage(queryMessage({ qname: readName(name), qtype: rtypeOf(type) })))
   const { answers, additionals } = parseMessage(exchange.out.subarray(0, respond(exchange, runtime)))
-  return [...answers, ...additionals].map((record) => printRr(record).replace(/^.* IN /, ''))
+  return [...answers, ...additionals].map((record) => formatRr(record).replace(/^.* IN /, ''))
 }
 
 /** Whether the image and the bodies of the large zone are the very same. */

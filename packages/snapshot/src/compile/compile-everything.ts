@@ -6,7 +6,7 @@ import {
   readConfiguration,
   shownProblems,
 } from '@windrose/config'
-import { nameKey, printName } from '@windrose/dns'
+import { formatName, nameKey } from '@windrose/dns'
 import { loadChains } from '@windrose/dnssec'
 import { createTable } from '@windrose/fleet'
 import { problemsOf, proveChange } from '@windrose/guarantees'
@@ -152,7 +152,7 @@ function keysOf(zones: readonly ConfiguredZone[], now: number): Pick<Compiled, '
   })
   const changeAt = 1000 * times.reduce((first, time) => Math.min(first, time))
   const ending = zones.flatMap(({ apex, signing }) =>
-    signing?.endsAt === undefined ? [] : [{ zone: printName(apex), at: signing.endsAt * 1000 }],
+    signing?.endsAt === undefined ? [] : [{ zone: formatName(apex), at: signing.endsAt * 1000 }],
   )
   const folders = zones.map(({ signing }) => signing?.folder)
   return { keys: { signers: zones.map(({ signing }) => signing?.signer), folders, changeAt, ending } }

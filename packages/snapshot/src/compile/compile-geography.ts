@@ -4,6 +4,7 @@ import {
   areaProblem,
   compileClientMaps,
   type Database,
+  formatMatcher,
   isDefaultDatabase,
   mapPlaces,
   mapSpecKey,
@@ -11,7 +12,6 @@ import {
   namedAreas,
   openDatabase,
   type PlaceMap,
-  printMatcher,
 } from '@windrose/geo'
 import type { Disk, Machine } from '@windrose/system'
 import type { CompileRefusal, DatabaseSummary, Geography } from './compiled.ts'
@@ -123,7 +123,7 @@ function openPlaces(files: readonly string[], mapSpecs: Configuration['geo']['ma
   for (const of of areasOf(mapSpecs)) {
     const problem = areaProblem(of, databases)
     if (problem === undefined) continue
-    return { refusal: `the area ${printMatcher(of)}: ${problem.message}; ${problem.hint}`, problems: [] }
+    return { refusal: `the area ${formatMatcher(of)}: ${problem.message}; ${problem.hint}`, problems: [] }
   }
   try {
     return { databases, map: mapPlaces(databases, namedAreas(mapSpecs)) }

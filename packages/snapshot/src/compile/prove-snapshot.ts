@@ -1,13 +1,13 @@
 import { buildKey } from '@windrose/config'
 import {
   composeMessage,
+  formatName,
+  formatRcode,
+  formatRtype,
   MESSAGE_OCTETS_MAX,
   type Message,
   type Name,
   parseMessage,
-  printName,
-  printRcode,
-  printRtype,
   queryMessage,
   Rcode,
   Rtype,
@@ -53,7 +53,7 @@ const STEERED_MAX = 100
 
 function flawOf(exchange: Exchange, runtime: Runtime, qname: Name, qtype: number): string | undefined {
   exchange.take(composeMessage(queryMessage({ qname, qtype })))
-  const question = `${printName(qname)} ${printRtype(qtype)}`
+  const question = `${formatName(qname)} ${formatRtype(qtype)}`
   let length: number
   try {
     length = respond(exchange, runtime)
@@ -64,7 +64,7 @@ function flawOf(exchange: Exchange, runtime: Runtime, qname: Name, qtype: number
   if ('malformed' in response)
     return `the new state cannot be served: the answer to ${question} is ${response.malformed}`
   if (isExpected(response, qtype, runtime.snapshot.services)) return undefined
-  return `the new state cannot be served: ${question} gives ${printRcode(response.rcode)}`
+  return `the new state cannot be served: ${question} gives ${formatRcode(response.rcode)}`
 }
 
 function isExpected({ rcode, answers }: Message, qtype: number, services: readonly Service[]): boolean {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { copyRecords } from '@windrose/answering'
 import { editHashOf, readConfiguration } from '@windrose/config'
-import { printName, printRr, readName } from '@windrose/dns'
+import { formatName, formatRr, readName } from '@windrose/dns'
 import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/dnssec'
 import { realMachine } from '@windrose/system'
 import { Blocks } from '@windrose/zone'
@@ -68,10 +68,10 @@ function write(state) {
 }
 
 function describeCompiled({ configuration, zones, bodies, copies, warnings }) {
-  const print = ({ words, octets }) => `${words} ${octets}`
-  const printAll = (list) => Array.from({ length: new Blocks(list).count }, (_, i) => print(new Blocks(list).at(i)))
-  const copied = copies.map(({ image, hash, serial }) => [print(image), hash, serial])
-  return [configuration, printAll(zones.images), printAll(bodies), copied, warnings]
+  const format = ({ words, octets }) => `${words} ${octets}`
+  const formatAll = (list) => Array.from({ length: new Blocks(list).count }, (_, i) => format(new Blocks(list).at(i)))
+  const copied = copies.map(({ image, hash, serial }) => [format(image), hash, serial])
+  return [configuration, formatAll(zones.images), formatAll(bodies), copied, warnings]
 }
 
 test('after any edits, a compilation that builds on the one before gives the result of a full one', async () => {
@@ -150,9 +150,11 @@ test('an exported zone has the records that it has when all zones are compiled',
       const { configuration, zones } = await readConfiguration(file)
       for (const one of zones) {
         const copy = copyZone(one, configuration.services, {}, NOW_MS / 1000)
-        const expected = [...copyRecords(copy, undefined, NOW_MS / 1000)].flat().map((record) => `${printRr(record)}\n`)
+        const expected = [...copyRecords(copy, undefined, NOW_MS / 1000)]
+          .flat()
+          .map((record) => `${formatRr(record)}\n`)
         let text = ''
-        for await (const lines of exportZone(machine, file, printName(one.apex), undefined, () => {})) text += lines
+        for await (const lines of exportZone(machine, file, formatName(one.apex), undefined, () => {})) text += lines
         assert.strictEqual(text, expected.join(''))
       }
     }),

@@ -1,5 +1,5 @@
 import { buildKey, type Configuration, type ConfiguredZone, type Secondaries } from '@windrose/config'
-import { isWithin, type Name, nameKey, printName, printRr } from '@windrose/dns'
+import { formatName, formatRr, isWithin, type Name, nameKey } from '@windrose/dns'
 import type { ZoneCopy } from '@windrose/nameserver'
 import type { Disk } from '@windrose/system'
 import type { Problem } from '@windrose/text'
@@ -72,7 +72,7 @@ export function findLostNames(zone: ConfiguredZone, services: Configuration['ser
   return lost.map(({ owner, position }) => ({
     severity: 'warning',
     position,
-    message: `secondaries have no address for ${printName(owner)}: its service has only names, and a CNAME record is not allowed there`,
+    message: `secondaries have no address for ${formatName(owner)}: its service has only names, and a CNAME record is not allowed there`,
   }))
 }
 
@@ -91,13 +91,13 @@ export function copyZone(
   cache: BuildCache = new BuildCache(),
   runTime: RunTimeRecords = new Map(),
 ): Omit<CompiledCopy, keyof Secondaries> {
-  const apex = printName(zone.apex).toLowerCase()
+  const apex = formatName(zone.apex).toLowerCase()
   const used = new Map<string, string>()
   const added = frozenRecords(zone, services, (key) => {
     used.set(key, textOf(runTime.get(key)))
     return runTime.get(key) ?? []
   })
-  const key = `copy ${buildKey([zone.key, added.map(printRr), zone.isSigned && nextDay(now)])}`
+  const key = `copy ${buildKey([zone.key, added.map(formatRr), zone.isSigned && nextDay(now)])}`
   const freeze = (): KeptCopy => {
     const frozen = freezeZone(zone, added)
     return { image: frozen.image, hash: hashCopy(zoneRecords(frozen), zone.isSigned, now) }

@@ -6,7 +6,7 @@ import {
   type RevisionFiles,
   readConfiguration,
 } from '@windrose/config'
-import { type Name, printName, printRr } from '@windrose/dns'
+import { formatName, formatRr, type Name } from '@windrose/dns'
 import type { Sign } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
 import type { Problem } from '@windrose/text'
@@ -45,7 +45,7 @@ export async function* exportZone(
   const runTime = runTimeRecordsWith(configuration, added)
   const copy = copyZone(zone, services, readSerials(disk, stateDir, now), now, undefined, runTime)
   for (const rrset of copyRecords(copy, sign, now)) {
-    yield rrset.map((record) => `${printRr(record)}\n`).join('')
+    yield rrset.map((record) => `${formatRr(record)}\n`).join('')
   }
   return undefined
 }
@@ -83,13 +83,13 @@ async function readZone(
     ? alone
     : await readServed(file, undefined, readAdded, readRevision)
   if (configuration === undefined) throw new ConfigurationRefused(problems)
-  const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
+  const zone = zones.find(({ apex }) => formatName(apex).toLowerCase() === wanted)
   if (zone !== undefined) return { configuration, zone, added }
-  if (configuration.transfers.some(({ apex }) => printName(apex).toLowerCase() === wanted))
+  if (configuration.transfers.some(({ apex }) => formatName(apex).toLowerCase() === wanted))
     throw new Error(
       `the records of ${wanted} come from a primary, and are not in ${file}: run this on a server that has transferred them`,
     )
-  const known = zones.map(({ apex }) => printName(apex)).join(', ')
+  const known = zones.map(({ apex }) => formatName(apex)).join(', ')
   throw new Error(`no zone ${wanted} in ${file}: expected one of ${known}`)
 }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
-import { printRr } from '@windrose/dns'
+import { formatRr } from '@windrose/dns'
 import { zoneRecords } from '@windrose/zone'
 import { findLostNames, warnOfLostNames } from './copy-zones.ts'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
@@ -37,7 +37,7 @@ zones:
     const { services } = configuration!
     const added = frozenRecords(zones[0]!, services)
     expect(freezeZone(zones[0]!, added)).toMatchObject({ steered: [], records: zones[0]!.records + added.length })
-    expect(added.map(printRr)).toEqual([
+    expect(added.map(formatRr)).toEqual([
       'www.example.org. 20 IN A 192.0.2.1',
       'www.example.org. 20 IN A 192.0.2.3',
       'www.example.org. 20 IN AAAA 2001:db8::3',
@@ -51,9 +51,9 @@ zones:
     const withAddresses = frozenRecords(zones[0]!, services, (key) =>
       key === 'addresses apex' ? [Uint8Array.of(192, 0, 2, 7)] : [],
     )
-    expect(withAddresses.map(printRr)).toEqual(['example.org. 30 IN A 192.0.2.7', ...added.map(printRr)])
+    expect(withAddresses.map(formatRr)).toEqual(['example.org. 30 IN A 192.0.2.7', ...added.map(formatRr)])
     const expireOf = (isSigned) =>
-      printRr([...zoneRecords(freezeZone({ ...zones[0], isSigned }, []))].find(({ rtype }) => rtype === 6))
+      formatRr([...zoneRecords(freezeZone({ ...zones[0], isSigned }, []))].find(({ rtype }) => rtype === 6))
         .split(' ')
         .at(-2)
     expect([false, true].map(expireOf)).toEqual(['3628800', '1036800'])

@@ -1,18 +1,18 @@
 import type { Configuration, ConfiguredZone } from '@windrose/config'
 import {
   equalNames,
+  formatName,
+  formatRr,
   isMadeBySigner,
   isWithin,
   type Name,
   nameInRdata,
   nameKey,
-  printName,
-  printRr,
   type Rr,
   Rtype,
 } from '@windrose/dns'
 import type { Family, Service } from '@windrose/steering'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { isChallenge, zoneRecords } from '@windrose/zone'
 import { frozenRecords } from './freeze-zone.ts'
 import { usualEndpoints } from './run-time-records.ts'
@@ -44,7 +44,7 @@ export function leavingZone(
   const answers = Map.groupBy(frozen, ({ owner }) => nameKey(owner))
 
   const list = (names: readonly Name[], text: string): string[] =>
-    names.length === 0 ? [] : [`${printFirst([...new Set(names.map((name) => printName(name)))], 20)}: ${text}`]
+    names.length === 0 ? [] : [`${formatFirst([...new Set(names.map((name) => formatName(name)))], 20)}: ${text}`]
   const owners = steered.map(({ owner }) => owner)
   const formerServers = written.filter(isOwnNs).map(({ rtype, rdata }) => nameInRdata(rtype, rdata)!)
   const notes = [
@@ -57,7 +57,7 @@ export function leavingZone(
       const targets = services[service] === undefined ? [] : usualEndpoints(services[service])
       const isLost = (target: Name): boolean => !own.some(({ rdata }) => equalNames(rdata, target))
       const lost = targets.filter(({ kind, target }) => kind === 'name' && isLost(target))
-      const names = [...new Set(lost.map(({ target }) => printName(target)))].join(', ')
+      const names = [...new Set(lost.map(({ target }) => formatName(target)))].join(', ')
       if (own.length > 0) return names === '' ? [] : list([owner], `no longer leads to ${names}`)
       const remedy =
         names === '' ? 'these files have no address for it' : `add an ALIAS record to ${names} at the provider`
@@ -73,15 +73,15 @@ export function leavingZone(
     ),
     ...(zone.steered.some(isChallenge) ? [CERTIFICATES] : []),
   ]
-  const head = `${printName(apex)} 3600 IN`
-  const primary = printName(nameServers[0]!)
-  const [, mailbox, serial] = printRr(written.find(({ rtype }) => rtype === Rtype.SOA)!)
+  const head = `${formatName(apex)} 3600 IN`
+  const primary = formatName(nameServers[0]!)
+  const [, mailbox, serial] = formatRr(written.find(({ rtype }) => rtype === Rtype.SOA)!)
     .split(' ')
     .slice(4)
   const records = [
     `${head} SOA ${primary} ${mailbox} ${serial} 7200 900 1209600 ${TTL_MIN}`,
-    ...nameServers.map((name) => `${head} NS ${printName(name)}`),
-    ...[...frozen, ...fixed].map((record) => printRr({ ...record, ttl: Math.max(record.ttl, TTL_MIN) })),
+    ...nameServers.map((name) => `${head} NS ${formatName(name)}`),
+    ...[...frozen, ...fixed].map((record) => formatRr({ ...record, ttl: Math.max(record.ttl, TTL_MIN) })),
   ]
   return { records, notes }
 }

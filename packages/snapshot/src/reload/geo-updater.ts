@@ -1,5 +1,5 @@
 import { nextPhaseAt } from '@windrose/geo'
-import { printPrefix } from '@windrose/ip'
+import { formatPrefix } from '@windrose/ip'
 import { type Cancel, type Clock, type Log, type Source, watchFiles } from '@windrose/system'
 import type { Compiled } from '../compile/compiled.ts'
 import type { LoadContext } from './compile-queue.ts'
@@ -75,7 +75,7 @@ export function followNetworks(
       const why = comment === '' ? '' : ` (${comment})`
       log.info(
         { event: 'network_expired' },
-        `network ${printPrefix(prefix)} expired: the geo databases locate its clients again${why}`,
+        `network ${formatPrefix(prefix)} expired: the geo databases locate its clients again${why}`,
       )
     }
   }

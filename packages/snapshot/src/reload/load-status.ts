@@ -1,5 +1,5 @@
 import type { Source } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Compiled } from '../compile/compiled.ts'
 import type { PendingZones } from './pending-zones.ts'
 import type { ReloadFailure } from './reload-outcome.ts'
@@ -53,7 +53,7 @@ export class LoadStatus {
     if (zones.length === 0) return undefined
     const why =
       'the configuration or its key files drop it, and the DS records that were last seen in the parent zone name it'
-    const message = `${printFirst(zones, 3)} is still signed with its former key: ${why}; "windrose reload" asks the parent again`
+    const message = `${formatFirst(zones, 3)} is still signed with its former key: ${why}; "windrose reload" asks the parent again`
     return { at: this.#startedAt, message, problems: [] }
   }
 

@@ -1,5 +1,5 @@
 import { createGrants } from '@windrose/core/control/access/grants'
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { AUTHORIZED, openApi, type TestApi, TOKEN } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture, startAgain } from '@windrose/server/testing/server'
 import { hashToken } from '@windrose/system'
@@ -27,7 +27,7 @@ function published(): Record<string, number> {
   const { challenges = new Map() } = server.served.current.snapshot
   return Object.fromEntries(
     [...challenges].map(([key, values]) => [
-      printName(Uint8Array.from(key, (c: string) => c.charCodeAt(0))),
+      formatName(Uint8Array.from(key, (c: string) => c.charCodeAt(0))),
       values.length,
     ]),
   )

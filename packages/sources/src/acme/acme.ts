@@ -1,7 +1,7 @@
 import type { ChallengeBody, ChallengesBody } from '@windrose/api'
 import { readChallengeName } from '@windrose/config'
-import { ApiError, authorOf, listServers, printTime, refuseExcess, type Server } from '@windrose/core'
-import { foldName, type Name, printName, ROOT } from '@windrose/dns'
+import { ApiError, authorOf, formatTime, listServers, refuseExcess, type Server } from '@windrose/core'
+import { foldName, formatName, type Name, ROOT } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'
 import { findChallengeRefusal } from './refuse-challenge.ts'
@@ -24,7 +24,7 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
       const author = authorOf(caller, named)
       const owner = readOwner(text)
       refuseExcess(served.current.compiled.configuration, caller, { name: owner })
-      const name = printName(owner)
+      const name = formatName(owner)
       const refusal = findChallengeRefusal(served.current.snapshot.zones, owner)
       if (refusal !== undefined) throw new ApiError(404, refusal)
       const known = challenges.inForce.findLast((challenge) => challenge.name === name && challenge.value === value)
@@ -54,7 +54,7 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
     const by = authorOf(caller, named)
     const owner = readOwner(text)
     refuseExcess(served.current.compiled.configuration, caller, { name: owner })
-    const name = printName(owner)
+    const name = formatName(owner)
     const cleared = challenges.inForce.filter((one) => one.name === name && (value ?? one.value) === one.value)
     // It may have expired.
     if (cleared.length === 0) return { cleared: [], servers: { have: [], missing: [] } }
@@ -75,5 +75,5 @@ function readOwner(text: string): Name {
 }
 
 function printChallenge({ name, value, author, createdAt, expiresAt }: Challenge): ChallengeBody {
-  return { name, value, author, createdAt: printTime(createdAt), expiresAt: printTime(expiresAt) }
+  return { name, value, author, createdAt: formatTime(createdAt), expiresAt: formatTime(expiresAt) }
 }

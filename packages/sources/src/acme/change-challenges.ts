@@ -55,11 +55,11 @@ export async function changeChallenges(
 export function findChallengeLimit({ fleet, host }: Server, author: string, count: number): string | undefined {
   const since = host.clock.wallMs() - DAY_MS
   const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > since)
-  const printLimit = (whose: string, max: number): string =>
+  const formatLimit = (whose: string, max: number): string =>
     `${whose} set ${max} records that ended less than a day ago: try again later`
   if (known.filter((one) => holderOf(one.author) === holderOf(author)).length + count > PER_AUTHOR_MAX)
-    return printLimit(`${author} has`, PER_AUTHOR_MAX)
-  return known.length + count > RECORDS_MAX ? printLimit('all callers together have', RECORDS_MAX) : undefined
+    return formatLimit(`${author} has`, PER_AUTHOR_MAX)
+  return known.length + count > RECORDS_MAX ? formatLimit('all callers together have', RECORDS_MAX) : undefined
 }
 
 const DAY_MS = 86_400_000

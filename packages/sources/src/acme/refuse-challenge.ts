@@ -1,4 +1,4 @@
-import { type Name, printName, Rtype } from '@windrose/dns'
+import { formatName, type Name, Rtype } from '@windrose/dns'
 import { ACME_SERVICE } from '@windrose/nameserver'
 import { Found, findName, lookupName, type ZoneSet } from '@windrose/zone'
 
@@ -6,7 +6,7 @@ import { Found, findName, lookupName, type ZoneSet } from '@windrose/zone'
 export function findChallengeRefusal(zones: ZoneSet, owner: Name): string | undefined {
   const { kind, service, wildcard } = lookupName(zones, owner, Rtype.TXT)
   if (service === ACME_SERVICE) return undefined
-  const name = printName(owner)
+  const name = formatName(owner)
   if (!name.toLowerCase().startsWith(PREFIX)) return `${name} is not an _acme-challenge name`
   const host = name.slice(PREFIX.length, -1)
   if (kind === Found.outside) return `${host} is not in a zone of this server`

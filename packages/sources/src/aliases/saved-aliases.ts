@@ -1,5 +1,5 @@
 import type { ServerBase } from '@windrose/core'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import type { AliasResolver, SavedAliases } from '@windrose/snapshot'
 import type { Log, StateFile } from '@windrose/system'
 
@@ -44,6 +44,6 @@ export function saveAliases(resolver: AliasResolver, file: StateFile, log: Log):
 
 function toStored({ key, addresses: known, resolvedAt }: AliasResolver['states'][number]): StoredAlias[] {
   if (known === undefined) return []
-  const addresses = [...known.ipv4, ...known.ipv6].map((address) => printAddress(address))
+  const addresses = [...known.ipv4, ...known.ipv6].map((address) => formatAddress(address))
   return [{ key, addresses, ttl: known.ttl, resolvedAt }]
 }

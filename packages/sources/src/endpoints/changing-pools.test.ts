@@ -1,5 +1,5 @@
 import { compareSettings } from '@windrose/config'
-import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { formatName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
 import { findTroubles } from '@windrose/drains/overrides/obstacles/find-troubles'
 import { IncidentInputsReader } from '@windrose/monitoring/incidents/inputs/incident-inputs'
 import { stepIncidents } from '@windrose/monitoring/incidents/step-incidents'
@@ -262,8 +262,8 @@ describe('SRV targets of later priorities', () => {
       ([host, priority]) => `_web. 1 SRV ${priority} 1 80 n${host}.\nn${host}. 1 A ${address(+host)}`,
     )
     const { records } = readMasterFile({ file: '', origin: ROOT, text: lines.join('\n') })
-    const answers = records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype)
-    const rcode = printName(qname) === failing ? Rcode.SERVFAIL : Rcode.NOERROR
+    const answers = records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype)
+    const rcode = formatName(qname) === failing ? Rcode.SERVFAIL : Rcode.NOERROR
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers }
   }
   const pool = () =>

@@ -1,7 +1,7 @@
 import type { Server, ServerBase } from '@windrose/core'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { TimeShare } from '@windrose/system'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { followDeclaredSources } from './declared/declared-sources.ts'
 import { followDeletedPools } from './deleted-pools.ts'
 import { followIdleHosts } from './idle-hosts.ts'
@@ -138,7 +138,7 @@ export function describeListChange({
   removed,
 }: Omit<ListChange, 'replaced' | 'before' | 'after'>): string {
   const some = (verb: string, addresses: readonly string[]): string[] =>
-    addresses.length === 0 ? [] : [`${verb} ${printFirst(addresses, SHOWN_MAX)}`]
+    addresses.length === 0 ? [] : [`${verb} ${formatFirst(addresses, SHOWN_MAX)}`]
   const what = [...some('added', added), ...some('removed', removed)].join('; ')
   const why = cause !== 'expired' ? list.author : added.length > 0 ? 'as a last resort' : 'expired'
   return `source ${list.source} of ${list.service}/${list.site} ${what} (${why})`

@@ -1,11 +1,11 @@
 import { type Configuration, findOtherTeam, teamsIn } from '@windrose/config'
-import { printOwner } from '@windrose/core'
+import { formatOwner } from '@windrose/core'
 import { teamOfAuthor } from '@windrose/system'
 import { hasEndpoints, type ListState } from './lists/list-state.ts'
 import type { SiteSource } from './lists/site-report.ts'
 import { type ListedEndpoint, listKey, type SourceList } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
-import { printSource } from './source-failures.ts'
+import { formatSource } from './source-failures.ts'
 
 /*
  * A list belongs to the team of its author, or else to the platform (T6). A pool has one list of each name, because the key of
@@ -49,7 +49,7 @@ export function findOtherOwner(
   const { list, listed } = known
   // The servers write the list of an SRV name on behalf of the service's owner.
   if (list.source.startsWith('srv:')) return undefined
-  const owned = `${printSource(listKey(list))} belongs to ${printOwner(list)}`
+  const owned = `${formatSource(listKey(list))} belongs to ${formatOwner(list)}`
   if (endpoints.length === 0) return `${owned}: ask its owner or an administrator to remove it`
   const addresses = new Set(endpoints.map(({ address }) => address))
   const isSame = listed.length === addresses.size && listed.every(({ address }) => addresses.has(address))

@@ -1,4 +1,4 @@
-import { containsAddress, printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { containsAddress, formatAddress, readAddress, readPrefix } from '@windrose/ip'
 import { isHostName, type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 
 /** An endpoint as a source gives it. */
@@ -36,7 +36,7 @@ export function readEndpoints(
       const host = JSON.stringify(routedHost.slice(0, 60))
       return { problem: `invalid routedHost ${host} of ${shown}: expected a DNS name such as www.example.com` }
     }
-    const address = printAddress(octets)
+    const address = formatAddress(octets)
     if (ready !== null) readiness.set(address, readiness.get(address) || ready)
     endpoints.set(address, {
       address,

@@ -47,7 +47,7 @@ export class SourceFailures {
     if (isLogged && !(known?.isLogged && known.reason === reason)) {
       this.#log.warn(
         { event: 'source_failed', service, site, source },
-        `${printSource(key)} failed${isPartial ? ' in part' : ', its last list stays'}: ${reason}`,
+        `${formatSource(key)} failed${isPartial ? ' in part' : ', its last list stays'}: ${reason}`,
       )
     }
     this.#failures.set(key, { service, site, source, reason, author, isSpare, isPartial, afterMs, since, at, isLogged })
@@ -82,7 +82,7 @@ export class SourceFailures {
 }
 
 /** `source asg of web/fra`, from the key of a list. */
-export function printSource(key: string): string {
+export function formatSource(key: string): string {
   const { service, site, endpoint: source } = parseEndpointId(key)
   if (!isSiteReport(service)) return `source ${source} of ${service}/${site}`
   const [, team] = service.split(':')

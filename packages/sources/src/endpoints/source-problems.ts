@@ -3,14 +3,14 @@ import { templateOf } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import { indexServices, type Served } from '@windrose/snapshot'
 import { findOverflow, teamOfAuthor } from '@windrose/system'
-import { parsePoolId, printFirst, printPlainCount, printSpan, serviceOfId } from '@windrose/text'
+import { formatFirst, formatPlainCount, formatSpan, parsePoolId, serviceOfId } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
 import { answeredOf, isEmptied, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
 import { GAP_MS } from './lists/peer-sync.ts'
 import { isSiteReport, latestReport, reportKey } from './lists/site-report.ts'
 import { listKey } from './lists/source-list.ts'
-import { printSource } from './source-failures.ts'
+import { formatSource } from './source-failures.ts'
 import type { WithSources } from './source-writer.ts'
 
 /** Finds sources that fail or whose endpoints stay without them. */
@@ -22,7 +22,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
     if (state === undefined || (staleAtOf(state) ?? Number.POSITIVE_INFINITY) > now) return
     found.set(isSiteReport(state.list.service) ? reportKey(state.list) : listKey(state.list), {
       author: state.list.author,
-      text: `has stopped reporting; ${printKept(state, now)}`,
+      text: `has stopped reporting; ${formatKept(state, now)}`,
     })
   }
   const lapsed = new Map<string, ListState[]>()
@@ -43,7 +43,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   for (const [key, { reason, author, isSpare, isPartial }] of failures.all) {
     const kept = isSiteReport(serviceOfId(key))
       ? 'keeping the lists that it has'
-      : printKept(registry.stateOf(key), now)
+      : formatKept(registry.stateOf(key), now)
     if (!isSpare)
       found.set(key, { author, text: isPartial ? `failed in part: ${reason}` : `failed: ${reason}; ${kept}` })
   }
@@ -55,7 +55,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
       level: 'warn',
       subject,
       about,
-      message: `${printSource(subject)} ${text}`,
+      message: `${formatSource(subject)} ${text}`,
       afterMs,
     }
   })
@@ -94,13 +94,13 @@ function describeKept(state: ListState, now: number): { text: string; afterMs?: 
   const { listed, held } = state
   if (listed.length > 0 && now - overdueAt(state) > GAP_MS) {
     return {
-      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} for a day at most, because this server has not had contact with all others`,
+      text: `has not renewed its lease; keeping ${formatPlainCount(listed.length, 'endpoint')} for a day at most, because this server has not had contact with all others`,
     }
   }
   const healthy = held.filter(({ failedAt }) => failedAt === undefined)
   const [first] = healthy
   if (first === undefined) return undefined
-  const keeping = `keeping ${printPlainCount(healthy.length, 'healthy endpoint')} for ${printSpan(first.until - now)}`
+  const keeping = `keeping ${formatPlainCount(healthy.length, 'healthy endpoint')} for ${formatSpan(first.until - now)}`
   if (first.hold === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
   // New endpoints need a moment for their first check.
   return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
@@ -121,7 +121,7 @@ function findEndingGrace(server: WithSources, now: number): readonly FoundProble
     health ??= registry.viewHealth()
     const last = ending.find(({ address }) => health!.isNeeded(list, address))
     if (last === undefined) continue
-    const message = `clients of ${list.service} lose their last healthy address in ${printSpan(Math.max(0, last.until - now))}: ${printSource(listKey(list))} has dropped it, and lists no healthy replacement`
+    const message = `clients of ${list.service} lose their last healthy address in ${formatSpan(Math.max(0, last.until - now))}: ${formatSource(listKey(list))} has dropped it, and lists no healthy replacement`
     found.set(list.service, { level: 'error', subject: list.service, about: { services: [list.service] }, message })
   }
   return [...found.values()]
@@ -134,20 +134,20 @@ function findLostHosts({ sources: { registry }, served }: WithSources): readonly
     ({ list: { service } }) => templateOf(templates, service) && !indexServices(services).has(service),
   )
   return [...Map.groupBy(lost, ({ list }) => list.service)].slice(0, LISTED_MAX).map(([subject, [first]]) => {
-    const message = `${subject} no longer resolves: ${printSource(listKey(first!.list))} still has this host, but no address for it`
+    const message = `${subject} no longer resolves: ${formatSource(listKey(first!.list))} still has this host, but no address for it`
     return { level: 'error', subject, about: { services: [subject] }, message }
   })
 }
 
 function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {
   const count = states.reduce((sum, state) => sum + answeredOf(state).length, 0)
-  const sources = printFirst([...new Set(states.map(({ list }) => list.source))], 3)
-  const message = `service ${service} has clients without a healthy listed endpoint; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
+  const sources = formatFirst([...new Set(states.map(({ list }) => list.source))], 3)
+  const message = `service ${service} has clients without a healthy listed endpoint; answering ${formatPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
   return { level: 'error', subject: service, about: { services: [service] }, message }
 }
 
-function printKept(state: ListState | undefined, now: number): string {
+function formatKept(state: ListState | undefined, now: number): string {
   return state === undefined
     ? 'it has no list yet'
-    : `keeping its list of ${printSpan(Math.max(0, now - state.seenAt))} ago`
+    : `keeping its list of ${formatSpan(Math.max(0, now - state.seenAt))} ago`
 }

@@ -1,13 +1,13 @@
 import type { Configuration, Grant } from '@windrose/config'
 import { ApiError, findExcess, isLimited, refuseExcess, type Server } from '@windrose/core'
 import type { ProbeTarget } from '@windrose/health'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 
 /** Endpoints with a check of type `push` report their own state here. The fleet shares it, and counts it in place of a probe. */
 export function startPushes({ routes, fleet, served }: Server): void {
   routes.add('PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, { caller, reply }) => {
     const octets = readAddress(endpoint)
-    const address = octets === undefined ? endpoint : printAddress(octets)
+    const address = octets === undefined ? endpoint : formatAddress(octets)
     const target = fleet.endpointIndex.targets.find((one) => one.check.name === check && one.address === address)
     if (target === undefined || target.check.type !== 'push') {
       throw new ApiError(404, `no push check "${check.slice(0, 100)}" with an endpoint "${endpoint.slice(0, 100)}"`)

@@ -1,6 +1,6 @@
 import { checkTsig, sendZone } from '@windrose/answering'
-import { Opcode, parseMessage, printName, printRcode, printRtype, Rclass, Rtype, readName } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
+import { formatName, formatRcode, formatRtype, Opcode, parseMessage, Rclass, Rtype, readName } from '@windrose/dns'
+import { formatAddress } from '@windrose/ip'
 import { ambientFrom, createGains, Exchange, Runtime, respond } from '@windrose/nameserver'
 import type { ServerFixture } from '@windrose/server/testing/server'
 import { composeUpdate } from './update-messages.ts'
@@ -21,7 +21,7 @@ export function updateClient(server: ServerFixture, key?: string) {
       const { packet } = composeUpdate(lines, { key, timeMs: now(), ...options })
       const response = parseMessage(await server.updates.answer({ packet, source: SOURCE, isTcp: true }))
       const data = response.edns?.options[0]?.data
-      return printRcode(response.rcode) + (data === undefined ? '' : ` ${Buffer.from(data.subarray(2))}`)
+      return formatRcode(response.rcode) + (data === undefined ? '' : ` ${Buffer.from(data.subarray(2))}`)
     },
     /** Asks `www A` as a thread gets it. */
     ask(question: string, { tcp = false, unheard, timeMs } = {}) {
@@ -37,7 +37,7 @@ export function updateClient(server: ServerFixture, key?: string) {
       return parseMessage(exchange.out.slice(0, respond(exchange, runtime)))
     },
     read: (question: string): string[] =>
-      client.ask(question).answers.map(({ ttl, rdata }) => `${ttl} ${printAddress(rdata)}`),
+      client.ask(question).answers.map(({ ttl, rdata }) => `${ttl} ${formatAddress(rdata)}`),
     /** The records as `www A 60 192.0.2.1` or `@ SOA`, by message; undefined if refused. Throws for a wrong signature. */
     transfer({
       zone = '@',
@@ -55,15 +55,15 @@ export function updateClient(server: ServerFixture, key?: string) {
       return [...messages].map((octets) => {
         const wrong = session?.check(octets)
         if (wrong !== undefined) throw new Error(wrong)
-        return parseMessage(octets).answers.map(printRecord)
+        return parseMessage(octets).answers.map(formatRecord)
       })
     },
   }
   return client
 }
 
-function printRecord({ owner, rtype, ttl, rdata }): string {
-  const name = printName(owner).replace(`.${ZONE}`, '').replace(ZONE, '@')
-  const data = rtype === Rtype.A || rtype === Rtype.AAAA ? ` ${ttl} ${printAddress(rdata)}` : ''
-  return `${name} ${printRtype(rtype)}${data}`
+function formatRecord({ owner, rtype, ttl, rdata }): string {
+  const name = formatName(owner).replace(`.${ZONE}`, '').replace(ZONE, '@')
+  const data = rtype === Rtype.A || rtype === Rtype.AAAA ? ` ${ttl} ${formatAddress(rdata)}` : ''
+  return `${name} ${formatRtype(rtype)}${data}`
 }

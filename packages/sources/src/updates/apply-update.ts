@@ -1,4 +1,4 @@
-import { canonicalRdata, type Name, printName, printRtype, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { canonicalRdata, formatName, formatRtype, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { InfoCode } from '@windrose/nameserver'
 import type { Update } from './read-update.ts'
 import { refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
@@ -58,7 +58,7 @@ export async function applyUpdate(update: Update, records: KeyRecords, inZone: Z
 /** The list that a record belongs to, or why the key may not set it. */
 function listFor({ owner, rtype }: Rr, records: KeyRecords): string | UpdateRefusal {
   if (rtype === Rtype.ANY || records.types.includes(rtype)) return records.listOf(owner)
-  const reason = `the key may change only ${records.types.map(printRtype).join(' and ')} records, not ${printRtype(rtype)}`
+  const reason = `the key may change only ${records.types.map(formatRtype).join(' and ')} records, not ${formatRtype(rtype)}`
   return refusal(Rcode.REFUSED, reason, InfoCode.NOT_SUPPORTED)
 }
 
@@ -76,7 +76,7 @@ function checkPrerequisites({ prerequisites }: Update, records: KeyRecords, inZo
     const name = listFor(prerequisite, records)
     const isOwn = typeof name === 'string'
     const isOfName = rtype === Rtype.ANY && kind !== 'equal'
-    const what = `${isOfName ? '' : `${printRtype(rtype)} `}records of ${printName(owner).toLowerCase()}`
+    const what = `${isOfName ? '' : `${formatRtype(rtype)} `}records of ${formatName(owner).toLowerCase()}`
     const rrset = rrsets.get(what) ?? (isOwn ? rrsetOf(records.read(name), rtype) : inZone(prerequisite)?.map(dataOf))
     if (rrset === undefined) return name as UpdateRefusal
     rrsets.set(what, rrset)

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Server } from '@windrose/core'
-import { foldName, type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { foldName, formatName, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
 import { changeChallenges, findChallengeLimit } from '../acme/change-challenges.ts'
 import { findChallengeRefusal } from '../acme/refuse-challenge.ts'
@@ -27,7 +27,7 @@ export class ChallengeRecords implements KeyRecords {
     const refused = checkOwner(this.#update, owner)
     if (refused !== undefined) return refused
     const reason = findChallengeRefusal(served.current.snapshot.zones, owner)
-    return reason === undefined ? printName(foldName(owner)) : prohibited(reason)
+    return reason === undefined ? formatName(foldName(owner)) : prohibited(reason)
   }
 
   read(name: string): RecordList {

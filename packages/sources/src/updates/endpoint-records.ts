@@ -1,5 +1,5 @@
-import { type Name, printName, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
-import { containsAddress, printAddress } from '@windrose/ip'
+import { formatName, type Name, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
+import { containsAddress, formatAddress } from '@windrose/ip'
 import { grantedHost, hostNameOf, templateOf } from '@windrose/nameserver'
 import { findOpenPool, indexServices } from '@windrose/snapshot'
 import { parseServiceReference } from '@windrose/text'
@@ -57,14 +57,14 @@ export class EndpointRecords implements KeyRecords {
     if (reference === undefined) {
       const isHost = templateOf(compiled.configuration.templates, hostNameOf(owner)) !== undefined
       const hint = isHost ? ': to create it, the key needs its pattern under "templates"' : ''
-      return prohibited(`${printName(owner)} is not steered to a service${hint}`)
+      return prohibited(`${formatName(owner)} is not steered to a service${hint}`)
     }
     // The addresses would be those of all names below the wildcard.
     if (found.wildcard)
-      return prohibited(`${printName(owner)} is steered only by a wildcard: update the wildcard itself`)
+      return prohibited(`${formatName(owner)} is steered only by a wildcard: update the wildcard itself`)
     const { service, site = this.#site } = parseServiceReference(reference)
     if (site !== this.#site)
-      return prohibited(`${printName(owner)} is steered to ${reference}, and the key is for ${this.#site}`)
+      return prohibited(`${formatName(owner)} is steered to ${reference}, and the key is for ${this.#site}`)
     const pool = findOpenPool(compiled.configuration, service, site)
     return 'problem' in pool ? prohibited(pool.problem) : service
   }
@@ -74,13 +74,13 @@ export class EndpointRecords implements KeyRecords {
   }
 
   textOf({ rdata }: Rr): string {
-    return rdata.length === 4 || rdata.length === 16 ? printAddress(rdata) : ''
+    return rdata.length === 4 || rdata.length === 16 ? formatAddress(rdata) : ''
   }
 
   checkNew({ rdata }: Rr): UpdateOutcome {
     const { networks } = this.#update.rule
     if (networks.length === 0 || networks.some((network) => containsAddress(network, rdata))) return undefined
-    return prohibited(`${printAddress(rdata)} is outside the "networks" of the key`)
+    return prohibited(`${formatAddress(rdata)} is outside the "networks" of the key`)
   }
 
   async replace(records: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome> {

@@ -1,4 +1,14 @@
-import { isMetaRtype, isWithin, type Message, type Name, printName, Rclass, Rcode, type Rr, Rtype } from '@windrose/dns'
+import {
+  formatName,
+  isMetaRtype,
+  isWithin,
+  type Message,
+  type Name,
+  Rclass,
+  Rcode,
+  type Rr,
+  Rtype,
+} from '@windrose/dns'
 import { InfoCode } from '@windrose/nameserver'
 import { refusal, type UpdateRefusal } from './update-outcome.ts'
 
@@ -30,7 +40,7 @@ export function readUpdate(zone: Name, { answers, authorities }: Message): Updat
     return refusal(Rcode.REFUSED, `${records.length} records: one message may have ${UPDATE_RECORDS_MAX}`)
   }
   const outside = records.find(({ owner }) => !isWithin(owner, zone))
-  if (outside !== undefined) return refusal(Rcode.NOTZONE, `${printName(outside.owner)} is not in ${printName(zone)}`)
+  if (outside !== undefined) return refusal(Rcode.NOTZONE, `${formatName(outside.owner)} is not in ${formatName(zone)}`)
   const prerequisites = answers.flatMap((rr) => withKind(rr, prerequisiteKind(rr)))
   const changes = authorities.flatMap((rr) => withKind(rr, changeKind(rr)))
   if (prerequisites.length + changes.length === records.length) return { prerequisites, changes }

@@ -1,5 +1,5 @@
 import type { UpdateRule } from '@windrose/config'
-import { type Name, nameKey, printName, Rcode } from '@windrose/dns'
+import { formatName, type Name, nameKey, Rcode } from '@windrose/dns'
 import type { Served } from '@windrose/snapshot'
 import { findName } from '@windrose/zone'
 import type { Update } from './read-update.ts'
@@ -17,10 +17,10 @@ export interface SignedUpdate {
 /** Refuses an update with a name that belongs to a zone below that of the rule. */
 export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites, changes }: Update): UpdateOutcome {
   const { snapshot, compiled } = served.current
-  const own = printName(apex).toLowerCase()
+  const own = formatName(apex).toLowerCase()
   for (const { owner } of [...prerequisites, ...changes]) {
     const zone = compiled.configuration.zones[findName(snapshot.zones, owner)?.zone ?? -1]?.apex
-    if (zone?.toLowerCase() !== own) return refusal(Rcode.NOTZONE, `${printName(owner)} belongs to the zone ${zone}`)
+    if (zone?.toLowerCase() !== own) return refusal(Rcode.NOTZONE, `${formatName(owner)} belongs to the zone ${zone}`)
   }
   return undefined
 }
@@ -29,5 +29,5 @@ export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites,
 export function checkOwner({ rule }: SignedUpdate, owner: Name): UpdateOutcome {
   if (rule.names === undefined || rule.names.includes(nameKey(owner))) return undefined
   const hosts = rule.templates === undefined ? '' : ', and is not a host of its "templates"'
-  return prohibited(`${printName(owner)} is not among the "names" of the key${hosts}`)
+  return prohibited(`${formatName(owner)} is not among the "names" of the key${hosts}`)
 }

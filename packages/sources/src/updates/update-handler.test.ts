@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseMessage, printRcode, Rclass, Rtype, readName } from '@windrose/dns'
+import { formatRcode, parseMessage, Rclass, Rtype, readName } from '@windrose/dns'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { composeUpdate, keyFile } from '../testing/update-messages.ts'
@@ -54,7 +54,7 @@ async function deliver(packet, writer = server.updates) {
   const response = parseMessage(octets)
   const data = response.edns?.options[0]?.data
   const error = data === undefined ? '' : ` ${data[1]} ${Buffer.from(data.subarray(2))}`
-  return { octets, response, published: printRcode(response.rcode) + error }
+  return { octets, response, published: formatRcode(response.rcode) + error }
 }
 
 const compose = (key, lines, options = {}) =>

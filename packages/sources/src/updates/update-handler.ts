@@ -1,6 +1,6 @@
 import { openQuery, RELAYED_MAX, type RelayedUpdate } from '@windrose/answering'
-import { equalNames, type Message, parseMessage, printName, printRcode, Rcode } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
+import { equalNames, formatName, formatRcode, type Message, parseMessage, Rcode } from '@windrose/dns'
+import { formatAddress } from '@windrose/ip'
 import { InfoCode, isSameKey, type TsigKey } from '@windrose/nameserver'
 import { Usage } from '@windrose/system'
 import type { WithSources } from '../endpoints/source-writer.ts'
@@ -35,14 +35,14 @@ export class UpdateHandler {
     if (tsig === undefined || key === undefined || session === undefined) return undefined
     const parsed = parseMessage(packet)
     const request = 'malformed' in parsed ? undefined : parsed
-    const keyName = printName(key.name).slice(0, -1)
+    const keyName = formatName(key.name).slice(0, -1)
     const signature = {
       keyName,
       mac: Buffer.from(tsig.mac).toString('hex'),
       signedBy: (tsig.timers.readUIntBE(0, 6) + 1) * 1000,
     }
     const report = (outcome: UpdateOutcome): UpdateOutcome => {
-      this.#report(outcome, keyName, request, printAddress(source))
+      this.#report(outcome, keyName, request, formatAddress(source))
       return outcome
     }
     const apply = (): Promise<UpdateOutcome> =>
@@ -72,7 +72,7 @@ export class UpdateHandler {
     if ('rcode' in name) return name
     const { served } = this.#server
     const { zones, updates } = served.current.compiled.configuration
-    const zone = printName(name).toLowerCase()
+    const zone = formatName(name).toLowerCase()
     const isServed = zones.some(({ apex }) => apex.toLowerCase() === zone)
     const rule = updates.find((one) => equalNames(one.apex, name) && isSameKey(one.key, key))
     if (rule === undefined) {
@@ -95,7 +95,7 @@ export class UpdateHandler {
   #report(outcome: UpdateOutcome, key: string, request: Message | undefined, client: string): void {
     const { log } = this.#server
     const [question] = request?.questions ?? []
-    const zone = question === undefined ? '' : printName(question.qname)
+    const zone = question === undefined ? '' : formatName(question.qname)
     const subject = `update ${zone && `of ${zone} `}by key ${key} from ${client}`
     if (outcome === undefined) {
       this.counts.applied++
@@ -103,7 +103,7 @@ export class UpdateHandler {
       return
     }
     this.counts.refused++
-    const rcode = printRcode(outcome.rcode)
+    const rcode = formatRcode(outcome.rcode)
     log.warn({ event: 'update_refused', zone, key, client, rcode }, `${subject} refused (${rcode}): ${outcome.reason}`)
   }
 }

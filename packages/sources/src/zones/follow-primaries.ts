@@ -1,6 +1,6 @@
 import { readTsigKey } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { nameKey, printName, readSoaTimes, type SoaTimes } from '@windrose/dns'
+import { formatName, nameKey, readSoaTimes, type SoaTimes } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Compiled } from '@windrose/snapshot'
@@ -37,7 +37,7 @@ export class FollowedZones {
 
   /** The transferred zone with this apex, in lower case with a final dot. */
   find(apex: string): SecondaryZone | undefined {
-    return [...this.#zones.values()].find(({ transfer }) => printName(transfer.apex).toLowerCase() === apex)?.secondary
+    return [...this.#zones.values()].find(({ transfer }) => formatName(transfer.apex).toLowerCase() === apex)?.secondary
   }
 
   #refreshNotified(): void {
@@ -58,7 +58,7 @@ export class FollowedZones {
     const { transfers } = configuration
     const zones = new Set(configuration.zones.map(({ apex }) => apex))
     // A copy with errors is not served, and has to be sent again.
-    const copies = transfers.filter(({ apex }) => zones.has(printName(apex)))
+    const copies = transfers.filter(({ apex }) => zones.has(formatName(apex)))
     this.#served = new Map(copies.map(({ file }) => [file, readSoaTimes(startOf(contents.get(file)))]))
     for (const [file, { secondary, transfer }] of this.#zones) {
       // Configurations are compiled again after each transfer, so compare by value.
@@ -90,7 +90,7 @@ export class FollowedZones {
 
   #take({ apex, file }: Transfer, { from, serial, text }: ZoneUpdate): void {
     const { log, loader } = this.#server
-    const zone = printName(apex)
+    const zone = formatName(apex)
     const message = `${zone} transferred from ${from.address} port ${from.port}: serial ${serial}`
     log.info({ event: 'zone_transferred', zone, primary: from.address, serial }, message)
     loader.pendingZones.set(new Map([...loader.pendingZones.current, [file, new TextEncoder().encode(text)]]))
@@ -100,14 +100,14 @@ export class FollowedZones {
     const { expiredZones } = this.#server.loader
     const expired = [...this.#zones.values()]
       .filter(({ secondary }) => secondary.isExpired)
-      .map(({ transfer }) => printName(transfer.apex))
+      .map(({ transfer }) => formatName(transfer.apex))
     if (expired.join() !== expiredZones.current.join()) expiredZones.set(expired)
   }
 
   #findFailingPrimaries(): readonly FoundProblem[] {
     return [...this.#zones.values()].flatMap(({ secondary: { failure, failures }, transfer }): FoundProblem[] => {
       if (failure !== undefined || failures.length === 0) return []
-      const zone = printName(transfer.apex)
+      const zone = formatName(transfer.apex)
       const message = `some primaries of ${zone} fail: ${failures.join('; ')}`
       // A primary that copies from another one lags for a moment after each change.
       return [{ level: 'warn', subject: zone, about: { zones: [zone] }, message, afterMs: 10_000 }]
@@ -118,7 +118,7 @@ export class FollowedZones {
     return [...this.#zones.values()].flatMap(({ secondary, transfer }) => {
       const { failure, serial, isExpired } = secondary
       if (failure === undefined) return []
-      const zone = printName(transfer.apex)
+      const zone = formatName(transfer.apex)
       const state =
         serial === undefined
           ? 'it is not served'

@@ -1,6 +1,6 @@
 import type { ZoneBody, ZonesBody } from '@windrose/api'
-import { printTime, type Server } from '@windrose/core'
-import { Algorithm, keyTag, printName, Rtype } from '@windrose/dns'
+import { formatTime, type Server } from '@windrose/core'
+import { Algorithm, formatName, keyTag, Rtype } from '@windrose/dns'
 import type { ZoneSigner } from '@windrose/nameserver'
 import { maxOf } from '@windrose/system'
 import { nodeRrset, openZones, ownerName, rrsetNode, rrsetRecords, type ZoneImage, zoneSoa } from '@windrose/zone'
@@ -13,12 +13,12 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const { configuration, zones, keys, copies } = served.current.compiled
   const images = new Map(
     [...openZones(zones)].map((image, i) => [
-      apexKey(printName(ownerName(image, zoneSoa(image)))),
+      apexKey(formatName(ownerName(image, zoneSoa(image)))),
       { image, signer: keys?.signers[i] },
     ]),
   )
   const summaries = new Map(configuration.zones.map((summary) => [apexKey(summary.apex), summary]))
-  const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(printName(transfer.apex)), transfer]))
+  const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(formatName(transfer.apex)), transfer]))
   const copyOf = new Map(copies.map((copy) => [copy.apex, copy]))
   const problems = new Map<string, ZoneBody['problems']>()
   for (const { about, level, message, isSymptom } of fleet.problems.all) {
@@ -45,7 +45,7 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
       primaries: (transfer?.primaries ?? []).map((primary) => {
         return { address: primary.address, port: primary.port, error: secondary?.failureOf(primary) ?? null }
       }),
-      refreshedAt: file === undefined ? null : printTime(file.mtimeMs),
+      refreshedAt: file === undefined ? null : formatTime(file.mtimeMs),
       secondaries:
         copy === undefined
           ? null
@@ -87,7 +87,7 @@ function keysOf(image: ZoneImage, signer: ZoneSigner | undefined): ZoneBody['key
       algorithm: ALGORITHM_NAMES.get(algorithm) ?? String(algorithm),
       role: !isEntry ? 'ZSK' : asZoneKey === undefined ? 'KSK' : 'CSK',
       isSigning: signing !== undefined,
-      removedAt: signing?.withdrawnAt === undefined ? null : printTime(signing.withdrawnAt * 1000),
+      removedAt: signing?.withdrawnAt === undefined ? null : formatTime(signing.withdrawnAt * 1000),
     }
   })
 }

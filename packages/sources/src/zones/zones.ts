@@ -1,5 +1,5 @@
-import { ApiError, authorOf, printTime, type Server } from '@windrose/core'
-import { printName } from '@windrose/dns'
+import { ApiError, authorOf, formatTime, type Server } from '@windrose/core'
+import { formatName } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import type { Compiled } from '@windrose/snapshot'
 import { feedSecondaries } from './feed-secondaries.ts'
@@ -45,7 +45,7 @@ export function startZones(server: Server): void {
  * would become unready at once.
  */
 function waitForZones({ readiness, served }: Server): void {
-  const missing = (): readonly string[] => served.current.snapshot.awaited?.map((apex) => printName(apex)) ?? []
+  const missing = (): readonly string[] => served.current.snapshot.awaited?.map((apex) => formatName(apex)) ?? []
   let awaited = missing()
   readiness.waitFor('zones', () => {
     awaited = awaited.filter((zone) => missing().includes(zone))
@@ -54,7 +54,7 @@ function waitForZones({ readiness, served }: Server): void {
 }
 
 function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): FoundProblem {
-  const date = printTime(at).slice(0, 10)
+  const date = formatTime(at).slice(0, 10)
   const message = `the DNSSEC key of ${zone} ends on ${date} and has no successor: run windrose keys dnssec rollover`
   return { level: 'warn', subject: zone, about: { zones: [zone] }, message }
 }

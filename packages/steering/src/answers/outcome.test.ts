@@ -38,7 +38,7 @@ function decision(
 /** Two endpoints for each site. */
 const siteOf = ({ index }: Endpoint): number => index >> 1
 const outcome = (...parts: Parameters<typeof decision>): Outcome => outcomeOf(decision(...parts), siteOf)
-const print = (moves: readonly Move[]): string[] => moves.map(({ from, to, share }) => `${from}>${to} ${share}`).sort()
+const format = (moves: readonly Move[]): string[] => moves.map(({ from, to, share }) => `${from}>${to} ${share}`).sort()
 
 describe('an outcome', () => {
   test('the clients of an answer count evenly for its addresses, in whatever order they are', () => {
@@ -98,7 +98,7 @@ describe('moves', () => {
       [0.2, 4],
     ])
     expect(
-      print(
+      format(
         movesBetween(
           before,
           outcome([
@@ -111,7 +111,7 @@ describe('moves', () => {
       ),
     ).toEqual(['0>0 0.5', '1>1 0.3', '2>2 0.2'])
     expect(
-      print(
+      format(
         movesBetween(
           before,
           outcome([
@@ -122,7 +122,7 @@ describe('moves', () => {
         ),
       ),
     ).toEqual(['0>1 0.325', '0>2 0.175', '1>1 0.3', '2>2 0.2'])
-    expect(print(movesBetween(before, outcome([]), true))).toEqual(['0>-1 0.5', '1>-1 0.3', '2>-1 0.2'])
+    expect(format(movesBetween(before, outcome([]), true))).toEqual(['0>-1 0.5', '1>-1 0.3', '2>-1 0.2'])
   })
 
   test('clients with fixed buckets move with their buckets, even if the shares stay the same', () => {
@@ -132,9 +132,9 @@ describe('moves', () => {
     ] as const
     const one = outcome(halves, [0, 1])
     const other = outcome(halves, [1, 0])
-    expect(print(movesBetween(one, other, true))).toEqual(['0>1 0.5', '1>0 0.5'])
-    expect(print(movesBetween(one, one, true))).toEqual(['0>0 0.5', '1>1 0.5'])
-    expect(print(movesBetween(one, other, false))).toEqual(['0>0 0.5', '1>1 0.5'])
+    expect(format(movesBetween(one, other, true))).toEqual(['0>1 0.5', '1>0 0.5'])
+    expect(format(movesBetween(one, one, true))).toEqual(['0>0 0.5', '1>1 0.5'])
+    expect(format(movesBetween(one, other, false))).toEqual(['0>0 0.5', '1>1 0.5'])
   })
 
   test('a bucket that changes one of its two addresses moves half of its clients', () => {
@@ -147,7 +147,7 @@ describe('moves', () => {
         [0, 1],
       ),
     )
-    expect(print(movesBetween(one, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
+    expect(format(movesBetween(one, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
   })
 
   test('for any two decisions the moves add up to the shares, and as many clients as possible stay', async () => {
@@ -213,6 +213,6 @@ test('clients are followed from a bucket to its fine parts', () => {
   // The first part of each bucket goes to a third site.
   const table = new Int32Array(BUCKETS * 64).map((_, fine) => (fine % 64 === 0 ? 2 : (fine >> 6) % 2))
   const buckets = { table, splits: [0, 1, 2].map((site) => new Map([[site, 1]])) }
-  const moves = print(movesBetween(coarse, { shares: new Map(), buckets }, true))
+  const moves = format(movesBetween(coarse, { shares: new Map(), buckets }, true))
   expect(moves).toEqual([`0>0 ${63 / 128}`, `0>2 ${1 / 128}`, `1>1 ${63 / 128}`, `1>2 ${1 / 128}`])
 })

@@ -1,4 +1,4 @@
-import { printPrecisePercent } from '@windrose/text'
+import { formatPrecisePercent } from '@windrose/text'
 import type { Decision, TraceLine } from '../decision.ts'
 import type { EndpointHealth } from '../health/endpoint-health.ts'
 import {
@@ -29,12 +29,12 @@ export function traceCandidates(service: Service, family: Family): readonly Trac
     }
     const endpoints = pool.endpoints.filter((endpoint) => servesFamily(endpoint, family))
     const text = endpoints.length === 0 ? `no ${FAMILIES[family]} endpoint` : listLabels(endpoints)
-    return [text, ...printSources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
+    return [text, ...formatSources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
   })
 }
 
 /** Where the endpoints come from that are not in the configuration. */
-function printSources(endpoints: readonly Endpoint[]): readonly string[] {
+function formatSources(endpoints: readonly Endpoint[]): readonly string[] {
   const bySource = new Map<string, Endpoint[]>()
   for (const endpoint of endpoints) {
     const { source } = endpoint
@@ -184,7 +184,7 @@ const SKIPPED = 'it is skipped while another pool has enough'
 function keeping(share: number): string {
   return share === 1
     ? 'its healthy endpoints serve beside the others of its tier'
-    : `it keeps ${printPrecisePercent(share)} of its clients`
+    : `it keeps ${formatPrecisePercent(share)} of its clients`
 }
 
 /** The limit that a pool in panic is below. */

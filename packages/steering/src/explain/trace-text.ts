@@ -1,9 +1,9 @@
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Endpoint } from '../service.ts'
 
 /** Lists texts in one line; of a long list only the first few. */
 export function listTexts(texts: readonly string[]): string {
-  return printFirst(texts, LISTED)
+  return formatFirst(texts, LISTED)
 }
 
 export function listLabels(endpoints: readonly Endpoint[]): string {

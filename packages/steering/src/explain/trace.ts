@@ -1,4 +1,4 @@
-import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
+import { formatMore, formatNumber, formatPrecisePercent } from '@windrose/text'
 import { type Choice, hasOnlyDead, isAmongHeld, isAmongTeamDrains } from '../answers/choice.ts'
 import { answerLength } from '../answers/circle.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
@@ -110,13 +110,13 @@ function traceClient({ service, client, health }: SteeringQuestion, { plan }: Fi
   }
   return [
     ...(service.byResolver ? [byResolver] : []),
-    { stage: 'client', text: printView(client.view, health.vantages) },
+    { stage: 'client', text: formatView(client.view, health.vantages) },
     { stage: 'client', text: `${area}; sites: ${order}` },
     ...areas.map((text): TraceLine => ({ stage: 'client', text })),
   ]
 }
 
-function printView(view: number, vantages: readonly string[]): string {
+function formatView(view: number, vantages: readonly string[]): string {
   if (view === 0) return 'health is judged by all vantages together'
   const vantage = vantages[view - 1]
   return vantage === undefined
@@ -202,13 +202,13 @@ function listConditions(tier: Tier): string {
 function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
   const lines: string[] = []
   if (spill.taken.size > 0) {
-    const parts = [...spill.taken].map(([{ pool }, share]) => `${printPrecisePercent(share)} to ${pool.siteName}`)
+    const parts = [...spill.taken].map(([{ pool }, share]) => `${formatPrecisePercent(share)} to ${pool.siteName}`)
     lines.push(`sites are full: ${listTexts(parts)}`)
   }
   if (plan.trickle > 0 && choice.basis === 'up') {
     const tier = backup < 0 ? '' : `tier ${backup + 1} (${listSites(plan.tiers[backup]!)})`
     lines.push(
-      backup < 0 ? 'no healthy tier can take the trickle' : `${printPrecisePercent(plan.trickle)} trickles to ${tier}`,
+      backup < 0 ? 'no healthy tier can take the trickle' : `${formatPrecisePercent(plan.trickle)} trickles to ${tier}`,
     )
   }
   if (lines.length === 0) lines.push('no load is moved to another site')
@@ -232,7 +232,7 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
       ? plan.draw === 'round_robin'
         ? 'picked at random'
         : 'picked at random by weight'
-      : `by the client's bucket of ${printNumber(outcome.buckets?.length ?? BUCKETS)}, filled by weight`
+      : `by the client's bucket of ${formatNumber(outcome.buckets?.length ?? BUCKETS)}, filled by weight`
   return [{ stage: 'order', text: `by hash: ${names}; ${how}` }, ...ramps]
 }
 
@@ -255,7 +255,7 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
   const max = Number.isFinite(service.answers) ? service.answers : 'all'
   const why = name ? ' (a CNAME is answered alone)' : service.answers < size ? '' : ` (answers: ${max})`
-  const shares = variants.map((variant) => `${printPrecisePercent(variant.share)} ${printAnswer(variant)}`)
+  const shares = variants.map((variant) => `${formatPrecisePercent(variant.share)} ${formatAnswer(variant)}`)
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
   const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }, ...traceShuffle(variants)]
@@ -271,16 +271,16 @@ function traceShuffle(variants: readonly Variant[]): TraceLine[] {
   // The addresses of an alias have no order of their own.
   const shares = [...shuffledShares(variants)].filter(([{ addressOf }]) => addressOf === undefined)
   if (shares.every(([{ index }, share]) => Math.abs(share - (asFirst.get(index) ?? 0)) <= share * NOTICEABLE)) return []
-  const parts = shares.map(([{ label }, share]) => `${printPrecisePercent(share)} ${label}`)
+  const parts = shares.map(([{ label }, share]) => `${formatPrecisePercent(share)} ${label}`)
   return [{ stage: 'answers', text: `resolvers may shuffle an answer; clients then use ${listTexts(parts)}` }]
 }
 
 /** Tables of buckets miss a share by less than this part of it. */
 const NOTICEABLE = 0.1
 
-function printAnswer(variant: Variant): string {
+function formatAnswer(variant: Variant): string {
   const labels = variant.endpoints.slice(0, ANSWERS_MAX).map(({ label }) => label)
-  return labels.length === 0 ? 'no address' : labels.join(' ') + printMore(answerLength(variant) - labels.length)
+  return labels.length === 0 ? 'no address' : labels.join(' ') + formatMore(answerLength(variant) - labels.length)
 }
 
 function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: Findings): TraceLine[] {

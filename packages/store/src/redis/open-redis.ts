@@ -218,12 +218,12 @@ class RedisStore implements Store {
   }
 
   /** Leaves out advice that another problem already has. */
-  #printProblems(): string {
+  #formatProblems(): string {
     const all = [...this.#problems.values()]
     return all.filter((one) => !all.some((other) => other.includes(`(${one})`))).join('; ')
   }
 
-  #setLink(up: boolean, reason: string = this.#printProblems()): void {
+  #setLink(up: boolean, reason: string = this.#formatProblems()): void {
     if (up === this.#link.up && reason === this.#link.reason) return
     this.#link = { up, since: up === this.#link.up ? this.#link.since : this.#machine.clock.wallMs(), reason }
   }

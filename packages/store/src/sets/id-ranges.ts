@@ -46,7 +46,7 @@ export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges
 }
 
 /** `FIRST`, `FIRST-LAST`, or either with `@UNTIL`. */
-export function printRange({ first, last, until }: IdRange): string {
+export function formatRange({ first, last, until }: IdRange): string {
   const end = Number.isFinite(until) ? `@${Math.max(0, Math.ceil(until))}` : ''
   return `${idOfNumber(first)}${last === first ? '' : `-${idOfNumber(last)}`}${end}`
 }

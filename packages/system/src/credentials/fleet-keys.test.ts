@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { followFile } from '../file-watcher.ts'
 import { instantDisk } from '../testing/instant-disk.ts'
 import { TestClock } from '../testing/test-clock.ts'
-import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
-import { printPublicKey, readPrivateKey } from './signing-key.ts'
+import { formatFleetKeys, readFleetKeys } from './fleet-keys.ts'
+import { formatPublicKey, readPrivateKey } from './signing-key.ts'
 
 const [one, two, three] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').publicKey) as [
   KeyObject,
@@ -19,10 +19,10 @@ test('fleet.yaml is read as it is printed', () => {
     ['server:ams/ns1', [one, two]],
     ['agent:sin/probe-1', [three]],
   ])
-  const read = readFleetKeys(printFleetKeys(keys))
-  expect([...(read as typeof keys)].map(([member, own]) => [member, own.map(printPublicKey)])).toEqual([
-    ['server:ams/ns1', [one, two].map(printPublicKey)],
-    ['agent:sin/probe-1', [printPublicKey(three)]],
+  const read = readFleetKeys(formatFleetKeys(keys))
+  expect([...(read as typeof keys)].map(([member, own]) => [member, own.map(formatPublicKey)])).toEqual([
+    ['server:ams/ns1', [one, two].map(formatPublicKey)],
+    ['agent:sin/probe-1', [formatPublicKey(three)]],
   ])
   expect(readFleetKeys('')).toEqual(new Map())
 })

@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { parse } from 'yaml'
-import { printPublicKey, readPublicKey } from './signing-key.ts'
+import { formatPublicKey, readPublicKey } from './signing-key.ts'
 import { isName, readWriterKey } from './writer.ts'
 
 /**
@@ -59,13 +59,13 @@ function isMapping(value: unknown): value is object {
 }
 
 /** Prints keys in the format that readFleetKeys reads. */
-export function printFleetKeys(keys: FleetKeys): string {
+export function formatFleetKeys(keys: FleetKeys): string {
   const lines = (['server', 'agent'] as const).flatMap((kind) => {
     const members = [...keys].filter(([writer]) => writer.startsWith(`${kind}:`)).sort(([a], [b]) => (a < b ? -1 : 1))
     if (members.length === 0) return []
-    const print = ([writer, own]: (typeof members)[number]) =>
-      `  ${writer.slice(kind.length + 1)}: [${own.map((key) => `"${printPublicKey(key)}"`).join(', ')}]`
-    return [`${kind}s:`, ...members.map(print)]
+    const format = ([writer, own]: (typeof members)[number]) =>
+      `  ${writer.slice(kind.length + 1)}: [${own.map((key) => `"${formatPublicKey(key)}"`).join(', ')}]`
+    return [`${kind}s:`, ...members.map(format)]
   })
   return `${lines.join('\n')}\n`
 }

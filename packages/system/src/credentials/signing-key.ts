@@ -13,12 +13,12 @@ export function readPrivateKey(pem: string): KeyObject | { readonly problem: str
 }
 
 /** The 32 octets of a public key, or of the public half of a private one, in base64. */
-export function printPublicKey(key: KeyObject): string {
+export function formatPublicKey(key: KeyObject): string {
   const publicKey = key.type === 'public' ? key : createPublicKey(key as never)
   return publicKey.export({ format: 'der', type: 'spki' }).subarray(PUBLIC_DER.length).toString('base64')
 }
 
-/** Reads a public key as printPublicKey prints it; undefined for any other text. */
+/** Reads a public key as formatPublicKey prints it; undefined for any other text. */
 export function readPublicKey(base64: string): KeyObject | undefined {
   const octets = Buffer.from(base64, 'base64')
   if (octets.length !== 32) return undefined

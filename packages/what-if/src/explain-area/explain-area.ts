@@ -1,7 +1,7 @@
 import type { AreaExplanationBody, ExplanationBody } from '@windrose/api'
-import { printName, printRtype, Rtype } from '@windrose/dns'
-import { type AreaMatcher, printMatcher } from '@windrose/geo'
-import { type Prefix, printAddress } from '@windrose/ip'
+import { formatName, formatRtype, Rtype } from '@windrose/dns'
+import { type AreaMatcher, formatMatcher } from '@windrose/geo'
+import { formatAddress, type Prefix } from '@windrose/ip'
 import { lastDecided, sitesOf } from '@windrose/messages'
 import type { ClientMap } from '@windrose/steering'
 import { type ClientQuestion, DatabaseReaders, type ExplainedState, explainQuestion } from '../explain.ts'
@@ -51,10 +51,10 @@ export function explainArea(
   }))
   return {
     question: {
-      name: printName(question.qname),
-      type: printRtype(question.qtype),
-      client: printMatcher(area),
-      resolver: printAddress(question.resolver),
+      name: formatName(question.qname),
+      type: formatRtype(question.qtype),
+      client: formatMatcher(area),
+      resolver: formatAddress(question.resolver),
     },
     units: all,
     classes: explained.slice(0, classes),

@@ -1,4 +1,4 @@
-import { BinaryTrie, buildPrefixTrie, findClass, type Prefix, printPrefix } from '@windrose/ip'
+import { BinaryTrie, buildPrefixTrie, findClass, formatPrefix, type Prefix } from '@windrose/ip'
 import { type ClientMap, UNPLACED } from '@windrose/steering'
 import fc from 'fast-check'
 import { groupClients } from './group-clients.ts'
@@ -64,5 +64,5 @@ test('the example is a network as a resolver names it, in the longest run of add
   const root = ['80.1.2.3/32', '81.0.0.0/9'].reduce((laid, text) => trie.withPrefix(laid, prefix(text), 1), 0)
   const [group] = groupClients({ space: { trie, ipv4: root, ipv6: 0 }, members: new Set([1]) }, [])
   expect(group!.units).toEqual({ ipv4: 2 ** 15 + 1 / 256, ipv6: 0 })
-  expect(printPrefix(group!.example)).toBe('81.0.0.0/24')
+  expect(formatPrefix(group!.example)).toBe('81.0.0.0/24')
 })

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { PlanBody } from '@windrose/api'
 import { aliasNames } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
-import { printFirst, printWholePercent } from '@windrose/text'
+import { formatFirst, formatWholePercent } from '@windrose/text'
 import type { ComparedStates, PresentState } from '../compare-states.ts'
 import type { Side } from '../side.ts'
 import type { ServiceMovement } from './plan-moves.ts'
@@ -24,7 +24,7 @@ export function doubtMoves(
 ): readonly string[] {
   if (!changed) return []
   const about = (names: readonly string[], what: string): string[] =>
-    names.length === 0 ? [] : [`${printFirst([...new Set(names)], 5)}: ${what}`]
+    names.length === 0 ? [] : [`${formatFirst([...new Set(names)], 5)}: ${what}`]
   const resolved = new Set(aliasesOf(before).map(({ key }) => key))
   const aliases = aliasesOf(after).flatMap(({ key, text }) => (resolved.has(key) ? [] : text))
   const relocated = pairs.flatMap(({ before: was, after: is }) =>
@@ -60,7 +60,7 @@ const HELD = 0.9
 function doubtEstimate({ body, queriesAtMost = 0 }: ServiceMovement): readonly string[] {
   if (queriesAtMost <= body.moved + 0.001) return []
   const how = 'the change splits clients whose queries are counted together, so population divides these queries'
-  return [`${body.service}: ${how}; up to ${printWholePercent(queriesAtMost)} of recent queries may move`]
+  return [`${body.service}: ${how}; up to ${formatWholePercent(queriesAtMost)} of recent queries may move`]
 }
 
 function aliasesOf({ configuration, snapshot }: Side): ReturnType<typeof aliasNames> {

@@ -1,5 +1,5 @@
 import type { PlannedRecordsBody } from '@windrose/api'
-import { printName, printRdata, printRtype, Rtype } from '@windrose/dns'
+import { formatName, formatRdata, formatRtype, Rtype } from '@windrose/dns'
 import {
   nodeOwner,
   openZones,
@@ -39,10 +39,10 @@ export function planRecords(
   const first = differing.sort((a, b) => a.rank - b.rank).slice(0, max)
   const records = first.map(({ key, from, to }) => {
     const [name = '', rtype] = key.split('\n')
-    const old = printRecords(from)
-    const now = printRecords(to)
+    const old = formatRecords(from)
+    const now = formatRecords(to)
     const changed = { before: without(old, now), after: without(now, old) }
-    return { name, type: printRtype(Number(rtype)), ...changed, isRemoved: to === undefined }
+    return { name, type: formatRtype(Number(rtype)), ...changed, isRemoved: to === undefined }
   })
   return { records, leftOut: differing.length - first.length }
 }
@@ -54,7 +54,7 @@ interface Rrset {
 
 /** The zones by their apexes, which are the first names in their images. */
 export function byApex(zones: ZoneSet): ReadonlyMap<string, ZoneImage> {
-  return new Map([...openZones(zones)].map((image) => [printName(image.octets, 0).toLowerCase(), image]))
+  return new Map([...openZones(zones)].map((image) => [formatName(image.octets, 0).toLowerCase(), image]))
 }
 
 /** Whether two images have the same octets. */
@@ -74,7 +74,7 @@ function rrsetsOf(image: ZoneImage | undefined): ReadonlyMap<string, Rrset> {
   for (let rrset = 0; image !== undefined && rrset < rrsetCount(image); rrset++) {
     const rtype = rrsetType(image, rrset)
     if (MADE.has(rtype)) continue
-    const name = printName(image.octets, nodeOwner(image, rrsetNode(image, rrset))).toLowerCase()
+    const name = formatName(image.octets, nodeOwner(image, rrsetNode(image, rrset))).toLowerCase()
     rrsets.set(`${name}\n${rtype}`, { image, rrset })
   }
   return rrsets
@@ -92,9 +92,9 @@ function contentOf({ image, rrset }: Rrset): string {
   return `${rrsetTtl(image, rrset)} ${all.sort()}`
 }
 
-function printRecords(set: Rrset | undefined): readonly string[] {
+function formatRecords(set: Rrset | undefined): readonly string[] {
   if (set === undefined) return []
-  return rrsetRecords(set.image, set.rrset).map(({ ttl, rtype, rdata }) => `${ttl} ${printRdata(rtype, rdata)}`)
+  return rrsetRecords(set.image, set.rrset).map(({ ttl, rtype, rdata }) => `${ttl} ${formatRdata(rtype, rdata)}`)
 }
 
 function without(records: readonly string[], others: readonly string[]): readonly string[] {

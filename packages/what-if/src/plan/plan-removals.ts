@@ -1,4 +1,4 @@
-import { printName, Rtype } from '@windrose/dns'
+import { formatName, Rtype } from '@windrose/dns'
 import { ACME_SERVICE } from '@windrose/nameserver'
 import {
   findName,
@@ -32,7 +32,7 @@ export function planRemovals(
       const name = nodeName(image, node)
       const was = answerOf(before, name)
       const is = answerOf(after, name)
-      if (was !== undefined && is !== was && is !== 'records') namesGone.push(printName(name).toLowerCase())
+      if (was !== undefined && is !== was && is !== 'records') namesGone.push(formatName(name).toLowerCase())
     }
   }
   return { zonesGone, namesGone: [...new Set(namesGone)] }

@@ -12,7 +12,7 @@ import {
 } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
 import type { Problem } from '@windrose/text'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import type { Clock } from '../clock.ts'
 import {
   type ComparedStates,
@@ -142,7 +142,7 @@ function noteSecretLeaks(after: Configuration, added: readonly AddedEndpoint[]):
     .slice(0, LISTED_MAX)
     .map(
       ([service, all]) =>
-        `${service} would ignore ${printPlainCount(all.length, 'endpoint')} of sources: ${all[0]!.why}`,
+        `${service} would ignore ${formatPlainCount(all.length, 'endpoint')} of sources: ${all[0]!.why}`,
     )
 }
 

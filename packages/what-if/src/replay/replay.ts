@@ -1,6 +1,6 @@
 import type { ChangedAspect, ReplayBody, ReplayedAnswerBody, ReplayedChangeBody, ReplayedNameBody } from '@windrose/api'
-import { type Message, nameKey, printName, printRcode, printRdata, printRtype, Rtype } from '@windrose/dns'
-import { printAddress, printPrefix } from '@windrose/ip'
+import { formatName, formatRcode, formatRdata, formatRtype, type Message, nameKey, Rtype } from '@windrose/dns'
+import { formatAddress, formatPrefix } from '@windrose/ip'
 import { type ComposedQuestion, composeQuestion, DryRun, type LikelyAnswer, type Snapshot } from '@windrose/nameserver'
 import { QueryLogReader, type RecordedQuery } from '../read-query-log.ts'
 
@@ -123,8 +123,8 @@ class NameTally {
   print(): ReplayedNameBody {
     const changes = [...this.#changes.values()].sort((a, b) => b.queries - a.queries)
     return {
-      name: printName(this.#query.qname),
-      type: printRtype(this.#query.qtype),
+      name: formatName(this.#query.qname),
+      type: formatRtype(this.#query.qtype),
       queries: this.#queries,
       changed: this.#changed,
       changes: changes.slice(0, CHANGES_MAX),
@@ -148,7 +148,7 @@ function pick(aspects: readonly ChangedAspect[], { sets, scope }: ReplayedAnswer
 }
 
 function exampleOf({ line, client, resolver }: RecordedQuery): ReplayedChangeBody['examples'][number] {
-  return { line, client: client === undefined ? null : printPrefix(client), resolver: printAddress(resolver) }
+  return { line, client: client === undefined ? null : formatPrefix(client), resolver: formatAddress(resolver) }
 }
 
 function questionKey({ qname, qtype }: RecordedQuery): string {
@@ -174,7 +174,7 @@ function answerSets(answers: readonly LikelyAnswer[]): AnswerSets {
   for (const { share, response } of answers) {
     rcodes.add(response.rcode)
     for (const record of response.answers) ttl = Math.min(ttl ?? record.ttl, record.ttl)
-    const set = printSet(response)
+    const set = formatSet(response)
     const key = set.join('\n')
     const known = shares.get(key)
     if (known === undefined) shares.set(key, { share, set })
@@ -187,17 +187,17 @@ function answerSets(answers: readonly LikelyAnswer[]): AnswerSets {
     .map(([key, { share }]) => `${key} ${roundShare(share)}`)
     .sort()
     .join('\n')
-  return { rcode: [...rcodes].map(printRcode).sort().join(' or ') || 'none', records, ttl, recordsKey }
+  return { rcode: [...rcodes].map(formatRcode).sort().join(' or ') || 'none', records, ttl, recordsKey }
 }
 
 /** The answer section, sorted; for a referral the name servers in the authority section. */
-function printSet({ answers, authorities }: Message): readonly string[] {
+function formatSet({ answers, authorities }: Message): readonly string[] {
   const referral = answers.length > 0 ? [] : authorities.filter(({ rtype }) => rtype === Rtype.NS)
   return [...answers, ...referral]
     .map(({ owner, rtype, rdata }) => {
-      if (rtype === Rtype.A || rtype === Rtype.AAAA) return printRdata(rtype, rdata)
-      const whose = rtype === Rtype.NS && referral.length > 0 ? `${printName(owner)} ` : ''
-      return `${whose}${printRtype(rtype)} ${printRdata(rtype, rdata)}`
+      if (rtype === Rtype.A || rtype === Rtype.AAAA) return formatRdata(rtype, rdata)
+      const whose = rtype === Rtype.NS && referral.length > 0 ? `${formatName(owner)} ` : ''
+      return `${whose}${formatRtype(rtype)} ${formatRdata(rtype, rdata)}`
     })
     .sort()
 }

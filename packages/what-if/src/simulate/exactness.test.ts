@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { FamiliesBody, PopulationBody, SimulationBody, WhatIf } from '@windrose/api'
 import { Rtype, readName } from '@windrose/dns'
 import { composeMmdb, openDatabase } from '@windrose/geo'
-import { printAddress, printPrefix, readAddress, readPrefix } from '@windrose/ip'
+import { formatAddress, formatPrefix, readAddress, readPrefix } from '@windrose/ip'
 import { type ComposedQuestion, composeQuestion, DryRun } from '@windrose/nameserver'
 import { Geographies } from '@windrose/snapshot'
 import { BUCKETS, type Decision } from '@windrose/steering'
@@ -34,11 +34,11 @@ const COUNTRIES = ['DE', 'US', 'SG', 'BR', 'ZA'] as const
 const anyPrefix4 = (longest: number) =>
   fc
     .tuple(fc.nat(127), fc.nat(3), fc.integer({ min: 17, max: longest }))
-    .map(([c, d, length]) => printPrefix(readPrefix(`80.0.${c}.${d * 64}/${length}`)!.prefix))
+    .map(([c, d, length]) => formatPrefix(readPrefix(`80.0.${c}.${d * 64}/${length}`)!.prefix))
 const anyPrefix6 = fc
   .tuple(fc.nat(15), fc.nat(3), fc.integer({ min: 44, max: 50 }))
   .map(([c, d, length]) =>
-    printPrefix(readPrefix(`2a00:1:${c.toString(16)}:${(d * 0x4000).toString(16)}::/${length}`)!.prefix),
+    formatPrefix(readPrefix(`2a00:1:${c.toString(16)}:${(d * 0x4000).toString(16)}::/${length}`)!.prefix),
   )
 
 /** Networks in the configuration may be as small as a quarter of a /24 or /48. */
@@ -166,7 +166,7 @@ const RESOLVER = readAddress('203.0.113.1')!
 const QUESTIONS = CLIENTS.map((text) => {
   const client = readPrefix(text)!.prefix
   return {
-    address: printAddress(client.address),
+    address: formatAddress(client.address),
     family: client.address.length === 4 ? 'ipv4' : 'ipv6',
     question: composeQuestion({ qname: QNAME, qtype: Rtype.A, client, resolver: RESOLVER }),
   }

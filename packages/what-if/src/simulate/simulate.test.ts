@@ -77,8 +77,9 @@ async function simulate(request: object, file = 'windrose.yaml'): Promise<Simula
 
 /** `units: SITE SHARE, ... > SITE SHARE, ...` */
 function shares({ units, before, after }: PopulationBody): string {
-  const print = (list: PopulationBody['before']): string => list.map(({ site, share }) => `${site} ${share}`).join(', ')
-  return `${units}: ${print(before)} > ${print(after)}`
+  const format = (list: PopulationBody['before']): string =>
+    list.map(({ site, share }) => `${site} ${share}`).join(', ')
+  return `${units}: ${format(before)} > ${format(after)}`
 }
 
 describe('a simulation', () => {

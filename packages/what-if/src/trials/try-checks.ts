@@ -99,14 +99,14 @@ export async function tryChecks(
         whyNotRun ??
         `a plan probes at most ${TRIAL_LIMITS.targets} targets${findFront(target) ? `, and ${TRIAL_LIMITS.ofFront} services at one address` : ''}`
       )
-    return printReason(results.get(target.id)?.reason ?? `a plan probes for at most ${TRIAL_LIMITS.seconds} s`)
+    return formatReason(results.get(target.id)?.reason ?? `a plan probes for at most ${TRIAL_LIMITS.seconds} s`)
   }
   const checks = groups.map((targets): PlannedCheckBody => {
     const having = (outcome: ProbeResult['outcome']): ProbeTarget[] =>
       targets.filter(({ id }) => (results.get(id)?.outcome ?? 'inconclusive') === outcome)
     const failures = having('failure').map(({ id, address }) => ({
       ...(users.get(id) ?? { endpoint: address, isDownNow: false }),
-      reason: printReason(results.get(id)!.reason),
+      reason: formatReason(results.get(id)!.reason),
     }))
     const notRun = having('inconclusive')
     return {
@@ -123,7 +123,7 @@ export async function tryChecks(
 
 const STATES = { success: TargetState.up, failure: TargetState.down, inconclusive: undefined } as const
 
-function printReason(reason: string): string {
+function formatReason(reason: string): string {
   return printableText(reason, 400)
 }
 

@@ -1,11 +1,11 @@
-import { printName, printRr, scanMasterFile } from '@windrose/dns'
-import { APEX_RECORDS, nameOf, printProblem, tryZone } from '../testing/zones.ts'
+import { formatName, formatRr, scanMasterFile } from '@windrose/dns'
+import { APEX_RECORDS, formatProblem, nameOf, tryZone } from '../testing/zones.ts'
 import { ZoneBuilder } from './build-zone.ts'
 import { zoneRecords } from './edit-zone.ts'
 
 /** The problems of a zone example.org. The given lines follow three valid ones, so the first of them is line 4. */
 function problemsOf(text: string, steered: readonly (readonly [string, number])[] = []): string[] {
-  return tryZone('example.org.', `${APEX_RECORDS}${text}`, steered).problems.map(printProblem)
+  return tryZone('example.org.', `${APEX_RECORDS}${text}`, steered).problems.map(formatProblem)
 }
 
 test('builds a zone with everything that is allowed, without problems', () => {
@@ -95,7 +95,7 @@ describe('refused', () => {
   })
 
   test('refuses a zone without records, at its position in the configuration', () => {
-    expect(tryZone('example.org.', '').problems.map(printProblem)).toEqual([
+    expect(tryZone('example.org.', '').problems.map(formatProblem)).toEqual([
       'windrose.yaml:100: error: the zone example.org. has no SOA record',
       'windrose.yaml:100: error: the zone example.org. has no NS record at its apex',
     ])
@@ -103,7 +103,7 @@ describe('refused', () => {
 
   test('refuses a zone without NS records, at the position of its SOA record', () => {
     const { problems } = tryZone('example.org.', '\n@ 300 SOA ns host 1 2 3 4 5\nx 300 NS ns.test.')
-    expect(problems.map(printProblem)).toEqual(['zone:2: error: the zone example.org. has no NS record at its apex'])
+    expect(problems.map(formatProblem)).toEqual(['zone:2: error: the zone example.org. has no NS record at its apex'])
     expect(problems[0]!.hint).toBe('name its servers, such as: example.org. 3600 IN NS ns1.example.org.')
   })
 
@@ -242,7 +242,7 @@ describe('warned of', () => {
 
   test('a record that is reported as left out is not in the zone', () => {
     const { zone } = tryZone('example.org.', `${APEX_RECORDS}x.example.net. A 192.0.2.1\nx A 192.0.2.2`)
-    expect(Array.from(zoneRecords(zone!), ({ owner }) => printName(owner))).toEqual([
+    expect(Array.from(zoneRecords(zone!), ({ owner }) => formatName(owner))).toEqual([
       'example.org.',
       'example.org.',
       'x.example.org.',
@@ -286,6 +286,6 @@ test.each([3, 40])('drops duplicates and gives an RRset of %i records its lowest
   expect(problems.map(({ position, message }) => `${position.line}: ${message}`)).toEqual([
     '8: this MX record of x.example. has the TTL 300, but one before it has 400: all get 300',
   ])
-  const records = Array.from(zoneRecords(zone!), printRr)
+  const records = Array.from(zoneRecords(zone!), formatRr)
   expect([records.length, records[2]]).toEqual([size + 5, 'x.example. 300 IN MX 20 a.test.'])
 })

@@ -1,4 +1,4 @@
-import { type FileRr, isWithin, type Name, printName, Rtype, settleRrsets } from '@windrose/dns'
+import { type FileRr, formatName, isWithin, type Name, Rtype, settleRrsets } from '@windrose/dns'
 import type { Position, Problem } from '@windrose/text'
 import { checkOccluded } from '../checks/occluded.ts'
 import { type CheckedZone, findOcclusion } from '../checks/occlusion.ts'
@@ -101,7 +101,7 @@ export class ZoneBuilder {
   }
 
   #compile(checked: CheckedZone): Zone {
-    const { apex, steered, isSigned = false, children = [], key = printName(apex) } = this.#source
+    const { apex, steered, isSigned = false, children = [], key = formatName(apex) } = this.#source
     const { tree } = checked
     const records = tree.rows.length
     const soa = tree.recordsOfType(APEX, Rtype.SOA)[0]!

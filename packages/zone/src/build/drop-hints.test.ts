@@ -1,4 +1,4 @@
-import { printRr } from '@windrose/dns'
+import { formatRr } from '@windrose/dns'
 import { zoneOf } from '../testing/zones.ts'
 import { dropHints } from './drop-hints.ts'
 import { zoneRecords } from './edit-zone.ts'
@@ -7,7 +7,7 @@ const service = zoneOf('gslb.example.', 'www HTTPS 1 . alpn=h2 ipv4hint=192.0.2.
 
 function hintsOf(text: string): readonly string[] {
   const zones = dropHints([zoneOf('example.org.', text, [['www', 0]]), service])
-  return [...zoneRecords(zones[0]!)].slice(2).map((record) => printRr(record).replace(/^.* IN /, ''))
+  return [...zoneRecords(zones[0]!)].slice(2).map((record) => formatRr(record).replace(/^.* IN /, ''))
 }
 
 test.each([
@@ -29,7 +29,7 @@ test.each([
 ])('a record that leads to %s has address hints only if the steered *.app does not stand for it', (target, record) => {
   const text = `x HTTPS 1 ${target} ipv4hint=192.0.2.1\nx.own.app TXT x`
   const zones = dropHints([zoneOf('example.org.', text, [['*.app', 0]])])
-  expect(printRr([...zoneRecords(zones[0]!)][2]!)).toBe(`x.example.org. 300 IN ${record}`)
+  expect(formatRr([...zoneRecords(zones[0]!)][2]!)).toBe(`x.example.org. 300 IN ${record}`)
 })
 
 test('records that differ only in their address hints become one', () => {

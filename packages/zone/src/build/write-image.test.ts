@@ -1,4 +1,4 @@
-import { printName, printRr, Rclass, Rtype } from '@windrose/dns'
+import { formatName, formatRr, Rclass, Rtype } from '@windrose/dns'
 import {
   apexLength,
   negativeTtl,
@@ -59,9 +59,9 @@ describe('an image', () => {
 
   test('finds names in any case, and returns them as first written', () => {
     const www = node('www.deep.example.ORG.')
-    expect(printName(nodeName(image, www))).toBe('WWW.Deep.example.org.')
+    expect(formatName(nodeName(image, www))).toBe('WWW.Deep.example.org.')
     expect(nodeService(image, www)).toBe(-1)
-    expect(printName(nodeName(image, node('deep.example.org.')))).toBe('Deep.example.org.')
+    expect(formatName(nodeName(image, node('deep.example.org.')))).toBe('Deep.example.org.')
   })
 
   test('holds the records of an RRset in the order of the file', () => {
@@ -109,7 +109,7 @@ describe('an image', () => {
   test('with another serial has another hash for the signature of its SOA record, and the original stays', () => {
     const signed = rebuildZone({ ...zone, isSigned: true }, zoneRecords(zone)).image
     const numbered = withSerial(signed, 77)
-    const soaOf = (of: typeof image) => printRr(rrsetRecords(of, zoneSoa(of))[0]!).split(' ')[6]
+    const soaOf = (of: typeof image) => formatRr(rrsetRecords(of, zoneSoa(of))[0]!).split(' ')[6]
     expect([soaOf(signed), soaOf(numbered)]).toEqual(['1', '77'])
     expect(rrsetHashA(numbered, zoneSoa(numbered))).not.toBe(rrsetHashA(signed, zoneSoa(signed)))
   })

@@ -1,8 +1,8 @@
-import { isWithin, printName, Rtype } from '@windrose/dns'
+import { formatName, isWithin, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { APEX } from '../image/layout.ts'
-import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
-import { printPosition, printTypes, warn } from './zone-problem.ts'
+import { type CheckedZone, formatOccluder, occludingRecord } from './occlusion.ts'
+import { formatPosition, formatTypes, warn } from './zone-problem.ts'
 
 /**
  * Warns of records that can never be answered: records below a DNAME (RFC 6672 section 2.4), and records at or below a zone cut
@@ -44,10 +44,10 @@ function checkHidden(zone: CheckedZone, node: number, occluder: number, seen: Re
   if (hidden.length === 0) return []
   const kind = zone.occluders.get(occluder)
   const { owner, position } = occludingRecord(zone, occluder)
-  const where = node === occluder ? 'is delegated' : `is below the ${printOccluder(kind)} at ${printName(owner)}`
+  const where = node === occluder ? 'is delegated' : `is below the ${formatOccluder(kind)} at ${formatName(owner)}`
   return [
     warn(hidden[0]!.position, {
-      message: `${printName(tree.owner(node))} ${where} (${printPosition(position)}); these records are never served: ${printTypes(hidden)}`,
+      message: `${formatName(tree.owner(node))} ${where} (${formatPosition(position)}); these records are never served: ${formatTypes(hidden)}`,
       hint:
         kind === 'cut'
           ? 'they belong in the zone that the name is delegated to'

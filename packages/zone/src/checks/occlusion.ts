@@ -40,6 +40,6 @@ export function occludingRecord({ tree, occluders }: CheckedZone, node: number):
   return tree.recordsOfType(node, occluders.get(node) === 'cut' ? Rtype.NS : Rtype.DNAME)[0]!
 }
 
-export function printOccluder(occluder: Occluder | undefined): string {
+export function formatOccluder(occluder: Occluder | undefined): string {
   return occluder === 'cut' ? 'zone cut' : 'DNAME'
 }

@@ -1,14 +1,14 @@
-import { equalNames, type FileRr, isWithin, type Name, printName, Rtype } from '@windrose/dns'
+import { equalNames, type FileRr, formatName, isWithin, type Name, Rtype } from '@windrose/dns'
 import type { Position, Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
 import { standsBesideCname } from '../lookup/lookup.ts'
 import type { CheckedZone } from './occlusion.ts'
-import { printTypes, refuse, warn } from './zone-problem.ts'
+import { formatTypes, refuse, warn } from './zone-problem.ts'
 
 /** One SOA record at the apex and none elsewhere; NS records at the apex (RFC 1034 section 4.2.1, RFC 1035 5.2). */
 export function checkApex(tree: ZoneTree, position: Position): Problem[] {
-  const apex = printName(tree.owner(APEX))
+  const apex = formatName(tree.owner(APEX))
   const soas = tree.recordsOfType(APEX, Rtype.SOA)
   const problems: Problem[] = []
   if (soas.length === 0) {
@@ -29,7 +29,7 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
     for (const soa of tree.recordsOfType(node, Rtype.SOA)) {
       problems.push(
         refuse(soa.position, {
-          message: `the SOA record of ${printName(soa.owner)} is not at the apex, ${apex}`,
+          message: `the SOA record of ${formatName(soa.owner)} is not at the apex, ${apex}`,
           hint: 'check the owner, or make the name a zone of its own',
         }),
       )
@@ -62,7 +62,7 @@ export function checkCnames(tree: ZoneTree): Problem[] {
 
 function checkCname(tree: ZoneTree, node: number): Problem[] {
   const [cname, second] = tree.recordsOfType(node, Rtype.CNAME)
-  const owner = printName(tree.owner(node))
+  const owner = formatName(tree.owner(node))
   const problems: Problem[] = []
   if (second !== undefined) {
     problems.push(
@@ -76,7 +76,7 @@ function checkCname(tree: ZoneTree, node: number): Problem[] {
   if (beside.length > 0) {
     problems.push(
       refuse(cname!.position, {
-        message: `${owner} has a CNAME record and others: ${printTypes(beside)}`,
+        message: `${owner} has a CNAME record and others: ${formatTypes(beside)}`,
         hint: 'a CNAME cannot coexist with other records: keep either it or the others',
       }),
     )
@@ -87,7 +87,7 @@ function checkCname(tree: ZoneTree, node: number): Problem[] {
 function checkDname(tree: ZoneTree, node: number): Problem[] {
   const [, second] = tree.recordsOfType(node, Rtype.DNAME)
   if (second === undefined) return []
-  const message = `${printName(tree.owner(node))} has more than one DNAME record`
+  const message = `${formatName(tree.owner(node))} has more than one DNAME record`
   return [refuse(second.position, { message, hint: 'the names below a name can lead to one name only' })]
 }
 
@@ -96,7 +96,7 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
   const problems: Problem[] = []
   for (let node = 0; node < tree.names.count; node++) {
     if (!tree.names.isWildcard(node) || hiddenBy[node]! >= 0) continue
-    const owner = printName(tree.owner(node))
+    const owner = formatName(tree.owner(node))
     const [ns] = tree.recordsOfType(node, Rtype.NS)
     if (ns !== undefined) {
       problems.push(
@@ -123,13 +123,13 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
 export function findMisfit(apex: Name, record: FileRr): Problem | undefined {
   if (!isWithin(record.owner, apex)) {
     return warn(record.position, {
-      message: `${printName(record.owner)} is not in the zone ${printName(apex)}; the record is left out`,
+      message: `${formatName(record.owner)} is not in the zone ${formatName(apex)}; the record is left out`,
       hint: 'check the $ORIGIN and the final dot of the name',
     })
   }
   if (record.rtype === Rtype.DS && equalNames(record.owner, apex)) {
     return warn(record.position, {
-      message: `a DS record of ${printName(apex)} belongs in its parent's zone (RFC 4035 section 2.4); the record is left out`,
+      message: `a DS record of ${formatName(apex)} belongs in its parent's zone (RFC 4035 section 2.4); the record is left out`,
       hint: 'hand it to the operator of the parent zone',
     })
   }

@@ -1,4 +1,4 @@
-import { isMadeBySigner, printRtype, Rtype } from '@windrose/dns'
+import { formatRtype, isMadeBySigner, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { refuse } from './zone-problem.ts'
@@ -27,7 +27,7 @@ export function checkSigned({ table }: ZoneTree, isSigned: boolean): Problem[] {
   if (!isSigned || chain === undefined) return []
   return [
     refuse(table.position(chain), {
-      message: `windrose signs the zone and makes its NSEC records, but the file has an ${printRtype(table.rtype(chain))} record`,
+      message: `windrose signs the zone and makes its NSEC records, but the file has an ${formatRtype(table.rtype(chain))} record`,
       hint: 'use the file as it was before signing',
     }),
   ]

@@ -1,11 +1,11 @@
-import { isWithin, type Name, printName, Rtype } from '@windrose/dns'
+import { formatName, isWithin, type Name, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
 import { isChallenge, type SteeredName } from '../zone.ts'
-import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
+import { type CheckedZone, formatOccluder, occludingRecord } from './occlusion.ts'
 import { findWildcard } from './resolve-target.ts'
-import { printPosition, printTypes, refuse } from './zone-problem.ts'
+import { formatPosition, formatTypes, refuse } from './zone-problem.ts'
 
 /** The steered names that are in the zone, and a problem for each name that is not. */
 export function siftSteered(
@@ -15,7 +15,7 @@ export function siftSteered(
   const outside = steered.filter(({ owner }) => !isWithin(owner, apex))
   const problems = outside.map((name) =>
     refuse(name.position, {
-      message: `${printSteered(name)} is not in the zone ${printName(apex)}`,
+      message: `${formatSteered(name)} is not in the zone ${formatName(apex)}`,
       hint: 'names without a final dot are relative to the zone',
     }),
   )
@@ -39,7 +39,7 @@ export function checkSteered(zone: CheckedZone): Problem[] {
 function checkTwice(first: SteeredName, others: readonly SteeredName[]): Problem[] {
   return others.map(({ owner, position }) =>
     refuse(position, {
-      message: `${printName(owner)} is steered twice, also at ${printPosition(first.position)}`,
+      message: `${formatName(owner)} is steered twice, also at ${formatPosition(first.position)}`,
       hint: 'a name is steered by one service',
     }),
   )
@@ -50,17 +50,17 @@ function checkBeside(tree: ZoneTree, node: number, { owner, position }: SteeredN
   if (beside.length === 0) return []
   return [
     refuse(position, {
-      message: `${printName(owner)} is steered, but has records in the zone file: ${printTypes(beside)} (${printPosition(beside[0]!.position)})`,
+      message: `${formatName(owner)} is steered, but has records in the zone file: ${formatTypes(beside)} (${formatPosition(beside[0]!.position)})`,
       hint: 'remove them, or do not steer the name; other types, such as MX and TXT, are allowed',
     }),
   ]
 }
 
 function checkBelow(zone: CheckedZone, occluder: number, name: SteeredName): Problem {
-  const what = printOccluder(zone.occluders.get(occluder))
+  const what = formatOccluder(zone.occluders.get(occluder))
   const record = occludingRecord(zone, occluder)
   return refuse(name.position, {
-    message: `${printSteered(name)} is below the ${what} at ${printName(record.owner)} (${printPosition(record.position)})`,
+    message: `${formatSteered(name)} is below the ${what} at ${formatName(record.owner)} (${formatPosition(record.position)})`,
     hint: `names below a ${what} are never answered from this zone`,
   })
 }
@@ -68,13 +68,13 @@ function checkBelow(zone: CheckedZone, occluder: number, name: SteeredName): Pro
 function checkAtCut(zone: CheckedZone, cut: number, name: SteeredName): Problem {
   const record = occludingRecord(zone, cut)
   return refuse(name.position, {
-    message: `${printSteered(name)} is delegated (${printPosition(record.position)})`,
+    message: `${formatSteered(name)} is delegated (${formatPosition(record.position)})`,
     hint: 'steer it in the zone that it is delegated to, or remove the NS records',
   })
 }
 
-function printSteered(name: SteeredName): string {
-  return `the ${isChallenge(name) ? 'ACME' : 'steered'} name ${printName(name.owner)}`
+function formatSteered(name: SteeredName): string {
+  return `the ${isChallenge(name) ? 'ACME' : 'steered'} name ${formatName(name.owner)}`
 }
 
 const NOT_BESIDE_STEERED: ReadonlySet<number> = new Set([Rtype.A, Rtype.AAAA, Rtype.CNAME])
@@ -87,7 +87,7 @@ function checkChallenge(tree: ZoneTree, node: number, { owner, position }: Steer
   const { names } = tree
   const beside = tree.recordsAt(node, (rtype) => REPLACED.has(rtype))
   if (beside.length > 0) {
-    const message = `${printName(owner)} is set at run time, but has records in the zone file: ${printTypes(beside)} (${printPosition(beside[0]!.position)})`
+    const message = `${formatName(owner)} is set at run time, but has records in the zone file: ${formatTypes(beside)} (${formatPosition(beside[0]!.position)})`
     return [refuse(position, { message, hint: 'remove them, or remove the name from "acme"' })]
   }
   for (let below = node; names.parent(below) > APEX; below = names.parent(below)) {
@@ -96,8 +96,8 @@ function checkChallenge(tree: ZoneTree, node: number, { owner, position }: Steer
     const wildcard = findWildcard(tree, names.parent(above))
     if (wildcard < 0) continue
     if (hasSibling(tree, below)) break
-    const name = printName(tree.owner(above))
-    const message = `the ACME name ${printName(owner)} would take ${name} from the wildcard ${printName(tree.owner(wildcard))}`
+    const name = formatName(tree.owner(above))
+    const message = `the ACME name ${formatName(owner)} would take ${name} from the wildcard ${formatName(tree.owner(wildcard))}`
     return [refuse(position, { message, hint: `steer ${name} as well, or give it records` })]
   }
   return []

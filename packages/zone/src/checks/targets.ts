@@ -1,4 +1,4 @@
-import { type FileRr, isWithin, nameInRdata, parentName, printName, printRtype, Rtype } from '@windrose/dns'
+import { type FileRr, formatName, formatRtype, isWithin, nameInRdata, parentName, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
@@ -36,12 +36,12 @@ function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr
   if (target === undefined || below <= 1 + target[0]! || !isWithin(target, tree.owner(APEX))) return undefined
   let top = target
   while (top.length - (1 + top[0]!) > tree.names.length(APEX)) top = parentName(top)
-  if (tree.names.find(top) >= 0 || !TOP_LEVEL.test(printName(top))) return undefined
-  const meant = printName(Uint8Array.of(...target.subarray(0, below), 0))
+  if (tree.names.find(top) >= 0 || !TOP_LEVEL.test(formatName(top))) return undefined
+  const meant = formatName(Uint8Array.of(...target.subarray(0, below), 0))
   // The reader has warned of a name that repeats the zone.
-  if (`.${meant}`.toLowerCase().endsWith(`.${printName(tree.owner(APEX)).toLowerCase()}`)) return undefined
+  if (`.${meant}`.toLowerCase().endsWith(`.${formatName(tree.owner(APEX)).toLowerCase()}`)) return undefined
   return warn(position, {
-    message: `the ${printRtype(rtype)} record points at ${printName(target)}, which this zone does not have`,
+    message: `the ${formatRtype(rtype)} record points at ${formatName(target)}, which this zone does not have`,
     hint: `is a final dot missing? Write ${meant}`,
   })
 }
@@ -52,13 +52,13 @@ const TOP_LEVEL = /^(?:[a-z]{2}|com|net|org|edu|gov|info|biz|app|dev|cloud|goog|
 function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[] {
   const target = nameInRdata(ns.rtype, ns.rdata)
   if (target === undefined) return []
-  const name = printName(target)
+  const name = formatName(target)
   if (node !== APEX && isWithin(target, ns.owner)) {
     const glue = zone.tree.names.find(target)
     if (glue >= 0 && hasAddress(zone.tree, glue)) return []
     return [
       warn(ns.position, {
-        message: `${printName(ns.owner)} is delegated to ${name}, a name below the zone cut, and there is no address (glue) for it`,
+        message: `${formatName(ns.owner)} is delegated to ${name}, a name below the zone cut, and there is no address (glue) for it`,
         hint: `add one, such as: ${name} 3600 IN A 192.0.2.1`,
       }),
     ]
@@ -69,7 +69,7 @@ function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[]
   if (!hasNone) return []
   return [
     warn(ns.position, {
-      message: `the name server ${name} of ${printName(ns.owner)} is in this zone, but has no address`,
+      message: `the name server ${name} of ${formatName(ns.owner)} is in this zone, but has no address`,
       hint: `add one, such as: ${name} 3600 IN A 192.0.2.1`,
     }),
   ]
@@ -84,7 +84,7 @@ function checkCname(zone: CheckedZone, record: FileRr): Problem[] {
   if (target === undefined || !isCname) return []
   return [
     warn(record.position, {
-      message: `the ${printRtype(record.rtype)} record points at ${printName(target)}, which has a CNAME record`,
+      message: `the ${formatRtype(record.rtype)} record points at ${formatName(target)}, which has a CNAME record`,
       hint: 'name the host itself: resolvers may not follow a CNAME here',
     }),
   ]

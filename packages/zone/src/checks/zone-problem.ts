@@ -1,4 +1,4 @@
-import { type FileRr, printRtype } from '@windrose/dns'
+import { type FileRr, formatRtype } from '@windrose/dns'
 import type { Position, Problem } from '@windrose/text'
 
 /** A problem and what to do about it, for the people who edit the file. */
@@ -18,13 +18,13 @@ export function warn(position: Position, finding: ZoneFinding): Problem {
 }
 
 /** Prints a position in another file or elsewhere in this one: `zones/example.org.zone:12`. */
-export function printPosition(position: Position): string {
+export function formatPosition(position: Position): string {
   return `${position.file}:${position.line}`
 }
 
 /** The types of the records, each once: `A, MX, TXT`. */
-export function printTypes(records: readonly FileRr[]): string {
-  return [...new Set(records.map((record) => record.rtype))].map(printRtype).join(', ')
+export function formatTypes(records: readonly FileRr[]): string {
+  return [...new Set(records.map((record) => record.rtype))].map(formatRtype).join(', ')
 }
 
 /** Sorts problems by file and line. */

@@ -1,13 +1,13 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import fc from 'fast-check'
 import { rrsetNode, rrsetType } from '../image/image.ts'
 import { nodeName } from '../image/records.ts'
 import {
+  formatLabels,
   linkPlain,
   type PlainAnswer,
   type PlainZone,
   plainZones,
-  printLabels,
   question,
   referenceLookup,
 } from '../testing/reference-lookup.ts'
@@ -20,7 +20,7 @@ test('for any zones and names, the result is that of RFC 1034, 4592, 6672 and 40
     fc.property(plainZones, fc.array(question, { minLength: 8, maxLength: 8 }), (zones, questions) => {
       const image = linkPlain(zones)
       for (const { qname, qtype } of questions) {
-        const name = nameOf(printLabels(qname))
+        const name = nameOf(formatLabels(qname))
         const expected = referenceLookup(zones, qname, qtype)
         kinds.set(expected.kind, (kinds.get(expected.kind) ?? 0) + 1)
         expect(readable(lookupName(image, name, qtype), name)).toEqual(readablePlain(zones, expected))
@@ -36,7 +36,7 @@ test('the order of zones and records does not change any answer', async () => {
   await fc.assert(
     fc.property(plainZones, question, (zones, { qname, qtype }) => {
       const turned = zones.map((zone) => ({ ...zone, rrs: zone.rrs.toReversed() })).reverse()
-      const name = nameOf(printLabels(qname))
+      const name = nameOf(formatLabels(qname))
       const image = linkPlain(zones)
       const turnedImage = linkPlain(turned)
       const found = readable(lookupName(image, name, qtype), name)
@@ -65,10 +65,10 @@ function readable(found: Lookup, name: Uint8Array): Readable {
   return {
     kind: Object.keys(Found)[kind]!,
     zone,
-    owner: node < 0 ? undefined : printName(nodeName(image, node)),
+    owner: node < 0 ? undefined : formatName(nodeName(image, node)),
     rtype: rrset < 0 ? undefined : rrsetType(image, rrset),
     service,
-    encloser: isNothing ? undefined : printName(name, name.length - encloserLength),
+    encloser: isNothing ? undefined : formatName(name, name.length - encloserLength),
     isWildcard: found.wildcard,
   }
 }
@@ -78,11 +78,11 @@ function readablePlain(zones: readonly PlainZone[], answer: PlainAnswer): Readab
   const node = kind === 'nxdomain' ? encloser : owner
   return {
     kind,
-    zone: apex === undefined ? -1 : zones.findIndex((zone) => printLabels(zone.apex) === printLabels(apex)),
-    owner: node && printLabels(node),
+    zone: apex === undefined ? -1 : zones.findIndex((zone) => formatLabels(zone.apex) === formatLabels(apex)),
+    owner: node && formatLabels(node),
     rtype,
     service: service ?? -1,
-    encloser: encloser && printLabels(encloser),
+    encloser: encloser && formatLabels(encloser),
     isWildcard: owner !== undefined && encloser !== undefined && owner.length > encloser.length,
   }
 }

@@ -96,23 +96,23 @@ function equal(a: Labels, b: Labels): boolean {
   return a.length === b.length && a.every((label, i) => label === b[i])
 }
 
-export function printLabels(labels: Labels): string {
+export function formatLabels(labels: Labels): string {
   return labels.map((label) => `${label}.`).join('') || '.'
 }
 
 /** The zones as images. They are not checked, and the content of their records does not matter. */
 export function linkPlain(zones: readonly PlainZone[]): ZoneSet {
   const position = { file: 'zone', line: 1, column: 1 }
-  const apexes = zones.map(({ apex }) => nameOf(printLabels(apex)))
+  const apexes = zones.map(({ apex }) => nameOf(formatLabels(apex)))
   const children = childApexes(apexes)
   const images = zones.map(({ rrs, steered }, zone) => {
     const names = new NameTable(apexes[zone]!, 0)
     const table = new RecordTable(0)
     for (const [i, { owner, rtype }] of rrs.entries()) {
-      table.add(names.add(nameOf(printLabels(owner))), rtype, 300, new Uint8Array(22).fill(i), position)
+      table.add(names.add(nameOf(formatLabels(owner))), rtype, 300, new Uint8Array(22).fill(i), position)
     }
     const byNode = steered.map(({ owner: labels, service }) => {
-      const owner = nameOf(printLabels(labels))
+      const owner = nameOf(formatLabels(labels))
       return [names.add(owner), [{ owner, service, position }]] as const
     })
     const childNodes = new Set(children[zone]!.map((child) => names.add(child)))
@@ -159,7 +159,7 @@ export const plainZones: fc.Arbitrary<PlainZone[]> = fc
   .uniqueArray(fc.constantFrom<Labels>([], ['x'], ['a', 'x'], ['*', 'x'], ['b', 'a', 'x'], ['a', 'b', 'x'], ['y']), {
     minLength: 1,
     maxLength: 4,
-    selector: printLabels,
+    selector: formatLabels,
   })
   .chain((apexes) => fc.tuple(...apexes.map(plainZone)))
 

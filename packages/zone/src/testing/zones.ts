@@ -1,6 +1,6 @@
 /** Zones and questions for the tests of this package, in presentation format. */
 
-import { type Name, printName, printRtype, readMasterFile, readName, rtypeOf } from '@windrose/dns'
+import { formatName, formatRtype, type Name, readMasterFile, readName, rtypeOf } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { type BuiltZone, buildZone } from '../build/build-zone.ts'
 import { rebuildZone, zoneRecords } from '../build/edit-zone.ts'
@@ -24,7 +24,7 @@ export function nameOf(text: string, origin?: Name): Name {
 export function tryZone(apex: string, text: string, steered: readonly (readonly [string, number])[] = []): BuiltZone {
   const origin = nameOf(apex)
   const { records, problems } = readMasterFile({ file: 'zone', text: text.replace(/^ +/gm, ''), origin })
-  if (problems.length > 0) throw new Error(problems.map(printProblem).join('\n'))
+  if (problems.length > 0) throw new Error(problems.map(formatProblem).join('\n'))
   return buildZone({
     apex: origin,
     records,
@@ -40,14 +40,14 @@ export function tryZone(apex: string, text: string, steered: readonly (readonly 
 /** tryZone for a zone without errors. It adds the SOA and NS records. */
 export function zoneOf(apex: string, text: string, steered: readonly (readonly [string, number])[] = []): Zone {
   const { zone, problems } = tryZone(apex, `${APEX_RECORDS}${text}`, steered)
-  if (zone === undefined) throw new Error(problems.map(printProblem).join('\n'))
+  if (zone === undefined) throw new Error(problems.map(formatProblem).join('\n'))
   return zone
 }
 
 /** Two lines that every zone needs. */
 export const APEX_RECORDS = '$TTL 300\n@ 3600 SOA ns.test. host.test. 1 7200 1800 1209600 60\n@ NS ns.test.\n'
 
-export function printProblem({ severity, position, message }: Problem): string {
+export function formatProblem({ severity, position, message }: Problem): string {
   return `${position.file}:${position.line}: ${severity}: ${message}`
 }
 
@@ -73,10 +73,10 @@ export function ask(zones: ZoneSet, question: string): string {
   const kind = Object.entries(Found).find(([, number]) => number === found.kind)![0]
   const words = [kind]
   if (found.kind === Found.rrset && found.rrset < 0) words.push('any')
-  else if (found.rrset >= 0) words.push(printName(ownerName(image, found.rrset)))
-  if (found.kind === Found.rrset && found.rrset >= 0) words.push(printRtype(rrsetType(image, found.rrset)))
+  else if (found.rrset >= 0) words.push(formatName(ownerName(image, found.rrset)))
+  if (found.kind === Found.rrset && found.rrset >= 0) words.push(formatRtype(rrsetType(image, found.rrset)))
   if (found.kind === Found.steered) words.push(`${found.service}`)
-  if (found.wildcard) words.push('by', printName(nodeName(image, found.node)))
-  if (found.encloserLength < name.length) words.push('below', printName(name, name.length - found.encloserLength))
-  return [...words, 'in', printName(nodeName(image, APEX))].join(' ')
+  if (found.wildcard) words.push('by', formatName(nodeName(image, found.node)))
+  if (found.encloserLength < name.length) words.push('below', formatName(name, name.length - found.encloserLength))
+  return [...words, 'in', formatName(nodeName(image, APEX))].join(' ')
 }

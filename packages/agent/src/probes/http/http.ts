@@ -133,7 +133,7 @@ function failByStatus(
   status: number,
   redirect: Redirect | undefined,
 ): void {
-  const wanted = wantedStatuses(check).map(printRange).join(', ')
+  const wanted = wantedStatuses(check).map(formatRange).join(', ')
   const reason = `status ${status}, expected ${wanted}${redirectNote(check, status, redirect)}`
   if (status >= 500) attempt.failByServerError(reason, status)
   else attempt.fail(reason)
@@ -207,7 +207,7 @@ function isIn(status: number, ranges: readonly StatusRange[]): boolean {
   return ranges.some(([from, to]) => from <= status && status <= to)
 }
 
-function printRange([from, to]: StatusRange): string {
+function formatRange([from, to]: StatusRange): string {
   return from === to ? `${from}` : `${from}-${to}`
 }
 

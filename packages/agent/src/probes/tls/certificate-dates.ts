@@ -1,5 +1,5 @@
 import { NOT_BEFORE_MS } from '@windrose/system'
-import { printDay } from './certificate.ts'
+import { formatDay } from './certificate.ts'
 
 /** The time in which all certificates of a chain are valid, in epoch milliseconds. */
 export interface Validity {
@@ -30,8 +30,8 @@ export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
  * evidence against the clock, because otherwise a server whose clock has stopped would excuse itself.
  */
 export function checkDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
-  const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${printDay(to)}` }
-  const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${printDay(from)}` }
+  const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${formatDay(to)}` }
+  const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${formatDay(from)}` }
   const isPast = clock.timeMs > to
   if (to < NOT_BEFORE_MS || (isPast && !isClockWrong(clock))) return expired
   if (replyMs >= NOT_BEFORE_MS) {

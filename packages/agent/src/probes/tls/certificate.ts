@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
-import { printableText, printFirst } from '@windrose/text'
+import { formatFirst, printableText } from '@windrose/text'
 
 /** When one certificate of a chain is valid, in epoch milliseconds. */
 export interface Term {
@@ -32,7 +32,7 @@ export function findExpiry(
   const [first] = terms.filter((term) => term.to - timeMs < marginMs(term)).sort((a, b) => a.to - b.to)
   if (first === undefined) return undefined
   const which = first.authority === undefined ? 'certificate' : `CA certificate "${printableText(first.authority, 64)}"`
-  return `${which} ${first.to < timeMs ? 'expired' : 'expires'} on ${printDay(first.to)}`
+  return `${which} ${first.to < timeMs ? 'expired' : 'expires'} on ${formatDay(first.to)}`
 }
 
 const DAY_MS = 24 * 3600 * 1000
@@ -49,13 +49,13 @@ export function explainRefusal(
       // The error code does not show which certificate of the chain has expired.
       const expiresAt = Date.parse(certificate.valid_to)
       return expiresAt <= timeMs
-        ? `certificate expired on ${printDay(expiresAt)}`
+        ? `certificate expired on ${formatDay(expiresAt)}`
         : 'a CA certificate in the chain has expired'
     }
     case 'CERT_NOT_YET_VALID':
-      return `certificate is not valid before ${printDay(Date.parse(certificate.valid_from))}`
+      return `certificate is not valid before ${formatDay(Date.parse(certificate.valid_from))}`
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
-      return `certificate is for ${printNames(certificate)}, not ${name}`
+      return `certificate is for ${formatNames(certificate)}, not ${name}`
     case 'DEPTH_ZERO_SELF_SIGNED_CERT':
       return 'certificate is self-signed'
     case 'SELF_SIGNED_CERT_IN_CHAIN':
@@ -69,16 +69,16 @@ export function explainRefusal(
 }
 
 /** The names in a certificate, at most three, because some have hundreds. */
-function printNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltname'>): string {
+function formatNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltname'>): string {
   const names = (certificate.subjectaltname ?? '').split(', ').flatMap((entry) => {
     const [, name] = /^(?:DNS|IP Address):(.+)$/.exec(entry) ?? []
     return name === undefined ? [] : [name]
   })
   if (names.length === 0) return String(certificate.subject?.CN ?? 'no name')
-  return printFirst(names, 3)
+  return formatFirst(names, 3)
 }
 
 /** `2026-05-03`, in UTC. */
-export function printDay(timeMs: number): string {
+export function formatDay(timeMs: number): string {
   return new Date(timeMs).toISOString().slice(0, 10)
 }

@@ -1,5 +1,5 @@
 import { isWildcard } from '@windrose/ip'
-import { ListenError, printListenAddress } from '../../listen-error.ts'
+import { formatListenAddress, ListenError } from '../../listen-error.ts'
 import type { ThreadSupervisor } from '../../supervisor/thread-supervisor.ts'
 import type { ListenAddress } from '../../threads/thread-data.ts'
 import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
@@ -33,7 +33,7 @@ function addThreads(supervisor: ThreadSupervisor, { onEvent }: UdpOptions): UdpT
 function warnOfWildcards(addresses: readonly ListenAddress[], onEvent: UdpOptions['onEvent']): void {
   for (const listen of addresses.filter(({ address }) => isWildcard(address))) {
     const message =
-      `listening on ${printListenAddress(listen)} with node:dgram: answers may come from a different address than the query ` +
+      `listening on ${formatListenAddress(listen)} with node:dgram: answers may come from a different address than the query ` +
       'was sent to, and clients drop them. List the addresses of this machine in "listen"'
     onEvent({ kind: 'wildcard_listen', thread: 'udp', message })
   }

@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 
 /** Why the filter has left an ordinary query to the sockets, or has guessed its next hop (`router`): the keys of its map of detours. */
 export const DetourReason = { route: 0, checksum: 1, router: 2 } as const
@@ -28,7 +28,7 @@ export class DetourWatch {
     const reason = passed.indexOf(most)
     const latest = detours[reason]!
     const octets = latest.readUInt32LE(Detour.family) === 4 ? 4 : 16
-    const client = printAddress(latest.subarray(Detour.address, Detour.address + octets))
+    const client = formatAddress(latest.subarray(Detour.address, Detour.address + octets))
     if (reason === DetourReason.router) {
       const problem = `the router to ${client} has no known MAC address, so answers go back the way that their queries came; see "ip route get ${client}" and "ip neighbour"`
       return { problem, isPartial: true, isGuess: true }

@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { madeUpLinks } from '../../testing/made-up-links.ts'
 import { filterKeys, KEYS_MAX, Key } from './filter-keys.ts'
 import { stackOn } from './network/links.ts'
@@ -17,7 +17,7 @@ function keysFor(listened: string[], machine = MACHINE, links = madeUpLinks({ et
   return [...filterKeys({ addresses, groups }, stackOn(links[0]!, links)).keys()]
     .map((key) => Buffer.from(key, 'hex'))
     .map((key) => {
-      const address = printAddress(key.subarray(0, key[Key.family] === 4 ? 4 : 16))
+      const address = formatAddress(key.subarray(0, key[Key.family] === 4 ? 4 : 16))
       return `${address}#${key.readUInt16BE(Key.port)} at ${key[Key.mac + 5]}`
     })
 }

@@ -1,4 +1,4 @@
-import { printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { formatAddress, readAddress, readPrefix } from '@windrose/ip'
 import { madeUpLinks } from '../../testing/made-up-links.ts'
 import { filterRoutes, HOPS_MAX, Hop, Otherwise, ROUTE_KEYS_MAX, Route, RouteKey } from './filter-routes.ts'
 import { stackOn } from './network/links.ts'
@@ -39,7 +39,7 @@ function entriesFor(routes: Record<string, string[] | undefined>, neighbours: st
 }
 
 function printEntry([key, value]: Buffer[]): [string, string] {
-  const address = printAddress(key!.subarray(RouteKey.address, RouteKey.address + 4))
+  const address = formatAddress(key!.subarray(RouteKey.address, RouteKey.address + 4))
   const hops = Array.from({ length: HOPS_MAX }, (_, i) => value!.subarray(Route.hops + i * Hop.octets))
     .filter((hop) => hop.readInt32LE(Hop.tags) !== -1)
     .map((hop) => {

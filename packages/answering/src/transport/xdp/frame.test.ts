@@ -1,4 +1,4 @@
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import fc from 'fast-check'
 import { composeFrame, type Datagram, readFrame } from '../../../../../test/support/frames.ts'
 import { findIpHeader, NO_QUERY } from './frame.ts'
@@ -18,8 +18,8 @@ const anyDatagram: fc.Arbitrary<Datagram> = fc.constantFrom(4, 16).chain((size) 
     sourceMac: anyMac,
     destinationMac: anyMac,
     tags: fc.array(anyTag, { maxLength: 2 }),
-    source: octets(size).map(printAddress),
-    destination: octets(size).map(printAddress),
+    source: octets(size).map(formatAddress),
+    destination: octets(size).map(formatAddress),
     sourcePort: fc.nat(0xffff),
     destinationPort: fc.nat(0xffff),
     payload: octets(12, 512),
@@ -56,7 +56,7 @@ test('any query is read with its source, and any response goes back its way with
       const { packet, length, source, family } = batch.open(0)
       expect(packet.slice(0, length)).toEqual(query.payload)
       expect(heldQueries(batchMemory, 0, batch.count)).toEqual([query.payload])
-      expect(printAddress(source.slice(0, family === 4 ? 4 : 16))).toBe(query.source)
+      expect(formatAddress(source.slice(0, family === 4 ? 4 : 16))).toBe(query.source)
       expect(readFrame(reply(response, id))).toEqual({
         sourceMac: query.destinationMac,
         destinationMac: query.sourceMac,

@@ -1,5 +1,5 @@
 import { createSocket } from 'node:dgram'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { AnsweringThread } from '../../supervisor/answering-thread.ts'
 import type { ThreadSupervisor } from '../../supervisor/thread-supervisor.ts'
@@ -120,7 +120,7 @@ export class InterfaceThreads {
 function solicitRouters(routers: readonly NextHop[], stack: ReadonlyMap<number, StackedLink>): void {
   for (const { link, gateway } of routers.filter(({ link }) => stack.has(link)).slice(0, SOLICITED_MAX)) {
     const isIpv4 = gateway!.length === 4
-    const address = `${printAddress(gateway!)}${isIpv4 ? '' : `%${stack.get(link)!.link.name}`}`
+    const address = `${formatAddress(gateway!)}${isIpv4 ? '' : `%${stack.get(link)!.link.name}`}`
     const socket = createSocket(isIpv4 ? 'udp4' : 'udp6').unref()
     socket.on('error', () => socket.close()).send('', DISCARD_PORT, address, () => socket.close())
   }

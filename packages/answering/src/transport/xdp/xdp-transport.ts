@@ -1,5 +1,5 @@
 import type { Libc } from '@windrose/system'
-import { printPlainCount } from '@windrose/text'
+import { formatPlainCount } from '@windrose/text'
 import type { Transport, TransportStatus } from '../transport.ts'
 import { attachmentsOf, descriptorsOf, type XdpAttachment, type XdpInterfaces, type XdpRefusal } from './attachment.ts'
 import { InterfaceThreads } from './interface-threads.ts'
@@ -80,7 +80,7 @@ function describe(
 ): TransportStatus {
   const used = attachments
     .filter(({ name }) => !refusals.some((refusal) => refusal.name === name))
-    .map(({ name, queues: { length } }) => `${name} with ${printPlainCount(length, 'queue')}`)
+    .map(({ name, queues: { length } }) => `${name} with ${formatPlainCount(length, 'queue')}`)
   const unused = refusals.map(({ name }) => name).join(', ')
   if (used.length === 0) return { ...sockets, reason: `AF_XDP is not in use on ${unused}` }
   return { ...sockets, name: 'xdp', reason: `on ${used.join(', ')}${unused === '' ? '' : `; not on ${unused}`}` }

@@ -1,6 +1,6 @@
 import { type Configuration, filesOfTeam, isBlank, type RevisionFiles } from '@windrose/config'
 import { ApiError } from '@windrose/core'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 
 /** Throws an ApiError if a change of the platform takes something from a team that it does not name. */
 export function guardTeams(
@@ -15,7 +15,7 @@ export function guardTeams(
     if (lost.length === 0) continue
     throw new ApiError(
       422,
-      `team ${name} would lose ${printFirst(lost, 3)}; nothing has changed. To go on, add --overrule ${name}`,
+      `team ${name} would lose ${formatFirst(lost, 3)}; nothing has changed. To go on, add --overrule ${name}`,
     )
   }
 }

@@ -1,7 +1,7 @@
 import { templateOf } from '@windrose/config'
 import { ApiError } from '@windrose/core'
 import { type Compiled, servicesByName } from '@windrose/snapshot'
-import { printCount, printFirst } from '@windrose/text'
+import { formatCount, formatFirst } from '@windrose/text'
 
 /** Throws an ApiError if a name is steered before a change, and not after it. */
 export function refuseRemovedNames(before: Compiled, after: Compiled): void {
@@ -13,7 +13,7 @@ export function refuseRemovedNames(before: Compiled, after: Compiled): void {
     kept.has(name) || allowed.has(services[service]?.name ?? '') ? [] : name,
   )
   if (removed.length === 0) return
-  const what = `the change removes ${printCount(removed.length, 'steered name')}: ${printFirst(removed, 5)}`
+  const what = `the change removes ${formatCount(removed.length, 'steered name')}: ${formatFirst(removed, 5)}`
   const remedy = 'If you mean that, leave out --keep-names (in the API: keepNames)'
   throw new ApiError(422, `${what}; nothing has changed. ${remedy}`)
 }

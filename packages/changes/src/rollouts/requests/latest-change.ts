@@ -1,6 +1,6 @@
 import { filesOfTeam, type RevisionFiles } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { printTime } from '@windrose/core'
+import { formatTime } from '@windrose/core'
 import { admitWayBack } from '../../what-if/candidate.ts'
 import type { LatestChange } from '../../what-if/plan-route.ts'
 import { withTeamsOf } from '../../what-if/with-teams.ts'
@@ -25,7 +25,7 @@ export async function findLatestChange(
     const revision = await revisionWithout(rollout, rollout === head, loader.reloader.applied, rollouts)
     if (revision === undefined) continue
     const { id, kind, author, reason, origin } = rollout
-    const startedAt = printTime(rollout.at)
+    const startedAt = formatTime(rollout.at)
     return {
       rollout: { id, kind, author, reason, startedAt, ...(team && { team }), ...(origin && { origin }) },
       earlier: admitWayBack(revision, served.current.compiled).files,

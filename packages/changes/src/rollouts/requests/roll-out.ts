@@ -2,7 +2,7 @@ import type { Output } from '@windrose/api'
 import type { RevisionFiles } from '@windrose/config'
 import type { Call, Host, Server } from '@windrose/core'
 import { ApiError } from '@windrose/core'
-import { printableText, printSpan } from '@windrose/text'
+import { formatSpan, printableText } from '@windrose/text'
 import { headOf, phaseOf, type Rollout, runningOf } from '../ledger.ts'
 import { type Owner, ownerFacts, ownRollouts, teamHeadsOf } from '../owners.ts'
 import { compressRevision, hashOf, PACKED_OCTETS_MAX, type PackedRevision } from '../revision-cache.ts'
@@ -84,7 +84,7 @@ async function inTurn(
       signal.throwIfAborted()
       refuseUnlessReady(rollouts)
       if (fleet.clock.now() > endsAt)
-        throw new ApiError(503, `nothing has changed: other rollouts held the fleet for ${printSpan(TURN_MAX_MS)}`)
+        throw new ApiError(503, `nothing has changed: other rollouts held the fleet for ${formatSpan(TURN_MAX_MS)}`)
       if (!rollouts.isDue(waiter)) continue
       await rollouts.untilBack()
       orThrowRefusal(refuseIfChanged(rollouts.ledger, change))
@@ -196,6 +196,6 @@ export async function obtainOf(rollouts: RolloutDriver, { id, content, agreed }:
 
 /** Keeps lines and their indentation, but nothing that a terminal would obey. */
 function printablePlan(plan: string): string {
-  const printLine = (line: string): string => `${/^ */.exec(line)![0]}${printableText(line, line.length)}`
-  return plan.split(/\r?\n/).map(printLine).join('\n')
+  const formatLine = (line: string): string => `${/^ */.exec(line)![0]}${printableText(line, line.length)}`
+  return plan.split(/\r?\n/).map(formatLine).join('\n')
 }

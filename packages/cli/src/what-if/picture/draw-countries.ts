@@ -1,7 +1,7 @@
 import type { FamiliesBody, PopulationBody, RegionBody, SimulatedServiceBody } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { printSite } from '../print-shares.ts'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
+import { formatSite } from '../print-shares.ts'
 import { escapeXml } from './captions.ts'
 import type { SiteFills } from './site-fills.ts'
 
@@ -89,13 +89,13 @@ function describeCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: Mom
     if (population.units === 0) return []
     const before = describeShares(population.before)
     const after = moment === 'only' || population.moved === 0 ? '' : ` → ${describeShares(population.after)}`
-    return `${printLargeNumber(population.units)} ${name}: ${before}${after}`
+    return `${formatLargeNumber(population.units)} ${name}: ${before}${after}`
   })
   return escapeXml([`${countryName(code)} (${code})`, ...lines].join('\n'))
 }
 
 function describeShares(shares: PopulationBody['before']): string {
-  return shares.map(({ site, share }) => `${printSite(site)} ${printAlignedPercent(share)}`).join(', ')
+  return shares.map(({ site, share }) => `${formatSite(site)} ${formatAlignedPercent(share)}`).join(', ')
 }
 
 const NAMES = new Intl.DisplayNames(['en'], { type: 'region' })

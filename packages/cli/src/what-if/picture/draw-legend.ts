@@ -1,7 +1,7 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { printSite, shareAt } from '../print-shares.ts'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
+import { formatSite, shareAt } from '../print-shares.ts'
 import { escapeXml } from './captions.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import type { SiteFills } from './site-fills.ts'
@@ -27,7 +27,7 @@ export function drawLegend(
     ...(service.queries === null ? [] : [{ name: 'Log', unit: 'queries', population: service.queries }]),
   ].filter(({ population }) => population.units > 0)
   const rows = populations.flatMap(({ name, unit, population }) => {
-    const of = `${printLargeNumber(population.units)} ${unit}`
+    const of = `${formatLargeNumber(population.units)} ${unit}`
     const now = { label: `${name} ${isChange ? 'now' : ''}`, of, shares: population.before }
     return isChange ? [now, { label: `${name} then`, of: '', shares: population.after }] : [now]
   })
@@ -63,9 +63,9 @@ function drawBar(label: string, of: string, { shares, fills }: Bar, y: number): 
   let x = BAR_LEFT
   const parts = shares.map(({ site, share }) => {
     const width = share * BAR_WIDTH
-    const title = escapeXml(`${label.trim()}: ${printSite(site)} ${printAlignedPercent(share)}`)
+    const title = escapeXml(`${label.trim()}: ${formatSite(site)} ${formatAlignedPercent(share)}`)
     const rect = `<rect class="part" x="${x.toFixed(2)}" y="${y}" width="${width.toFixed(2)}" height="${BAR_HEIGHT}" fill="${fills.fill(site)}"><title>${title}</title></rect>`
-    const words = `${printSite(site)} ${printAlignedPercent(share)}`
+    const words = `${formatSite(site)} ${formatAlignedPercent(share)}`
     const fits = words.length * CHARACTER_WIDTH + 8 < width
     const text = `<text x="${(x + 6).toFixed(1)}" y="${y + 12}" class="on-bar" style="${fills.wordsOn(site)}">${escapeXml(words)}</text>`
     x += width
@@ -107,7 +107,7 @@ function drawSiteTable(
       return `<text x="${left + 130 + kind * 210}" y="${y + 11}" class="small">${escapeXml(text)}</text>`
     })
     const swatch = `<rect class="part" x="${left}" y="${y}" width="22" height="13" rx="2" fill="${fills.fill(site)}"/>`
-    const name = `<text x="${left + 30}" y="${y + 11}" class="small strong">${escapeXml(printSite(site))}</text>`
+    const name = `<text x="${left + 30}" y="${y + 11}" class="small strong">${escapeXml(formatSite(site))}</text>`
     return swatch + name + texts.join('')
   })
   return { svg: cells.join(''), height: rows * ROW_STEP }

@@ -1,7 +1,7 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
 import { WEIGHT_WORDS } from '@windrose/messages'
-import { printAlignedPercent } from '@windrose/text'
+import { formatAlignedPercent } from '@windrose/text'
 import { escapeXml } from './captions.ts'
 import { MAP_WIDTH, type Moment } from './draw-countries.ts'
 import type { SiteFills } from './site-fills.ts'
@@ -31,7 +31,7 @@ export function drawSites(
       const weighted = share(service.weighted, name)
       const isIdle = weighted === 0 && ipv4 === 0 && ipv6 === 0
       const title = escapeXml(
-        `${name}\n${printAlignedPercent(weighted)} of ${WEIGHT_WORDS[service.weighted.by]}\n${printAlignedPercent(ipv4)} of the /24s\n${printAlignedPercent(ipv6)} of the /48s`,
+        `${name}\n${formatAlignedPercent(weighted)} of ${WEIGHT_WORDS[service.weighted.by]}\n${formatAlignedPercent(ipv4)} of the /24s\n${formatAlignedPercent(ipv6)} of the /48s`,
       )
       const dot = `<circle cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="${isIdle ? 3.5 : 4.5}" class="${isIdle ? 'idle' : 'site'}"${
         isIdle ? '' : ` fill="${fills.fill(name)}"`

@@ -1,17 +1,19 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
-import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { printRate, printSite } from '../print-shares.ts'
+import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
+import { formatRate, formatSite } from '../print-shares.ts'
 import { escapeXml } from './captions.ts'
 import { countryName } from './draw-countries.ts'
 
 /** The moves between sites; empty if no client moves. */
 export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBody): string {
   const populations = [weighted, ipv4, ipv6, ...(queries === null ? [] : [queries])]
-  const names = [...new Set(populations.flatMap(({ moves }) => moves.map(printMove)))]
+  const names = [...new Set(populations.flatMap(({ moves }) => moves.map(formatMove)))]
   const rows = names.map((name) => [
     name,
-    ...populations.map(({ moves }) => printAlignedPercent(moves.find((move) => printMove(move) === name)?.share ?? 0)),
+    ...populations.map(({ moves }) =>
+      formatAlignedPercent(moves.find((move) => formatMove(move) === name)?.share ?? 0),
+    ),
   ])
   return section(
     'Moves',
@@ -26,11 +28,11 @@ export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBo
 export function capacityTable({ weighted: { by, capacity } }: SimulatedServiceBody): string {
   const rows = capacity.map((one) => [
     one.site,
-    printLargeNumber(one.capacity),
-    one.capacityShare === null ? '?' : printAlignedPercent(one.capacityShare),
-    one.over === true ? mark(printAlignedPercent(one.after)) : printAlignedPercent(one.after),
-    one.holdsBefore === null ? '' : printRate(one.holdsBefore),
-    one.holdsAfter === null ? '' : printRate(one.holdsAfter),
+    formatLargeNumber(one.capacity),
+    one.capacityShare === null ? '?' : formatAlignedPercent(one.capacityShare),
+    one.over === true ? mark(formatAlignedPercent(one.after)) : formatAlignedPercent(one.after),
+    one.holdsBefore === null ? '' : formatRate(one.holdsBefore),
+    one.holdsAfter === null ? '' : formatRate(one.holdsAfter),
   ])
   const headings = [
     '',
@@ -68,10 +70,10 @@ function areaTable<Area extends FamiliesBody>(
       const { ipv4, ipv6 } = area
       const [move] = ipv4.moves.length > 0 ? ipv4.moves : ipv6.moves
       const units = [ipv4, ipv6].flatMap(({ units, moved }) => [
-        printLargeNumber(units * moved),
-        printAlignedPercent(moved),
+        formatLargeNumber(units * moved),
+        formatAlignedPercent(moved),
       ])
-      return [nameOf(area), ...units, move === undefined ? '' : printMove(move)]
+      return [nameOf(area), ...units, move === undefined ? '' : formatMove(move)]
     })
   const headings = ['', '/24s moved', 'share', '/48s moved', 'share', 'largest move']
   const shown = htmlTable(headings, rows.slice(0, AREAS_SHOWN))
@@ -86,7 +88,7 @@ export function demandSection({ demand }: SimulationBody): string {
   if (demand === null) return ''
   const { queries, others, seconds, sites } = demand
   const rate = (count: number, perSecond: number | null): string =>
-    perSecond === null ? printLargeNumber(count) : printRate(perSecond)
+    perSecond === null ? formatLargeNumber(count) : formatRate(perSecond)
   const rows = sites
     .filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
     .map((site) => {
@@ -95,16 +97,16 @@ export function demandSection({ demand }: SimulationBody): string {
         site.site,
         rate(site.queriesBefore, site.rateBefore),
         site.exceeded === true ? mark(after) : after,
-        site.capacity === null ? '' : printLargeNumber(site.capacity),
+        site.capacity === null ? '' : formatLargeNumber(site.capacity),
       ]
     })
-  const span = seconds === null ? '' : ` in ${printLargeNumber(seconds)} s`
-  const rest = others === 0 ? '' : `, ${printLargeNumber(others)} of them for names that are not steered`
-  return `<h2>Recorded queries</h2><p>${printLargeNumber(queries)}${span}${rest}</p>${htmlTable(['', 'queries now', 'then', 'capacity'], rows)}`
+  const span = seconds === null ? '' : ` in ${formatLargeNumber(seconds)} s`
+  const rest = others === 0 ? '' : `, ${formatLargeNumber(others)} of them for names that are not steered`
+  return `<h2>Recorded queries</h2><p>${formatLargeNumber(queries)}${span}${rest}</p>${htmlTable(['', 'queries now', 'then', 'capacity'], rows)}`
 }
 
-function printMove({ from, to }: MoveBody): string {
-  return `${printSite(from)} → ${printSite(to)}`
+function formatMove({ from, to }: MoveBody): string {
+  return `${formatSite(from)} → ${formatSite(to)}`
 }
 
 /** A cell that is marked as too high. */

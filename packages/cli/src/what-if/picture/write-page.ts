@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/messages'
-import { printAlignedPercent } from '@windrose/text'
+import { formatAlignedPercent } from '@windrose/text'
 import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
@@ -54,7 +54,7 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
   })
   const legend = drawLegend(body.sites, service, isChange, fills)
   const moved = isChange
-    ? `<p><b>${printAlignedPercent(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${printAlignedPercent(service.ipv4.moved)}</b> of the /24s and <b>${printAlignedPercent(service.ipv6.moved)}</b> of the /48s move.</p>`
+    ? `<p><b>${formatAlignedPercent(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${formatAlignedPercent(service.ipv4.moved)}</b> of the /24s and <b>${formatAlignedPercent(service.ipv6.moved)}</b> of the /48s move.</p>`
     : ''
   return [
     `<section><h2>${escapeXml(titleOf(body, service))}</h2>${moved}`,

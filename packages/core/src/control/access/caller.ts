@@ -63,7 +63,7 @@ export function authorOf(caller: Grant | undefined, named: string | undefined): 
 }
 
 /** The owner of an override or a list: `the team shop` or `the platform`. */
-export function printOwner({ author }: { readonly author: string }): string {
+export function formatOwner({ author }: { readonly author: string }): string {
   const team = teamOfAuthor(author)
   return team === undefined ? 'the platform' : `the team ${team}`
 }

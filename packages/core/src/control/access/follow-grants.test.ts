@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printTokens } from '@windrose/config'
+import { formatTokens } from '@windrose/config'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { hashToken } from '@windrose/system'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
@@ -9,7 +9,7 @@ import { followGrants } from './follow-grants.ts'
 
 const OWN = 'the-token-of-the-state-directory'
 const textOf = (...names: string[]) =>
-  printTokens(names.map((name) => ({ name, role: 'operate', sha256: hashToken(name) })))
+  formatTokens(names.map((name) => ({ name, role: 'operate', sha256: hashToken(name) })))
 
 const closers: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -160,6 +160,6 @@ test('no session comes back after more sign-outs than are remembered', async () 
 
 test('a token without a name cannot name another author', async () => {
   const a = await open()
-  await a.write(printTokens([{ name: '', role: 'operate', sha256: hashToken('bob') }]))
+  await a.write(formatTokens([{ name: '', role: 'operate', sha256: hashToken('bob') }]))
   expect(a.grants.ofToken('bob', 0)?.name).toBe('unnamed token')
 })

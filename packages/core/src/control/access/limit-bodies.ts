@@ -3,7 +3,7 @@ import { ApiError } from '../../api-error.ts'
 import { findRoute } from '../../routes.ts'
 
 /** A body limit in words. */
-export function printBodyLimit(octets: number): string {
+export function formatBodyLimit(octets: number): string {
   const kib = octets / 1024
   return kib >= 1024 ? `${kib / 1024} MiB` : `${kib} KiB`
 }

@@ -17,7 +17,7 @@ export function readSessionCookie(headers: Headers): string | undefined {
  * Returns the `Set-Cookie` header for a session; without a session it deletes the cookie. Scripts cannot read the cookie, and
  * pages of other sites do not send it.
  */
-export function printSessionCookie(headers: Headers, isSecure: boolean, session?: string): string {
+export function formatSessionCookie(headers: Headers, isSecure: boolean, session?: string): string {
   const seconds = session === undefined ? 0 : SESSION_MS / 1000
   const secure = isSecure ? '; Secure' : ''
   return `${nameFor(headers)}=${session ?? ''}; Path=/; Max-Age=${seconds}; HttpOnly; SameSite=Strict${secure}`

@@ -5,7 +5,7 @@ import { addRoute, type Caller } from '../../routes.ts'
 import type { Server } from '../../server.ts'
 import { authorOf } from './caller.ts'
 import { type GuardRules, isFreeToRead } from './guard.ts'
-import { printSessionCookie, readSessionCookie } from './session-cookie.ts'
+import { formatSessionCookie, readSessionCookie } from './session-cookie.ts'
 
 /** Sign-in for browsers: a token is exchanged for a cookie. Each address has its own `rules`, so it adds these routes itself. */
 export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'log'>, rules: GuardRules): void {
@@ -20,13 +20,13 @@ export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'l
     const { user, role } = body
     log.info({ event: 'signed_in', user, role }, `${user} signed in`)
     const session = rules.grants.openSession(caller, rules.now())
-    reply.header('set-cookie', printSessionCookie(headers, !rules.isLocal, session))
+    reply.header('set-cookie', formatSessionCookie(headers, !rules.isLocal, session))
     return { ...body, by: 'session' }
   })
 
   addRoute(http, 'DELETE /api/v1/session', async (_, { request: { headers }, reply }) => {
     rules.grants.closeSession(readSessionCookie(headers) ?? '', rules.now())
-    reply.code(204).header('set-cookie', printSessionCookie(headers, !rules.isLocal))
+    reply.code(204).header('set-cookie', formatSessionCookie(headers, !rules.isLocal))
   })
 }
 

@@ -1,4 +1,4 @@
-import { printTokens } from '@windrose/config'
+import { formatTokens } from '@windrose/config'
 import { hashToken } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { NO_TOKENS, watchTokenFile } from './token-file.ts'
@@ -6,7 +6,7 @@ import { NO_TOKENS, watchTokenFile } from './token-file.ts'
 test('a token file is read while it is new or unreadable, also if its times stay the same, and then only after a change', async () => {
   const clock = new TestClock()
   const info = { ctimeMs: clock.wallMs(), isFile: () => true }
-  const fileOf = (name) => Buffer.from(printTokens([{ name, role: 'operate', sha256: hashToken(name) }]))
+  const fileOf = (name) => Buffer.from(formatTokens([{ name, role: 'operate', sha256: hashToken(name) }]))
   let content = fileOf('amy')
   const watch = watchTokenFile({
     clock,

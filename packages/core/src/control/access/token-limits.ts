@@ -1,5 +1,5 @@
 import { type Configuration, type Grant, readChallengeName, teamOfName, teamOfService } from '@windrose/config'
-import { equalNames, type Name, printName, ROOT } from '@windrose/dns'
+import { equalNames, formatName, type Name, ROOT } from '@windrose/dns'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
 import { findOutsideNetworks } from '@windrose/snapshot'
 import { isGlob, matchGlob, type OverrideTarget } from '@windrose/text'
@@ -48,7 +48,7 @@ function findTeamExcess(
   const limited = `"${caller}" is limited to the team ${team}`
   if (!configuration.teams?.some((one) => one.name === team)) return `${limited}, which the configuration does not have`
   if (name !== undefined && teamOfName(configuration.teams, name)?.name !== team)
-    return `${limited}, which is not granted the name ${printName(name)}`
+    return `${limited}, which is not granted the name ${formatName(name)}`
   if (whose !== undefined) return whose === team ? undefined : `${limited}; this needs the team ${whose}`
   if (service === undefined) return undefined
   if (service === '*') return `${limited}; this needs all services`
@@ -73,7 +73,7 @@ function findListedExcess(grant: Grant, given: Touched): string | undefined {
   }
   const { name: owner } = touched
   if (owner !== undefined && grant.domains?.some((domain) => isChallengeOwner(owner, domain)) === false)
-    return describe('domain', grant.domains, printName(owner).replace(/^_acme-challenge\.|\.$/g, ''))
+    return describe('domain', grant.domains, formatName(owner).replace(/^_acme-challenge\.|\.$/g, ''))
   if (grant.networks === undefined) return undefined
   const prefixes = grant.networks.map((text) => readPrefix(text)!.prefix)
   const outside = touched.addresses?.find((text) => {

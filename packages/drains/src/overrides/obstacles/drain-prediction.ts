@@ -1,14 +1,14 @@
 import type { ClientsBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
 import { type EndpointIndex, type Fleet, type Overload, stateBeforeLoss } from '@windrose/fleet'
-import { LossPredictor, type PredictedState, type printOverload } from '@windrose/guarantees'
+import { type formatOverload, LossPredictor, type PredictedState } from '@windrose/guarantees'
 import { compileTarget, type Override } from '@windrose/overrides'
 import type { Endpoint, HealthTable } from '@windrose/steering'
 import { copyHealth, healthOf, isHealthy, isShedding, setHealth, takesLoad, withFullDrain } from '@windrose/steering'
 import { formatPoolId, type OverrideTarget, parseEndpointId, poolOfId } from '@windrose/text'
 
 export type SiteLoads = ClientsBody['loads']
-type FullSites = Parameters<typeof printOverload>[0]
+type FullSites = Parameters<typeof formatOverload>[0]
 type LossPrediction = ReturnType<LossPredictor['predict']>
 
 /** How the time of a drain differs from the present. */

@@ -11,7 +11,7 @@ import {
   type Service,
   Verdict,
 } from '@windrose/steering'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import type { DrainedTarget } from './drained-target.ts'
 
 type Kind = DetourBody['kind']
@@ -70,6 +70,6 @@ function listFates(
 /** A warning. Only the loss of an address names its family, because the other kinds mostly hit both. */
 export function describeDetour({ service, family, kind, sites }: DetourBody): string {
   if (kind === 'no_address') return `${service}: some clients lose their ${family === 'ipv4' ? 'IPv4' : 'IPv6'} address`
-  if (kind === 'stays') return `${service}: some clients stay at ${printList(sites)}`
-  return `${service}: clients go to ${printList(sites, 5)}, which ${sites.length > 1 ? 'are' : 'is'} ${kind}`
+  if (kind === 'stays') return `${service}: some clients stay at ${formatList(sites)}`
+  return `${service}: clients go to ${formatList(sites, 5)}, which ${sites.length > 1 ? 'are' : 'is'} ${kind}`
 }

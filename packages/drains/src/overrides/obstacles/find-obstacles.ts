@@ -1,9 +1,9 @@
 import { printOverride } from '@windrose/core'
 import { describeOverload, type Fleet } from '@windrose/fleet'
-import { printOverload, printPossibleOverload, printUse, type UnservedClients } from '@windrose/guarantees'
+import { formatOverload, formatPossibleOverload, formatUse, type UnservedClients } from '@windrose/guarantees'
 import { actionWords } from '@windrose/messages'
 import type { Override } from '@windrose/overrides'
-import { type OverrideTarget, printList } from '@windrose/text'
+import { formatList, type OverrideTarget } from '@windrose/text'
 import { DrainPrediction, type SiteLoads } from './drain-prediction.ts'
 import { type DrainedTarget, readTarget, tableUnder } from './drained-target.ts'
 import { findServing } from './find-serving.ts'
@@ -86,21 +86,21 @@ export function findObstacles<Kind extends ObstacleKind>(
       read()
         .services.filter((service) => fleet.unservedOf(service).length > 0)
         .map(({ name }) => ({ service: name, message: `clients of ${name} have no healthy address` })),
-    over_limit: () => describe(predict().overLimit(loads), printOverload),
+    over_limit: () => describe(predict().overLimit(loads), formatOverload),
     maybe_over_limit: () => {
       const { possibleOverload } = predict().loss
-      return describe(possibleOverload === undefined ? [] : [possibleOverload], printPossibleOverload)
+      return describe(possibleOverload === undefined ? [] : [possibleOverload], formatPossibleOverload)
     },
     over_capacity: () =>
       describe(
         predict().overCapacity(loads, overrides),
         ({ sites, load, limit, unit }) =>
-          `the load would exceed the whole capacity of ${printList(sites, 5)}: ${printUse(load, limit, unit)}`,
+          `the load would exceed the whole capacity of ${formatList(sites, 5)}: ${formatUse(load, limit, unit)}`,
       ),
     shared_overload: () =>
       describe(
         predict().sharedOverloads,
-        (one) => `${printList(one.pools, 5)} share an overload: ${describeOverload(one)}`,
+        (one) => `${formatList(one.pools, 5)} share an overload: ${describeOverload(one)}`,
       ),
     trouble_elsewhere: () => describe(target.kind === 'site' ? findTroubles(fleet, target.site) : [], String),
     other_override: () =>
@@ -112,8 +112,8 @@ export function findObstacles<Kind extends ObstacleKind>(
   return kinds.flatMap((kind) => finders[kind]().map((reason) => ({ ...reason, kind })))
 }
 
-function describe<T>(found: readonly T[], print: (one: T) => string): readonly Reason[] {
-  return found.map((one) => ({ message: print(one) }))
+function describe<T>(found: readonly T[], format: (one: T) => string): readonly Reason[] {
+  return found.map((one) => ({ message: format(one) }))
 }
 
 function describeUnserved({ dependants: { service }, family, area }: UnservedClients): Reasons['unserved'] {

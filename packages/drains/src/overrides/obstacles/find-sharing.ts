@@ -1,7 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { FAMILIES, kindsAt } from '@windrose/guarantees'
 import { decide, type HealthTable, type Service } from '@windrose/steering'
-import { type OverrideTarget, printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList, type OverrideTarget } from '@windrose/text'
 import type { DrainedTarget } from './drained-target.ts'
 
 type ConfiguredEndpoint = Configuration['endpoints'][number]
@@ -35,10 +35,10 @@ export function findSharing(target: OverrideTarget, drained: DrainedTarget, heal
   return [...Map.groupBy(uses, ({ service }) => service)].flatMap(([service, ofService]) => {
     const twins = ofService.map(({ twin }) => twin).filter((twin) => isAnswered(service, twin))
     if (twins.length === 0) return []
-    const addresses = printFirst([...new Set(twins.map(({ endpoint }) => endpoint.label))], NAMED)
+    const addresses = formatFirst([...new Set(twins.map(({ endpoint }) => endpoint.label))], NAMED)
     const sites = [...new Set(twins.map(({ site }) => configuration.sites[site]!.name))]
-    const from = `the ${sites.length === 1 ? 'site' : 'sites'} ${printList(sites, NAMED)}`
-    const targets = printList([...new Set(twins.map(({ endpoint }) => endpoint.id))], NAMED)
+    const from = `the ${sites.length === 1 ? 'site' : 'sites'} ${formatList(sites, NAMED)}`
+    const targets = formatList([...new Set(twins.map(({ endpoint }) => endpoint.id))], NAMED)
     return {
       service: service.name,
       message: `clients of ${service.name} still get ${addresses} from ${from}: drain ${targets} too`,

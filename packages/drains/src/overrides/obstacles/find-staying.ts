@@ -18,7 +18,7 @@ import {
   presentResult,
   Verdict,
 } from '@windrose/steering'
-import { isFullDrain, poolOfId, printFirst } from '@windrose/text'
+import { formatFirst, isFullDrain, poolOfId } from '@windrose/text'
 import { type DrainedTarget, tableUnder } from './drained-target.ts'
 
 interface Situation extends DrainedTarget {
@@ -165,7 +165,7 @@ function explain({ service, area, families, pools }: Dependants, family: Family,
     return `${id} ${result === Verdict.down ? 'is down' : 'has no check result'}`
   })
   const clients = `${service.name}${family === families[0] ? '' : ' over IPv6'}${area === undefined ? '' : ` in ${area}`}`
-  const why = reasons.length === 0 ? 'no other endpoint can take them' : printFirst([...new Set(reasons)], 3)
+  const why = reasons.length === 0 ? 'no other endpoint can take them' : formatFirst([...new Set(reasons)], 3)
   const verb = lastResorts.length > 0 ? 'may get any of its drained pools' : 'cannot leave'
   return {
     service: service.name,

@@ -1,7 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
-import { printUse } from '@windrose/guarantees'
+import { formatUse } from '@windrose/guarantees'
 import { healthOf, isDrained, poolHealth } from '@windrose/steering'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
 export function findTroubles(
@@ -25,12 +25,14 @@ export function findTroubles(
   }
   const full = capacity.sites(endpointIndex).filter((use) => use.site !== site && use.excess > 0)
   return [
-    ...printPools(down, 'down'),
-    ...printPools(drained, 'drained'),
-    ...full.map(({ site: name, load = 0, limit, unit }) => `${name} is over its limit: ${printUse(load, limit, unit)}`),
+    ...formatPools(down, 'down'),
+    ...formatPools(drained, 'drained'),
+    ...full.map(
+      ({ site: name, load = 0, limit, unit }) => `${name} is over its limit: ${formatUse(load, limit, unit)}`,
+    ),
   ]
 }
 
-function printPools(pools: readonly string[], state: string): string[] {
-  return pools.length === 0 ? [] : [`${printList(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
+function formatPools(pools: readonly string[], state: string): string[] {
+  return pools.length === 0 ? [] : [`${formatList(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
 }

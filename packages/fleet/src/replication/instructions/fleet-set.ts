@@ -2,13 +2,13 @@ import type { PartName } from '@windrose/store'
 import {
   type Clearing,
   EMPTY_SET,
+  formatRange,
   type GrowingSet,
   type Instruction,
   isExpired,
   listInForce,
   listPlanned,
   mergeSets,
-  printRange,
   readRanges,
   tidySet,
 } from '@windrose/store'
@@ -30,7 +30,7 @@ export interface SavedSet<T extends Instruction> {
   /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
   readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
-  /** The ids of entries that were cleared long ago, as `printRange` prints them. */
+  /** The ids of entries that were cleared long ago, as `formatRange` prints them. */
   readonly gone?: readonly string[]
   /** Those of its `SetView`. */
   readonly notes?: object
@@ -147,7 +147,7 @@ export class FleetSet<T extends Instruction> {
       ...(planned.length === 0 ? {} : { planned }),
       ...(partial.length === 0 ? {} : { partial }),
       ...(tentative.length === 0 ? {} : { tentative }),
-      ...(gone.length === 0 ? {} : { gone: gone.map(printRange) }),
+      ...(gone.length === 0 ? {} : { gone: gone.map(formatRange) }),
       ...(notes && { notes }),
     }
     return { made, cleared: [...this.#set.cleared.values()], ...rare }

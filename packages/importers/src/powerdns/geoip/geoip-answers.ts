@@ -1,4 +1,4 @@
-import { EntryReader, equalNames, isWithin, nameKey, printName, readName, type Word } from '@windrose/dns'
+import { EntryReader, equalNames, formatName, isWithin, nameKey, readName, type Word } from '@windrose/dns'
 import { readTarget } from '../../names.ts'
 import type { Plan, PlannedEndpoint } from '../../plan.ts'
 import type { FindingSubject } from '../../plan-by-area.ts'
@@ -58,13 +58,13 @@ function serviceRecords(
   const found = known.find((one) => one?.records !== undefined)
   const last = names.at(-1)
   if (found !== undefined || last === undefined || 'problem' in last) return found?.records ?? []
-  if (known.at(-1) === undefined && isWithin(last, domain.apex) && !isDelegated(domain, printName(last))) {
+  if (known.at(-1) === undefined && isWithin(last, domain.apex) && !isDelegated(domain, formatName(last))) {
     const wildcard = wildcardFor(domain, last)
     if (wildcard?.service === undefined) return wildcard?.records ?? []
   }
   // The caller reports a placeholder that is left in the content.
   const format = formats.at(-1)!
-  const content = findOpen(format) === undefined ? printName(last) : format
+  const content = findOpen(format) === undefined ? formatName(last) : format
   return [{ type: 'CNAME', content, ttl: domain.ttl, weight: undefined, position }]
 }
 

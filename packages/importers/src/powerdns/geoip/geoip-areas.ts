@@ -1,4 +1,4 @@
-import { printName } from '@windrose/dns'
+import { formatName } from '@windrose/dns'
 import { areaOf } from '../../areas.ts'
 import { valueKey } from '../../draft.ts'
 import { type GeoipQuestion, recordsFor } from './geoip-answers.ts'
@@ -53,7 +53,7 @@ function smallAreas(
       .filter((format) => findOpen(format) !== undefined)
       .flatMap((format) => names().flatMap((one) => matchFormat(format.replace(/\.$/, ''), one) ?? []))
   const owners = (): string[] =>
-    [...domain.names.values()].map(({ owner }) => printName(owner).slice(0, -1).replaceAll('\\032', ' '))
+    [...domain.names.values()].map(({ owner }) => formatName(owner).slice(0, -1).replaceAll('\\032', ' '))
   const isMapped = formats.some((format) => format.includes('%mp'))
   const found = [
     ...matches(formats, owners),

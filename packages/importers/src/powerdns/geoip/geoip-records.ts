@@ -1,4 +1,4 @@
-import { type Name, nameKey, parentName, printName, readName, readPeriod } from '@windrose/dns'
+import { formatName, type Name, nameKey, parentName, readName, readPeriod } from '@windrose/dns'
 import type { Position } from '@windrose/text'
 import type { Draft, Origin } from '../../draft.ts'
 import type { SourceValue } from '../../source-value.ts'
@@ -92,6 +92,6 @@ export function wildcardFor({ names, apex }: GeoipDomain, name: Name): GeoipName
   while (encloser !== undefined && encloser.length > apex.length && !names.has(nameKey(encloser))) {
     encloser = parentName(encloser)
   }
-  const wildcard = encloser && readName(`*.${printName(encloser)}`)
+  const wildcard = encloser && readName(`*.${formatName(encloser)}`)
   return wildcard === undefined || 'problem' in wildcard ? undefined : names.get(nameKey(wildcard))
 }

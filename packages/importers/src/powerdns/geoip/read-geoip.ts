@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import { EntryReader, equalNames, isWithin, nameKey, printName } from '@windrose/dns'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { EntryReader, equalNames, formatName, isWithin, nameKey } from '@windrose/dns'
+import { formatPrefix, readPrefix } from '@windrose/ip'
 import { answerWith, type SteeredZone } from '../../answer-with.ts'
 import { splitString } from '../../character-strings.ts'
 import type { Draft } from '../../draft.ts'
@@ -38,7 +38,7 @@ export function readGeoipFile(draft: Draft, path: string, { siteOf, read }: Read
     if (domain === undefined) continue
     const other = read.get(nameKey(domain.apex))
     if (other === undefined) addDomain(draft, domain, siteOf)
-    else draft.leaveOut(view.position, `${printName(domain.apex)}: ${other} has the same zone`, 'keep one of them')
+    else draft.leaveOut(view.position, `${formatName(domain.apex)}: ${other} has the same zone`, 'keep one of them')
     read.set(nameKey(domain.apex), other ?? view.position.file)
   }
 }
@@ -67,14 +67,14 @@ function addDomain(draft: Draft, domain: GeoipDomain, siteOf: SiteOf): void {
   const zone: SteeredZone = { draft, apex: domain.apex, steer: new Map(), lines: [] }
   for (const own of domain.names.values()) {
     const position = own.origin.position!
-    const name = printName(own.owner).slice(0, -1)
+    const name = formatName(own.owner).slice(0, -1)
     if (isWithin(own.owner, domain.apex))
       addName(zone, { draft, position, name, domain, own, siteOf, plans: new Map() })
     else if (own.records?.length !== 0) {
       draft.leaveOut(position, `${name}: the name is outside the zone, and only services answer with its records`)
     }
   }
-  draft.zone(printName(domain.apex), { ...recordPieces(zone.lines, domain.apex), steer: zone.steer })
+  draft.zone(formatName(domain.apex), { ...recordPieces(zone.lines, domain.apex), steer: zone.steer })
 }
 
 function addName(zone: SteeredZone, question: GeoipQuestion): void {
@@ -108,7 +108,7 @@ function formatsOf({ draft, name, domain, own: { service } }: GeoipQuestion): Ma
     const formats = items.map(({ text = '' }) => text)
     const mapped = formats.some((format) => format.includes('%mp')) ? domain.mapping.formats : []
     const unsteered = findUnsteered([...formats, ...mapped].join(' '))
-    const area = prefix === undefined || prefix.length === 0 ? 'default' : printPrefix(prefix)
+    const area = prefix === undefined || prefix.length === 0 ? 'default' : formatPrefix(prefix)
     const before = networks.get(area) ?? []
     if (unsteered !== undefined) {
       draft.leaveOut(position, `${name}: windrose cannot steer by ${unsteered}`, 'steer the name by hand')

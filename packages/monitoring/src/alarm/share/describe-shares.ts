@@ -1,6 +1,6 @@
 import { UNCONFIRMED } from '@windrose/messages'
 import { poolOfId } from '@windrose/text'
-import { type Alarm, nameClients, type OverrideOf, printEndpoints } from '../describe-alarms.ts'
+import { type Alarm, formatEndpoints, nameClients, type OverrideOf } from '../describe-alarms.ts'
 import { clientsOf } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'
 import { isFailing } from './share-timer.ts'
@@ -26,7 +26,7 @@ export function describeShares(
     const message =
       causes.length === 0
         ? `${who} had failing requests${UNCONFIRMED}`
-        : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${printEndpoints(causes, overrideOf)}`
+        : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${formatEndpoints(causes, overrideOf)}`
     const { family, area } = client
     const pools = [...new Set(causes.map(poolOfId))]
     return [

@@ -1,8 +1,8 @@
 import type { BoundsBody, IncidentReportBody } from '@windrose/api'
-import { printTime, printTimeOrNull } from '@windrose/core'
+import { formatTime, formatTimeOrNull } from '@windrose/core'
 import { movedShare } from '@windrose/messages'
 import { maxOf, minOf } from '@windrose/system'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { appendDestinations, type Destinations, endDestinations, lengthOf, printDestinations } from '../destinations.ts'
 import type { HurtService } from '../incident.ts'
 import { type Bounds, type Period, wasCached } from '../periods.ts'
@@ -39,9 +39,9 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
     site,
     title,
     reason,
-    downAt: printTime(downAt),
-    upAt: printTimeOrNull(upAt),
-    now: printTime(now),
+    downAt: formatTime(downAt),
+    upAt: formatTimeOrNull(upAt),
+    now: formatTime(now),
     services: worstFirst(services, now),
     servers: [...new Set(records.flatMap(({ server, fleet }) => [server, ...fleet]))].sort().map((server) => {
       const own = group.filter((one) => one.server === server)
@@ -106,7 +106,7 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
         isPartial: seen.every(({ isPartial }) => isPartial),
         left: left && printBounds(left),
         cachesExpireAt:
-          left && seen.some(wasCached) ? printTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
+          left && seen.some(wasCached) ? formatTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
       }
     }),
     unserved: [...Map.groupBy(unserved, ({ clients }) => clients).values()]
@@ -114,7 +114,7 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
       .sort((a, b) => a.began.latest! - b.began.latest!)
       .map((period) => {
         const cachedUntil = maxOf(period.seen.flatMap((one) => one.cachedUntil ?? []))
-        const cached = period.ended !== null && cachedUntil > 0 && { cachesExpireAt: printTime(cachedUntil) }
+        const cached = period.ended !== null && cachedUntil > 0 && { cachesExpireAt: formatTime(cachedUntil) }
         return { clients: period.seen[0]!.clients, ...printPeriod(period), ...cached }
       }),
     periodsLeftOut: maxOf(accounts.map(({ hurt }) => hurt.periodsLeftOut ?? 0)),
@@ -166,7 +166,7 @@ function listNotes(records: readonly IncidentRecord[], isEndUnknown: boolean): r
   const places = [...new Set(records.flatMap(({ seenFrom }) => seenFrom))].sort()
   return [
     records.every(({ seenFrom }) => seenFrom.length > 0) &&
-      `The failure was first seen from ${printList(places)} only, so it may have been a broken link.`,
+      `The failure was first seen from ${formatList(places)} only, so it may have been a broken link.`,
     isEndUnknown && 'No server has a record of the end.',
     records.some(({ isClockWrong }) => isClockWrong) && 'The clock of this server was wrong, and so are these times.',
     records.some(({ actions, pages }) => Math.max(2 * actions.length, pages.length) >= EVENTS_MAX) &&
@@ -179,9 +179,9 @@ function printPeriod({ began, ended }: JoinedPeriod<Period>): { began: BoundsBod
 }
 
 function printBounds({ earliest, latest }: Bounds): BoundsBody {
-  return { earliest: printTimeOrNull(earliest ?? undefined), latest: printTimeOrNull(latest ?? undefined) }
+  return { earliest: formatTimeOrNull(earliest ?? undefined), latest: formatTimeOrNull(latest ?? undefined) }
 }
 
 function withPrintedTime<Event extends { readonly at: number }>(event: Event): Omit<Event, 'at'> & { at: string } {
-  return { ...event, at: printTime(event.at) }
+  return { ...event, at: formatTime(event.at) }
 }

@@ -1,8 +1,8 @@
 import type { IncidentBody } from '@windrose/api'
-import { ApiError, chooseServices, printTime, type Server } from '@windrose/core'
+import { ApiError, chooseServices, formatTime, type Server } from '@windrose/core'
 import type { History, TimeRange } from '@windrose/history'
 import { maxOf, type Source, TimeSlice } from '@windrose/system'
-import { matchGlob, printList } from '@windrose/text'
+import { formatList, matchGlob } from '@windrose/text'
 import { printWithCourse } from '../incident-course.ts'
 import { joinIncidents } from '../join-incidents.ts'
 import { type Archive, recordOf } from '../records/archive.ts'
@@ -141,7 +141,7 @@ function printListed(kept: Listed, self: string): IncidentBody {
     ...printWithCourse({ ...incident, reason: `${incident.reason}${doubt}` }),
     ...(server !== self && { recordedBy: server }),
     ...(kept.isContradicted && { isContradicted: true }),
-    ...(isEndUnknown && { isEndUnknown, upAt: printTime(savedAt) }),
+    ...(isEndUnknown && { isEndUnknown, upAt: formatTime(savedAt) }),
   }
 }
 
@@ -155,10 +155,10 @@ async function listNotes(
   const hasHelp = fleet.peers.filter(({ kind }) => kind === 'server').length > unheard.length
   const gap = hasHelp ? undefined : (await history.running.gaps(history.week)).findLast(({ to }) => to >= from)
   return [
-    unheard.length > 0 && `This server gets no records from ${printList(unheard)} at the moment.`,
-    gap !== undefined && `This server has no record of its own from ${printTime(gap.from)} to ${printTime(gap.to)}.`,
+    unheard.length > 0 && `This server gets no records from ${formatList(unheard)} at the moment.`,
+    gap !== undefined && `This server has no record of its own from ${formatTime(gap.from)} to ${formatTime(gap.to)}.`,
     archive.isFull &&
       archive.horizon >= from &&
-      `Incidents before ${printTime(archive.horizon)} may have been deleted for lack of room.`,
+      `Incidents before ${formatTime(archive.horizon)} may have been deleted for lack of room.`,
   ].filter((note) => note !== false)
 }

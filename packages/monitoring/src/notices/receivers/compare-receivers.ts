@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { FoundNote } from '@windrose/fleet'
-import { printableText, printList } from '@windrose/text'
+import { formatList, printableText } from '@windrose/text'
 import * as z from 'zod'
 import { formatNameOf } from '../formats/formats.ts'
 
@@ -49,7 +49,7 @@ export function compareReceivers(
   return [...all.values()].flatMap(({ id, text, team }) => {
     const lacking = known.flatMap((server) => (server.has.has(id) ? [] : server.id))
     if (lacking.length === 0) return []
-    const message = `the ${text} is missing on ${printList(lacking.sort(), 5)}: add it to "notify" there`
+    const message = `the ${text} is missing on ${formatList(lacking.sort(), 5)}: add it to "notify" there`
     return { subject: id, about: { machine: lacking[0]!, team }, message }
   })
 }

@@ -3,7 +3,7 @@ import { NoticeRefused, type Server } from '@windrose/core'
 import { fieldsOf } from '@windrose/fleet'
 import { printableText } from '@windrose/text'
 import { compareReceivers, type Outline, outlineReceivers, readOutlines } from './compare-receivers.ts'
-import { NAME_LENGTH, nameOf, type OnResult, printReceiver } from './receivers.ts'
+import { formatReceiver, NAME_LENGTH, nameOf, type OnResult } from './receivers.ts'
 
 /** What is wrong, by the name of the receiver. */
 type Faults = Map<string, string>
@@ -63,7 +63,7 @@ export function watchReceivers(server: Server): OnResult {
       const name = nameOf(target)
       const reason =
         unusable.get(name) ?? refusals.get(name) ?? findServicesProblem(target, served.current.compiled.configuration)
-      return reason === undefined ? [] : [[name, `${printReceiver(target, targets())}: ${reason}`] as const]
+      return reason === undefined ? [] : [[name, `${formatReceiver(target, targets())}: ${reason}`] as const]
     })
     own = { faults: faultsOf(faults), outlines: outlineReceivers(targets()) }
     // The faults stand at the top level, by the names of their receivers.

@@ -77,19 +77,19 @@ export function nameOf(target: NotifyTarget): string {
 }
 
 /** A URL may contain a secret, so print only its host. */
-export function printTarget(target: NotifyTarget): string {
+export function formatTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
-  return target.envelope?.to ?? target.routingKey?.file ?? printUrl(target)
+  return target.envelope?.to ?? target.routingKey?.file ?? formatUrl(target)
 }
 
 /** The file of a URL, or else its host. */
-export function printUrl({ url, urlFile }: ReceiverUrl): string {
+export function formatUrl({ url, urlFile }: ReceiverUrl): string {
   return urlFile ?? URL.parse(url!)?.host ?? ''
 }
 
 /** The name of a receiver for people. If another one of `all` has the same host, file or command, it ends with its position. */
-export function printReceiver(target: NotifyTarget, all: readonly NotifyTarget[]): string {
-  const printed = printTarget(target)
-  const isShared = all.some((other) => other !== target && printTarget(other) === printed)
+export function formatReceiver(target: NotifyTarget, all: readonly NotifyTarget[]): string {
+  const printed = formatTarget(target)
+  const isShared = all.some((other) => other !== target && formatTarget(other) === printed)
   return isShared ? `${printed} #${all.indexOf(target) + 1}` : printed
 }

@@ -1,13 +1,13 @@
 import { once } from 'node:events'
 import type { Output } from '@windrose/api'
 import type { Configuration, NotifyTarget, ReceiverUrl } from '@windrose/config'
-import { ApiError, authorOf, type Caller, printTime, requireTeam, type Server } from '@windrose/core'
+import { ApiError, authorOf, type Caller, formatTime, requireTeam, type Server } from '@windrose/core'
 import { within } from '@windrose/system'
-import { printableText, printList } from '@windrose/text'
+import { formatList, printableText } from '@windrose/text'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
 import type { Message } from '../formats/format.ts'
 import { formatNameOf, formatOf } from '../formats/formats.ts'
-import { type OnResult, printReceiver, printUrl, Receivers } from './receivers.ts'
+import { formatReceiver, formatUrl, type OnResult, Receivers } from './receivers.ts'
 
 type Results = Output<'POST /api/v1/notify/test'>
 type Tested = Results['receivers'][number]
@@ -57,8 +57,8 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
   }
 
   async function callHeartbeat(target: ReceiverUrl, position: number, all: readonly ReceiverUrl[]): Promise<Tested> {
-    const name = printUrl(target)
-    const isShared = all.some((other) => other !== target && printUrl(other) === name)
+    const name = formatUrl(target)
+    const isShared = all.some((other) => other !== target && formatUrl(other) === name)
     const named = { receiver: isShared ? `${name} #${position + 1}` : name, format: 'heartbeat' }
     try {
       return { ...named, result: 'accepted', reason: null, reply: await host.sendHeartbeat(target) }
@@ -94,7 +94,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
       heartbeats
         ? (configuration.heartbeats ?? []).map(callHeartbeat)
         : chosen.map(async (target) => ({
-            receiver: printReceiver(target, configuration.notify),
+            receiver: formatReceiver(target, configuration.notify),
             format: formatNameOf(target),
             ...(await (target.kind === 'command' && !commands
               ? skip(target)
@@ -123,9 +123,9 @@ function chooseReceivers(configuration: Configuration, { team, receiver }: TestR
   if (team !== undefined) requireTeam(configuration, team)
   const allowed = configuration.notify.filter((one) => team === undefined || one.team === team)
   if (receiver === undefined || allowed.length === 0) return allowed
-  const names = allowed.map((one) => printReceiver(one, configuration.notify))
+  const names = allowed.map((one) => formatReceiver(one, configuration.notify))
   if (names.includes(receiver)) return [allowed[names.indexOf(receiver)]!]
-  const known = printList(
+  const known = formatList(
     names.map((name) => `"${name}"`),
     NAMES_MAX,
   )
@@ -140,7 +140,7 @@ const LAST_MAIL_MS = 5000
 /** It has an incident without a site, so that programs which read other notices find their fields. */
 function composeTest({ id, host, served }: Server, by: string): Message {
   const now = host.clock.wallMs()
-  const at = printTime(now)
+  const at = formatTime(now)
   const times = { firstFailureAt: at, downAt: at, cachesExpireAt: at, upAt: null }
   return {
     status: 'down',
@@ -167,5 +167,5 @@ function composeTest({ id, host, served }: Server, by: string): Message {
 
 function endOf(start: Message, now: number): Message {
   const text = `TEST: the test of windrose server ${start.subject} is over.`
-  return { ...start, status: 'up', text, incident: { ...start.incident, upAt: printTime(now) } }
+  return { ...start, status: 'up', text, incident: { ...start.incident, upAt: formatTime(now) } }
 }

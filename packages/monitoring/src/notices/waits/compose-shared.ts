@@ -1,4 +1,4 @@
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import { describeAlso } from '../compose-notice.ts'
 import { type Harm, hasNoAddress } from '../harms.ts'
@@ -101,7 +101,7 @@ export function composeShared(
 
 function worstFirst(mentions: readonly Mention[]): readonly Mention[] {
   const rankOf = ({ harms }: Mention): number => (hasNoAddress(harms) ? 0 : 1)
-  return mentions.toSorted((one, other) => rankOf(one) - rankOf(other))
+  return mentions.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
 function describeMentions(all: readonly Mention[], titleOf: Context['titleOf']): readonly string[] {
@@ -114,7 +114,7 @@ function describeMentions(all: readonly Mention[], titleOf: Context['titleOf']):
 }
 
 function describePools(start: string, names: readonly string[]): readonly string[] {
-  return names.length === 0 ? [] : [`${start} ${printFirst(names, NAMED)}.`]
+  return names.length === 0 ? [] : [`${start} ${formatFirst(names, NAMED)}.`]
 }
 
 const DESCRIBED = 3

@@ -8,7 +8,7 @@ import { sourceOf } from '../machine-folder.ts'
 import { readProgress, writeProgress } from '../machine-progress.ts'
 import { machineOf } from '../member.ts'
 import { MEMBERS_FILE } from '../members-file.ts'
-import { type Fleet, type FolderMember, membersOf, printRecord } from '../read-folder.ts'
+import { type Fleet, type FolderMember, formatRecord, membersOf } from '../read-folder.ts'
 import { type Change, changeMachine } from './change-machine.ts'
 import type { PublishedMove } from './change-settings.ts'
 import { changeSettings } from './change-settings.ts'
@@ -28,7 +28,7 @@ export function changeFolder(others: Fleet, change: Change, member: FolderMember
   const isJoining = change.joins !== undefined
   const folders = members.map((one) => join(dir, machineOf(one)))
   for (const folder of folders) changeMachine(edits, folder, change)
-  edits.set(join(dir, MEMBERS_FILE), printRecord(zone, isJoining ? [...members, member] : members))
+  edits.set(join(dir, MEMBERS_FILE), formatRecord(zone, isJoining ? [...members, member] : members))
   const count = edits.files.length
   const changed = changeSettings({ files: edits, dir: join(dir, FLEET_FOLDER), zone }, { member, isJoining }, members)
   if (changed.taken.length > 0)

@@ -6,9 +6,9 @@ import { AGENT_FILE } from '../agent-file.ts'
 import { addItem, removeItem } from '../edits/edit-yaml.ts'
 import { type Edits, parseSettings, storesOf } from '../edits/edits.ts'
 import { KEY_FILE, OWN_FILE } from '../layout.ts'
-import { type Member, machineOf, printKeyFile, randomSecret, userOf } from '../member.ts'
-import { printStore } from '../own-values.ts'
-import { ADMINISTRATOR, ADMINISTRATOR_FILE, printAdministrator, printUser, STORE_FILE } from '../store-files.ts'
+import { formatKeyFile, type Member, machineOf, randomSecret, userOf } from '../member.ts'
+import { formatStore } from '../own-values.ts'
+import { ADMINISTRATOR, ADMINISTRATOR_FILE, formatAdministrator, formatUser, STORE_FILE } from '../store-files.ts'
 
 /** A member that joins or leaves the fleet. All of it is public. */
 export interface Change {
@@ -32,7 +32,7 @@ export function changeMachine(edits: Edits, dir: string, change: Change): void {
     if (findUser(text, ADMINISTRATOR) !== undefined) return changeUsers(text, change)
     const password = randomSecret()
     edits.addSecret(join(dir, ADMINISTRATOR_FILE), `${password}\n`, store)
-    return changeUsers(addLine(text, printAdministrator(password)), change)
+    return changeUsers(addLine(text, formatAdministrator(password)), change)
   })
   edits.change(own, (text) => changeStores(own, text, change))
   for (const file of [AGENT_FILE, `default/${AGENT_FILE}`])
@@ -62,9 +62,9 @@ export function changeKeys(file: string, text: string, { member, joins }: Change
     throw new CommandFailure(
       `${file} has ${namesake}, and not ${writer}: ${joins === undefined ? 'name that' : 'remove that first'}; nothing has changed`,
     )
-  if (joins === undefined) return keys.delete(writer) ? printKeyFile(keys) : text
+  if (joins === undefined) return keys.delete(writer) ? formatKeyFile(keys) : text
   const known = keys.get(writer)
-  if (known === undefined) return printKeyFile(keys.set(writer, [joins.publicKey]))
+  if (known === undefined) return formatKeyFile(keys.set(writer, [joins.publicKey]))
   if (known.some((key) => key.equals(joins.publicKey))) return text
   throw new CommandFailure(
     `${file} has another key for ${writer}: remove that machine first, or give the new one another name`,
@@ -75,7 +75,7 @@ export function changeUsers(text: string, { member, joins }: Change): string {
   const user = userOf(machineOf(member))
   if (joins === undefined) return text.replace(new RegExp(`^user ${user} .*\n?`, 'm'), '')
   if (findUser(text, user) !== undefined) return text
-  return addLine(text, printUser(member, joins.passwordHash, /~windrose:\{([\w.-]+)\}/.exec(text)?.[1]))
+  return addLine(text, formatUser(member, joins.passwordHash, /~windrose:\{([\w.-]+)\}/.exec(text)?.[1]))
 }
 
 function addLine(text: string, line: string): string {
@@ -88,7 +88,7 @@ export function changeStores(file: string, text: string, { joins, store }: Chang
   const index = storesOf(settings).indexOf(store)
   const name = settings.health?.name
   if (joins === undefined) return removeItem(text, ['health', 'stores'], index)
-  return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], printStore(store, name)) : text
+  return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], formatStore(store, name)) : text
 }
 
 export function changeOptions(text: string, store: string | undefined, isAdded: boolean): string {

@@ -52,7 +52,7 @@ export function followReceivers(
   const own = listReceiverIds(file, text)
   const now = shared.map(idOfReceiver)
   const gone = own.flatMap((id, i) => (before.includes(id) && !now.includes(id) ? i : []))
-  const added = shared.filter((_, i) => ![...own, ...before, ...now.slice(0, i)].includes(now[i]!)).map(printReceiver)
+  const added = shared.filter((_, i) => ![...own, ...before, ...now.slice(0, i)].includes(now[i]!)).map(formatReceiver)
   if (gone.length + added.length === 0) return text
   if (own.length > gone.length) {
     const rest = gone.reduceRight((edited, i) => removeItem(edited, ['notify'], i), text)
@@ -68,14 +68,14 @@ export function listReceiverIds(file: string, text: string): string[] {
 }
 
 /** The text of the shared file. */
-export function printReceivers(receivers: readonly Receiver[]): string {
+export function formatReceivers(receivers: readonly Receiver[]): string {
   return `# The receivers of all servers. A file that one names, such as its url_file, belongs in this folder.
 # After a change: windrose fleet sync
-notify:${receivers.map((one) => `\n  - ${printReceiver(one)}`).join('')}\n`
+notify:${receivers.map((one) => `\n  - ${formatReceiver(one)}`).join('')}\n`
 }
 
 /** As YAML on one line. */
-function printReceiver(receiver: Receiver): string {
+function formatReceiver(receiver: Receiver): string {
   const options = { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false, version: '1.1' } as const
   const text = stringify(receiver, options).trimEnd()
   return text.includes('\n') ? JSON.stringify(receiver) : text

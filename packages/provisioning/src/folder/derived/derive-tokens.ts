@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { digestOf } from '../file-content.ts'
 import { IGNORE_FILE } from '../ignore-secrets.ts'
 import { TOKENS_FILE } from '../layout.ts'
@@ -8,12 +8,12 @@ import { type Derivation, type ServerFolder, write } from './server-folder.ts'
 import { sharedFolderIn } from './sources.ts'
 import {
   describeLoss,
+  formatTokenList,
   isUpToDate,
   listMissing,
   listUnequal,
   mergeTokens,
   NO_TOKENS,
-  printTokenList,
   readTokenList,
   type TokenList,
 } from './token-list.ts'
@@ -37,7 +37,7 @@ export function deriveTokens(
   const partial = new Set(lists.flatMap((list) => listUnequal(tokens, list)))
   if (found === undefined && !existsSync(join(dir, name)) && partial.size > 0) {
     done.errors.push(
-      `the servers' folders disagree on the token ${printFirst([...partial], 10)}, so there is no ${name} yet. Run "windrose fleet sync", or copy the right one of their files there`,
+      `the servers' folders disagree on the token ${formatFirst([...partial], 10)}, so there is no ${name} yet. Run "windrose fleet sync", or copy the right one of their files there`,
     )
     return
   }
@@ -48,6 +48,6 @@ export function deriveTokens(
   // The user's own rules for git do not know this folder.
   if (!existsSync(join(dir, sharedFolderIn(dir))))
     write(dir, `${sharedFolderIn(dir)}/${IGNORE_FILE}`, '# It has secrets.\n*\n', 0o644, done)
-  if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name))) write(dir, name, printTokenList(tokens), 0o644, done)
-  for (const copy of copies) copy.followTokens(name, tokens, digestOf(Buffer.from(printTokenList(filed))))
+  if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name))) write(dir, name, formatTokenList(tokens), 0o644, done)
+  for (const copy of copies) copy.followTokens(name, tokens, digestOf(Buffer.from(formatTokenList(filed))))
 }

@@ -8,14 +8,14 @@ import { digestOf } from '../file-content.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { withFolderTokens } from './folder-tokens.ts'
-import { NO_TOKENS, printTokenList, readTokenList, withoutToken } from './token-list.ts'
+import { formatTokenList, NO_TOKENS, readTokenList, withoutToken } from './token-list.ts'
 
 const CI = { name: 'ci', role: 'operate', sha256: 'c'.repeat(64) }
 const FILES = ['shared/tokens.yaml', 'ns1/windrose/tokens.yaml', 'ns2/windrose/tokens.yaml']
 const read = (path) => readFileSync(join(dir, path), 'utf8')
 const put = (path, text) => writeFileSync(join(dir, path), text)
 const run = (options) => derive(readFolder(dir), options)
-const edit = (file, change) => writeFileSync(file, printTokenList(change(readTokenList(file))))
+const edit = (file, change) => writeFileSync(file, formatTokenList(change(readTokenList(file))))
 const addCi = (file) => edit(file, (list) => ({ ...list, tokens: [...list.tokens, CI] }))
 const names = () =>
   FILES.map((path) =>

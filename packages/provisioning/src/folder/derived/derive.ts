@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { ASIDE_FOLDER, CA_FILE, KEY_FILE, RECEIVERS_FILE } from '../layout.ts'
 import { modelIn, ownFilesOf } from '../new-folder.ts'
 import type { Fleet } from '../read-folder.ts'
@@ -77,14 +77,14 @@ function settleMissing(
   if (removed.length > 0)
     done.notes.push(
       dryRun
-        ? `${printFirst(removed, 10)} would be deleted on all servers`
-        : `the folder's copies of ${printFirst(removed, 10)} are now in ${ASIDE_FOLDER}/`,
+        ? `${formatFirst(removed, 10)} would be deleted on all servers`
+        : `the folder's copies of ${formatFirst(removed, 10)} are now in ${ASIDE_FOLDER}/`,
     )
   const [first] = missing
   if (first !== undefined) {
     const copy = `${copies.find(({ sourceNames }) => sourceNames.includes(first))!.name}/${copyPathOf(dir, first)}`
     done.errors.push(
-      `${printFirst(missing, 10)} ${missing.length === 1 ? 'is' : 'are'} missing. Restore that from the copies, such as ${copy}. To delete a file or a folder on all servers, name it, as in --remove ${first}`,
+      `${formatFirst(missing, 10)} ${missing.length === 1 ? 'is' : 'are'} missing. Restore that from the copies, such as ${copy}. To delete a file or a folder on all servers, name it, as in --remove ${first}`,
     )
   }
   return missing
@@ -104,7 +104,7 @@ function withSecrets(
   )
   if (lacking.length === 0) return receivers
   done.errors.push(
-    `${top}/${RECEIVERS_FILE} names ${printFirst(lacking, 10)}, which ${top}/ lacks. Put it there; until then, the receivers stay as they are`,
+    `${top}/${RECEIVERS_FILE} names ${formatFirst(lacking, 10)}, which ${top}/ lacks. Put it there; until then, the receivers stay as they are`,
   )
   return undefined
 }

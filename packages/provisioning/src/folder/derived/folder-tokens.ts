@@ -8,7 +8,7 @@ import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { tokenNameIn } from './derive-tokens.ts'
 import { ServerFolder, write } from './server-folder.ts'
-import { listMissing, printTokenList, readTokenList, withoutToken } from './token-list.ts'
+import { formatTokenList, listMissing, readTokenList, withoutToken } from './token-list.ts'
 
 /**
  * Lets `work` read or change the tokens of all servers in the folder `dir`, and carries its changes into the servers' folders.
@@ -35,7 +35,7 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
     const other = tokens.tokens.some(
       (one) => revoked.includes(one.name) && !before.tokens.some(({ sha256 }) => sha256 === one.sha256),
     )
-    if (other) write(dir, `${name}/${tokenPath}`, printTokenList(revoked.reduce(withoutToken, tokens)), 0o644, done)
+    if (other) write(dir, `${name}/${tokenPath}`, formatTokenList(revoked.reduce(withoutToken, tokens)), 0o644, done)
   }
   derive(fleet)
 }

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { octetsOfText } from '@windrose/config'
 import { reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
-import { printFirst, printList } from '@windrose/text'
+import { formatFirst, formatList } from '@windrose/text'
 import { parseSettings, readToEdit, takesRevisions } from '../edits/edits.ts'
 import { digestOf } from '../file-content.ts'
 import { ASIDE_FOLDER, OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
@@ -13,11 +13,11 @@ import { copyPathOf, isSetting, type Source, sharedFolderIn } from './sources.ts
 import {
   describeLoss,
   followTokens,
+  formatTokenList,
   isUpToDate,
   listMissing,
   listUnequal,
   NO_TOKENS,
-  printTokenList,
   readTokenList,
   type TokenList,
 } from './token-list.ts'
@@ -89,13 +89,13 @@ export class ServerFolder {
       sourceDigest === this.#derived[sourceName]
     if (gained.length > 0 && isDeleted) this.#done.errors.push(describeLoss(copy, gained))
     else if (gained.length > 0 && this.#digestOf(copy) !== undefined)
-      this.#done.notes.push(`${copy} gets the token ${printFirst(gained, 10)} from ${sourceName}`)
-    if (!isUpToDate(this.tokens, wanted)) write(this.#dir, copy, printTokenList(wanted), 0o644, this.#done)
+      this.#done.notes.push(`${copy} gets the token ${formatFirst(gained, 10)} from ${sourceName}`)
+    if (!isUpToDate(this.tokens, wanted)) write(this.#dir, copy, formatTokenList(wanted), 0o644, this.#done)
     const own = listUnequal(wanted, source)
     if (own.length === 0) this.#derived[sourceName] = this.#digestOf(copy) ?? ''
     else
       this.#done.differences.push(
-        `${copy} has another token ${printList(own)} than ${sourceName}. Delete the wrong entry`,
+        `${copy} has another token ${formatList(own)} than ${sourceName}. Delete the wrong entry`,
       )
   }
 
@@ -112,7 +112,7 @@ export class ServerFolder {
     const lacking = this.#receivers.flatMap((id, i) => (has.includes(id) ? [] : `${i + 1}`))
     if (lacking.length > 0)
       this.#done.differences.push(
-        `${copy} lacks receiver ${printList(lacking)} of ${sharedFolderIn(this.#dir)}/${RECEIVERS_FILE}, or has changed it. Make "notify" agree in both`,
+        `${copy} lacks receiver ${formatList(lacking)} of ${sharedFolderIn(this.#dir)}/${RECEIVERS_FILE}, or has changed it. Make "notify" agree in both`,
       )
   }
 
@@ -122,7 +122,7 @@ export class ServerFolder {
     const copies = edited.map(({ path }) => `${this.name}/${path}`)
     const names = edited.map(({ name }) => name)
     this.#done.differences.push(
-      `${printList(copies)} ${copies.length === 1 ? 'differs' : 'differ'} from ${printList(names)}, so ${this.name} keeps its own. ` +
+      `${formatList(copies)} ${copies.length === 1 ? 'differs' : 'differ'} from ${formatList(names)}, so ${this.name} keeps its own. ` +
         'To use the original, delete the copy. To use the copy everywhere, put it in place of the original',
     )
   }

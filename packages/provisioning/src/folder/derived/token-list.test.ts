@@ -1,13 +1,13 @@
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
-import { idOf, mergeTokens, parseTokenList, printTokenList } from './token-list.ts'
+import { formatTokenList, idOf, mergeTokens, parseTokenList } from './token-list.ts'
 
 const hash = fc.constantFrom(...'abcd').map((digit) => digit.repeat(64))
 const token = fc.record({ name: fc.constantFrom('a', 'b', '# revoked', 'no'), role: fc.constant('read'), sha256: hash })
 const list = fc.record({ tokens: fc.array(token), revoked: fc.array(hash.map(idOf)) }).map((one) => mergeTokens([one]))
 
 test('a list of tokens is read as it was printed', async () => {
-  await fc.assert(fc.property(list, (one) => void expect(parseTokenList('f', printTokenList(one))).toEqual(one)))
+  await fc.assert(fc.property(list, (one) => void expect(parseTokenList('f', formatTokenList(one))).toEqual(one)))
 })
 
 test('a merge has no revoked token, and loses a name only with a revocation or to a token with the same hash', async () => {

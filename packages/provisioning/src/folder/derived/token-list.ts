@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { type KeptToken, printTokens, readTokens } from '@windrose/config'
+import { formatTokens, type KeptToken, readTokens } from '@windrose/config'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 
 /** A file of tokens. */
 export interface TokenList {
@@ -35,9 +35,9 @@ export function readTokenList(file: string): TokenList {
   return existsSync(file) ? parseTokenList(file, readTextFile(file)) : NO_TOKENS
 }
 
-export function printTokenList({ tokens, revoked }: TokenList): string {
+export function formatTokenList({ tokens, revoked }: TokenList): string {
   const header = '# Tokens of the control API, by their hashes. Made by "windrose keys token"\n'
-  return header + printTokens(tokens) + revoked.map((id) => `# revoked ${id}\n`).join('')
+  return header + formatTokens(tokens) + revoked.map((id) => `# revoked ${id}\n`).join('')
 }
 
 /** Revokes the token with this name. */
@@ -93,7 +93,7 @@ export function listMissing(list: TokenList, other: TokenList): string[] {
 }
 
 export function describeLoss(file: string, names: readonly string[]): string {
-  return `${file} had lost the token ${printFirst(names, 10)}, which still works, and has it again. To end a token, run "windrose keys revoke NAME"`
+  return `${file} had lost the token ${formatFirst(names, 10)}, which still works, and has it again. To end a token, run "windrose keys revoke NAME"`
 }
 
 export function isUpToDate(list: TokenList, wanted: TokenList): boolean {

@@ -1,5 +1,5 @@
-import { type FileRr, type Name, printName, printRr, Rtype, readMasterFile, readName } from '@windrose/dns'
-import { printAddress } from '@windrose/ip'
+import { type FileRr, formatName, formatRr, type Name, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { formatAddress } from '@windrose/ip'
 import type { DesignedServer } from '../member.ts'
 
 /** A name server that joins or leaves, and one that stays. Host names have no final dot. */
@@ -22,7 +22,7 @@ export function editZone(apex: string, text: string, change: ServerChange, isSha
     change.addresses === undefined
       ? removeServer(text, before, change)
       : addServer(text, before, change, (line) => (isShared ? withRelativeOwner(line, apex) : line))
-  const after = readRecords(apex, edited)?.map(print)
+  const after = readRecords(apex, edited)?.map(format)
   return after?.sort().join() === [...new Set(expected)].sort().join() ? edited : undefined
 }
 
@@ -33,7 +33,7 @@ export function hasServer(apex: string, text: string, host: string): boolean {
 /** The addresses that a zone file has for a host. */
 export function findAddresses(apex: string, text: string, host: string): readonly string[] {
   return (readRecords(apex, text) ?? []).flatMap((record) =>
-    isAddress(record, host) ? printAddress(record.rdata) : [],
+    isAddress(record, host) ? formatAddress(record.rdata) : [],
   )
 }
 
@@ -45,9 +45,9 @@ function addServer(
   { host, addresses = [], model }: ServerChange,
   write: (line: string) => string,
 ): Edited {
-  const known = new Set(records.map(print))
+  const known = new Set(records.map(format))
   const lines = records.flatMap((record) => {
-    if (isDelegation(record, model)) return `${printName(record.owner).toLowerCase()} ${record.ttl} IN NS ${host}.`
+    if (isDelegation(record, model)) return `${formatName(record.owner).toLowerCase()} ${record.ttl} IN NS ${host}.`
     if (!isAddress(record, model)) return []
     return addresses.map(({ address, family }) => `${host}. ${record.ttl} IN ${family === 4 ? 'A' : 'AAAA'} ${address}`)
   })
@@ -75,24 +75,24 @@ function removeServer(text: string, records: readonly FileRr[], { host, model }:
       lines[line] = ''
       return []
     }
-    if (record.rtype !== Rtype.SOA || !print(record).includes(` soa ${host}. `)) return print(record)
+    if (record.rtype !== Rtype.SOA || !format(record).includes(` soa ${host}. `)) return format(record)
     // Clients of DNS UPDATE send to the server that the SOA record names.
     lines[line] = lines[line]!.replace(new RegExp(`(SOA\\s+)${label}`, 'i'), `$1${modelLabel}`)
-    return print(record).replace(` soa ${host}. `, ` soa ${model}. `)
+    return format(record).replace(` soa ${host}. `, ` soa ${model}. `)
   })
   return [lines.join(''), kept]
 }
 
 function isDelegation(record: FileRr, host: string): boolean {
-  return record.rtype === Rtype.NS && print(record).endsWith(` ${host}.`)
+  return record.rtype === Rtype.NS && format(record).endsWith(` ${host}.`)
 }
 
 function isAddress(record: FileRr, host: string): boolean {
-  return (record.rtype === Rtype.A || record.rtype === Rtype.AAAA) && print(record).startsWith(`${host}. `)
+  return (record.rtype === Rtype.A || record.rtype === Rtype.AAAA) && format(record).startsWith(`${host}. `)
 }
 
-function print(record: FileRr): string {
-  return printRr(record).replaceAll(/\s+/g, ' ').toLowerCase()
+function format(record: FileRr): string {
+  return formatRr(record).replaceAll(/\s+/g, ' ').toLowerCase()
 }
 
 function readRecords(apex: string, text: string): readonly FileRr[] | undefined {

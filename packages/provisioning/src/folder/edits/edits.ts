@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { octetsOfText, readDocument } from '@windrose/config'
 import { decodeKeepingOctets, reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
-import { findUnreadable, lineComments, printUnreadable } from '@windrose/text'
+import { findUnreadable, formatUnreadable, lineComments } from '@windrose/text'
 
 /** Changes to several files. Nothing is written before all have been worked out, so a file that cannot be read changes no other. */
 export class Edits {
@@ -52,7 +52,7 @@ export function readToEdit(file: string): string {
   try {
     const text = decodeKeepingOctets(readFileSync(file))
     const found = findUnreadable(text, lineComments(/[#;]/))
-    if (found !== undefined) throw new Error(printUnreadable(found))
+    if (found !== undefined) throw new Error(formatUnreadable(found))
     return text
   } catch (error) {
     throw new CommandFailure(`cannot read ${file}: ${reasonOf(error)}`)

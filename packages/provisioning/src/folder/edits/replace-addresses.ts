@@ -1,6 +1,6 @@
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 
-/** New IP addresses by the former ones, as `printAddress` writes them. No new one is also a former one. */
+/** New IP addresses by the former ones, as `formatAddress` writes them. No new one is also a former one. */
 export type NewAddresses = Readonly<Record<string, string>>
 
 /**
@@ -14,7 +14,7 @@ export function replaceAddresses(text: string, addresses: NewAddresses): string 
       const written = readAddress(found) === undefined ? found.replace(/[:.]$/, '') : found
       const address = readAddress(written)
       const end = at + written.length
-      const replacement = address && addresses[printAddress(address)]
+      const replacement = address && addresses[formatAddress(address)]
       const length = /^\/(\d{1,3})(?![\w./])/.exec(part.slice(end, end + 5))?.[1]
       const isNetwork = length !== undefined && Number(length) !== 8 * (address?.length ?? 0) && part[at - 1] !== '/'
       return replacement === undefined || isNetwork ? found : replacement + found.slice(written.length)

@@ -1,5 +1,5 @@
 import { asFailure } from '@windrose/terminal'
-import { printList } from '@windrose/text'
+import { formatList } from '@windrose/text'
 import { readAddressChanges, unpublishedAddresses } from '../../folder/address-change.ts'
 import { takesRevisions } from '../../folder/edits/edits.ts'
 import { Unit } from '../../folder/machine-folder.ts'
@@ -35,7 +35,7 @@ export async function planAddresses(
   const machines = due.filter((one) => hasRelief || mayRestart(one)).map(({ member }) => member)
   for (const machine of serving.filter((one) => !isHeld(one) && listKept(one).length > 0))
     findings.notes.push(
-      `${machine.name} also answers on ${printList(listKept(machine))}. When resolvers have forgotten that address, take it off the machine, and run this again`,
+      `${machine.name} also answers on ${formatList(listKept(machine))}. When resolvers have forgotten that address, take it off the machine, and run this again`,
     )
   for (const { name } of bare.filter(({ moving }) => moving !== undefined))
     findings.notes.push(

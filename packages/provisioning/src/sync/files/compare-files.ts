@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { printFleetKeys } from '@windrose/system'
+import { formatFleetKeys } from '@windrose/system'
 import { copyPathOf, isSetting } from '../../folder/derived/sources.ts'
 import { digestOf, hashOctets, installable } from '../../folder/file-content.ts'
 import { KEY_FILE, OWN_FILE, pathOf } from '../../folder/layout.ts'
@@ -62,7 +62,7 @@ function compare(machine: SeenMachine): Comparison {
     } else if (!isNew && (isUnknown || theirs !== last)) unclear.push(path)
     else (source !== undefined && isSetting(source) ? settings : edited).push(path)
   }
-  const [filed, listed] = [keysIn(folder), sight.keys].map((keys) => printFleetKeys(keys).split('\n').sort())
+  const [filed, listed] = [keysIn(folder), sight.keys].map((keys) => formatFleetKeys(keys).split('\n').sort())
   if (!isDeepStrictEqual(filed, listed)) unclear.push(KEY_FILE)
   const expected = new Set([
     ...files.map(({ path }) => path),

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { reasonOf, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { isSetting, sharedFolderIn } from '../../folder/derived/sources.ts'
-import { mergeTokens, parseTokenList, printTokenList, readTokenList } from '../../folder/derived/token-list.ts'
+import { formatTokenList, mergeTokens, parseTokenList, readTokenList } from '../../folder/derived/token-list.ts'
 import { digestOf } from '../../folder/file-content.ts'
 import { pathOf, TOKENS_FILE } from '../../folder/layout.ts'
 import { readProgress, writeProgress } from '../../folder/machine-progress.ts'
@@ -94,5 +94,5 @@ function fetchTokens(
   if (path === undefined || !isChosen(chosen, machine, path)) return
   const installed = parseTokenList(`/etc/${path} on ${machine.name}`, textIn(machine.sight.files, path))
   for (const name of [`${sharedFolderIn(dir)}/${TOKENS_FILE}`, `${machine.name}/${path}`])
-    write(name, printTokenList(mergeTokens([installed, readTokenList(join(dir, name))])))
+    write(name, formatTokenList(mergeTokens([installed, readTokenList(join(dir, name))])))
 }

@@ -5,7 +5,7 @@ import { octetsOfText, readDocument } from '@windrose/config'
 import { fromInside, storeUrl } from '../../folder/addresses.ts'
 import { changeOptions } from '../../folder/changes/change-machine.ts'
 import { isZoneKey } from '../../folder/derived/sources.ts'
-import { printTokenList } from '../../folder/derived/token-list.ts'
+import { formatTokenList } from '../../folder/derived/token-list.ts'
 import { parseSettings, storesOf, takesRevisions } from '../../folder/edits/edits.ts'
 import { digestOf } from '../../folder/file-content.ts'
 import { CA_FILE, KEY_FILE, OWN_FILE, pathOf } from '../../folder/layout.ts'
@@ -74,7 +74,7 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
     )
   }
   const tokens = pathOf(settings.control?.tokens)
-  if (tokens !== undefined) shared.set(tokens, fileOf(printTokenList(tokensFor(machine, plan.foundTokens))))
+  if (tokens !== undefined) shared.set(tokens, fileOf(formatTokenList(tokensFor(machine, plan.foundTokens))))
   const [filed, present] = [modelIn(model.folder, server), living].map((one) => adaptOwnFile(one, member, false).text)
   shared.set(OWN_FILE, fileOf(repeatEdits(textIn(files, OWN_FILE), filed!, present!)))
   const withStore = [model, ...plan.serving].find((one) => one.member.store !== undefined)

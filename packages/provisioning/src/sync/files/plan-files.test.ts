@@ -1,7 +1,7 @@
 import { appendFileSync, chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { derive } from '../../folder/derived/derive.ts'
-import { printTokenList, readTokenList, withoutToken } from '../../folder/derived/token-list.ts'
+import { formatTokenList, readTokenList, withoutToken } from '../../folder/derived/token-list.ts'
 import { readFolder } from '../../folder/read-folder.ts'
 import { copy, dir, erase, etc, made, plan } from '../../testing/planned-fleet.ts'
 import { readChoices } from './choices.ts'
@@ -16,7 +16,7 @@ function put(where, path, text = 'x') {
   writeFileSync(join(where, path), text)
 }
 function editTokens(where, path, edit) {
-  put(where, path, printTokenList(edit(readTokenList(join(where, path)))))
+  put(where, path, formatTokenList(edit(readTokenList(join(where, path)))))
 }
 const adding = (token) => (list) => ({ ...list, tokens: [...list.tokens, token] })
 

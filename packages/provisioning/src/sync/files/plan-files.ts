@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path'
 import { listLocalThings, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { isOfSameZone, isZoneKey } from '../../folder/derived/sources.ts'
 import { KEY_FILE, OWN_FILE } from '../../folder/layout.ts'
 import { AGENT_PATH } from '../../folder/machine-folder.ts'
@@ -82,7 +82,7 @@ function nameDifferences(
   const { name, sight } = machine
   const tell = (paths: readonly string[], what: string, advice: (file: string) => string): void => {
     const files = paths.map((path) => namesOfFile(machine, path)[0]!)
-    const list = printFirst(
+    const list = formatFirst(
       paths.map((path) => `/etc/${path}`),
       LISTED_MAX,
     )

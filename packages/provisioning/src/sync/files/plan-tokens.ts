@@ -1,16 +1,16 @@
 import { join } from 'node:path'
 import { asFailure } from '@windrose/terminal'
-import { printFirst } from '@windrose/text'
+import { formatFirst } from '@windrose/text'
 import { sharedFolderIn } from '../../folder/derived/sources.ts'
 import {
   followTokens,
+  formatTokenList,
   hasSameTokens,
   idOf,
   listUnequal,
   mergeTokens,
   NO_TOKENS,
   parseTokenList,
-  printTokenList,
   readTokenList,
   type TokenList,
 } from '../../folder/derived/token-list.ts'
@@ -58,12 +58,12 @@ export function planTokens(dir: string, servers: readonly SeenMachine[], { findi
     const own = listUnequal(wanted, source)
     const hashes = new Set(wanted.tokens.map(({ sha256 }) => sha256))
     const removed = list.tokens.flatMap((token) => (hashes.has(token.sha256) ? [] : token.name))
-    if (!hasSameTokens(wanted, list)) updates.push({ member, path, text: printTokenList(wanted), added, removed })
+    if (!hasSameTokens(wanted, list)) updates.push({ member, path, text: formatTokenList(wanted), added, removed })
     else if (own.length === 0 && installed !== undefined) agreed.set(machine, { [path]: digestOf(installed) })
     if (own.length > 0)
       findings.differ(
         1,
-        `${name} keeps its own token ${printFirst(own, 10)} in /etc/${path}. To give all servers that one, add --fetch ${name}/${path}; to replace it, add --send ${name}/${path}`,
+        `${name} keeps its own token ${formatFirst(own, 10)} in /etc/${path}. To give all servers that one, add --fetch ${name}/${path}; to replace it, add --send ${name}/${path}`,
       )
     const known = new Set(filed.tokens.map((token) => token.name))
     const unfiled = wanted.tokens.flatMap((token) =>
@@ -74,7 +74,7 @@ export function planTokens(dir: string, servers: readonly SeenMachine[], { findi
     for (const one of unfiled) adopted.add(one)
     if (unfiled.length > 0)
       findings.notes.push(
-        `${name} has the token ${printFirst(unfiled, 10)}, which ${sharedName} lacked. That file and all servers get it. To end it, run "windrose keys revoke NAME" here, and sync again`,
+        `${name} has the token ${formatFirst(unfiled, 10)}, which ${sharedName} lacked. That file and all servers get it. To end it, run "windrose keys revoke NAME" here, and sync again`,
       )
   }
   return { found, updates, agreed }

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { closeSync } from 'node:fs'
 import { connect } from 'node:net'
-import { HeldSockets, isMissing, printListenAddress, type Transport } from '@windrose/answering'
+import { formatListenAddress, HeldSockets, isMissing, type Transport } from '@windrose/answering'
 import type { SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import { loadLibc } from '@windrose/system'
@@ -81,7 +81,7 @@ function refuseOverlap(predecessor: Predecessor, held: HeldSockets, wanted: read
   for (const address of wanted) {
     const old = held.inTheWayOf(address)
     if (old === undefined) continue
-    const change = `from ${printListenAddress(old)} to ${printListenAddress(address)}`
+    const change = `from ${formatListenAddress(old)} to ${formatListenAddress(address)}`
     refuse(predecessor, `changing the address ${change} ${NEEDS_RESTART}`)
   }
 }
@@ -96,7 +96,7 @@ async function refuseLoss(
     if (held.has(address) || !(await isMissing(address))) continue
     for (const old of held.except(wanted)) {
       if (await isMissing(old)) continue
-      const change = `from ${printListenAddress(old)} to ${printListenAddress(address)}`
+      const change = `from ${formatListenAddress(old)} to ${formatListenAddress(address)}`
       refuse(predecessor, `changing the address ${change}, which this machine does not have, ${NEEDS_RESTART}`)
     }
   }

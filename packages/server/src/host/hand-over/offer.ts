@@ -1,7 +1,7 @@
 import { chmodSync, closeSync, renameSync, rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachment } from '@windrose/answering'
-import { type Build, printBuild } from '@windrose/api'
+import { type Build, formatBuild } from '@windrose/api'
 import { STATE_FILE } from '@windrose/core'
 import type { SavedFleet } from '@windrose/fleet'
 import { stateFormatOf } from '@windrose/migrations'
@@ -51,7 +51,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
       next = { pid, version, commit, socket }
       log.info(
         { event: 'takeover_begun', pid, version, commit },
-        `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
+        `windrose ${formatBuild(next)} (pid ${pid}) is taking over`,
       )
       give(offer, socket)
     }
@@ -73,7 +73,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
-      `windrose ${printBuild(next)} (pid ${pid}) has taken over; this process exits`,
+      `windrose ${formatBuild(next)} (pid ${pid}) has taken over; this process exits`,
     )
   }
 

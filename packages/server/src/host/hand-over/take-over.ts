@@ -10,7 +10,7 @@ import {
   XDP_FORMAT,
   type XdpAttachment,
 } from '@windrose/answering'
-import { type Build, printBuild } from '@windrose/api'
+import { type Build, formatBuild } from '@windrose/api'
 import { STATE_FILE } from '@windrose/core'
 import type { SavedFleet } from '@windrose/fleet'
 import { stateFormatOf, upgradeState } from '@windrose/migrations'
@@ -56,7 +56,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   const refuse = (problem: string): void => void socket.write(line({ ask: 'refuse', problem }))
   const { format, pid, version, commit, state, xdp = [] } = first
   if (format > stateFormatOf(STATE_FILE) || xdp.some((one) => one.format !== XDP_FORMAT)) {
-    const problem = `cannot take over from windrose ${printBuild(first)}: stop it, then start this version`
+    const problem = `cannot take over from windrose ${formatBuild(first)}: stop it, then start this version`
     refuse(problem)
     throw new StartRefused(problem)
   }

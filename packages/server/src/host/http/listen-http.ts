@@ -1,4 +1,4 @@
-import { connectionShares, descriptorLimit, type HeldSockets, printListenAddress } from '@windrose/answering'
+import { connectionShares, descriptorLimit, formatListenAddress, type HeldSockets } from '@windrose/answering'
 import type { SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import type { FastifyInstance } from 'fastify'
@@ -25,11 +25,11 @@ export async function listenHttp(
     await http.listen({ host: listen.address, ...place })
   } catch (error) {
     const why = explain(error as NodeJS.ErrnoException, setting)
-    throw new ListenRefused(`cannot open ${what} on ${printListenAddress(listen)}: ${why}`, { cause: error })
+    throw new ListenRefused(`cannot open ${what} on ${formatListenAddress(listen)}: ${why}`, { cause: error })
   }
   const bound = http.server.address()
   const port = typeof bound === 'object' && bound !== null ? bound.port : listen.port
-  return printListenAddress({ ...listen, port })
+  return formatListenAddress({ ...listen, port })
 }
 
 function explain({ code, message }: NodeJS.ErrnoException, setting: string): string {

@@ -58,7 +58,7 @@ export async function sendHeartbeat(target: ReceiverUrl, disk: Disk = realDisk):
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const get = (to: URL): Promise<Response> => request(to, { headers, signal, redirect: 'manual' }, access.ca, disk)
   const { status, text } = await requireSuccess(await get(url), url, access, get)
-  const reply = printReply(text, access)
+  const reply = formatReply(text, access)
   if (UNKNOWN_HEARTBEAT.test(text))
     throw new NoticeRefused(`status ${status}, but the service does not know this heartbeat`, reply)
   return reply === '' ? `status ${status}` : `status ${status}: ${reply}`
@@ -90,7 +90,7 @@ async function requireSuccess(
     // The path may be a secret.
     throw new Error(`status ${response.status}, redirected to ${next.origin}: configure the new URL`)
   }
-  if (!response.ok) throw new NoticeRefused(`status ${response.status}`, printReply(text, access))
+  if (!response.ok) throw new NoticeRefused(`status ${response.status}`, formatReply(text, access))
   return { status: response.status, date: response.headers.get('date'), text }
 }
 
@@ -119,7 +119,7 @@ async function readStart({ body }: Response): Promise<string> {
 }
 
 /** The start of a reply, without secrets: error pages often quote the request. */
-function printReply(reply: string, { url, routingKey = '', headers, secret = '' }: ReceiverAccess): string {
+function formatReply(reply: string, { url, routingKey = '', headers, secret = '' }: ReceiverAccess): string {
   const { pathname, search, username, password } = new URL(url)
   const values = [...Object.values(headers), ...Object.values(splitLogin(new URL(url)).headers)]
   const words = [...`${pathname}${search}`.split(/[/?&=]/), ...values.flatMap((value) => value.split(/[\s=;,"]/))]

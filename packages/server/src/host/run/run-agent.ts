@@ -1,6 +1,6 @@
 import { startProber } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import { printBuild } from '@windrose/api'
+import { formatBuild } from '@windrose/api'
 import { ROOT_SERVERS } from '@windrose/config'
 import { CertificateWatch, filesOfChecks, filesOfStores, followKeys } from '@windrose/core'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
@@ -110,7 +110,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const labels = stores.map(({ label }) => label)
   log.info(
     { event: 'started', ...BUILD, stores: labels },
-    `windrose ${printBuild(BUILD)} agent ${vantage}/${name}, stores: ${labels.join(', ')}`,
+    `windrose ${formatBuild(BUILD)} agent ${vantage}/${name}, stores: ${labels.join(', ')}`,
   )
   return { stop }
 }

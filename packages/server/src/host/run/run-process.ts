@@ -1,5 +1,5 @@
-import { type HeldSockets, printListenAddress, type TransportChoice, type XdpAttachment } from '@windrose/answering'
-import { printBuild } from '@windrose/api'
+import { formatListenAddress, type HeldSockets, type TransportChoice, type XdpAttachment } from '@windrose/answering'
+import { formatBuild } from '@windrose/api'
 import type { ServerRun } from '@windrose/core'
 import type { SavedFleet } from '@windrose/fleet'
 import type { SocketAddress } from '@windrose/ip'
@@ -88,7 +88,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     }
     await offer(sockets)
     ready(sockets())
-    const addresses = started.addresses.map(printListenAddress)
+    const addresses = started.addresses.map(formatListenAddress)
     const { name, reason } = started.transport
     log.info(
       { component: 'server', event: 'answering', addresses, transport: name, reason },
@@ -111,7 +111,10 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
     lifecycle.onStop(takePassedLock(stateDir))
     await run.takeOver(last)
     const { pid, version, commit } = before
-    log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
+    log.info(
+      { event: 'took_over', pid, version, commit },
+      `took over from windrose ${formatBuild(before)} (pid ${pid})`,
+    )
     if (last === undefined) {
       log.warn(
         { event: 'takeover_incomplete', pid },

@@ -1,6 +1,6 @@
 import type { Answering, AnsweringOptions, XdpRefusal } from '@windrose/answering'
-import { attachmentsOf, checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
-import { printBuild } from '@windrose/api'
+import { attachmentsOf, checkListen, chooseTransport, formatListenAddress, xdpTransport } from '@windrose/answering'
+import { formatBuild } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { followGrants, Lifecycle } from '@windrose/core'
 import { type Problems, THIS_SERVER } from '@windrose/fleet'
@@ -89,10 +89,10 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     const control = createControl(server, wanted, followGrants(ownToken, server))
     lifecycle.onStop(() => control.close())
     // While another server still answers, it keeps the control API.
-    const [address] = isSuccessor ? wanted.listen.map(printListenAddress) : await control.listen(held)
+    const [address] = isSuccessor ? wanted.listen.map(formatListenAddress) : await control.listen(held)
     log.info(
       { component: 'server', event: 'starting', ...BUILD, revision, stateDir },
-      `windrose ${printBuild(BUILD)} starting`,
+      `windrose ${formatBuild(BUILD)} starting`,
     )
     await watchAddresses(server, addresses, forQueries)
     return runProcess(run, options, { control, address: address!, predecessor, held, xdp: attachmentsOf(xdp) })

@@ -2,7 +2,7 @@ import { BEAT_MS } from '@windrose/system'
 import type { Contacts } from '../../evidence/contacts.ts'
 import { type Notice, type NoticedHarm, noticesOf, openPages, RANK_MS, ranksBefore } from '../../evidence/notice.ts'
 import { statusOf } from '../../evidence/truth.ts'
-import { printTime } from '../../history.ts'
+import { formatTime } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, KEPT } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
@@ -109,7 +109,7 @@ export class OutageJudge {
   async #judgeNote(server: ServerMachine, witness: Witness): Promise<void> {
     const { notes = [] } = (await statusOf(this.#world, server))!
     witness.hasNote = notes.some(({ kind, service }) => kind === 'failing_addresses' && service === this.#service.name)
-    this.#world.rule('A8', brokenBy(!witness.hasNote && `${this.#print(server, witness)}, and status has no note`))
+    this.#world.rule('A8', brokenBy(!witness.hasNote && `${this.#format(server, witness)}, and status has no note`))
   }
 
   async #judgeError(server: ServerMachine, witness: Witness): Promise<void> {
@@ -117,7 +117,7 @@ export class OutageJudge {
     witness.hasError = problems.some(
       ({ kind, level, subject }) => kind === 'answers_failing' && level === 'error' && subject === this.#service.name,
     )
-    const flaw = !witness.hasError && `${this.#print(server, witness)}, and status has no error`
+    const flaw = !witness.hasError && `${this.#format(server, witness)}, and status has no error`
     this.#world.rule('A5 status', brokenBy(flaw))
   }
 
@@ -129,14 +129,14 @@ export class OutageJudge {
     else if (this.#contacts.between(world.server(end.from.name), server).sureMs === 0) {
       world.rule('A7 lasting', 'EH10')
       this.#witnesses.delete(server)
-    } else world.rule('A7 lasting', broken(`${this.#print(server, witness)}, but ${end.from.name} resolves the page`))
+    } else world.rule('A7 lasting', broken(`${this.#format(server, witness)}, but ${end.from.name} resolves the page`))
   }
 
   #judgePage(server: ServerMachine, witness: Witness): void {
     const world = this.#world
     const ruling = witness.exception || (this.#page && KEPT)
     if (ruling === undefined && world.timeline.now > this.#deadlineOf(server, witness))
-      world.rule('A5', broken(`${this.#print(server, witness)}, and no open page says so`))
+      world.rule('A5', broken(`${this.#format(server, witness)}, and no open page says so`))
     if (ruling === undefined || this.#ruled.has(ruling)) return
     this.#ruled.add(ruling)
     world.rule(ruling === KEPT && this.#page!.kind !== 'answers_failing' ? 'A5 by incident' : 'A5', ruling)
@@ -155,9 +155,9 @@ export class OutageJudge {
     return Math.max(dueAt, (last?.at ?? 0) + UPDATE_MS + TRANSPORT_MS) + turnMs + BEAT_MS
   }
 
-  #print({ name }: ServerMachine, { since }: Witness): string {
+  #format({ name }: ServerMachine, { since }: Witness): string {
     const { site, family } = this.client
-    return `${name} has given clients of ${this.#service.name} at ${site} dead answers for ${family} since ${printTime(since)}`
+    return `${name} has given clients of ${this.#service.name} at ${site} dead answers for ${family} since ${formatTime(since)}`
   }
 }
 

@@ -6,7 +6,7 @@ import { addressAt } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import type { Resolution } from '../../world/outside.ts'
-import { ask, printAnswer } from '../../world/user.ts'
+import { ask, formatAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
 /** A service of aliases whose owner replaces their addresses, and resolvers that lie about them: S1 to S3. */
@@ -60,7 +60,7 @@ export const ALIASES: Subject = {
       for (const server of world.servers) {
         const answer = ask(world, server, 'cdn')
         if (answer === undefined) continue
-        const said = `${server.name} answers ${printAnswer(answer)} for cdn`
+        const said = `${server.name} answers ${formatAnswer(answer)} for cdn`
         const wanted = sites.map(addressOf)
         const isOld = answer.addresses.some((address) => !wanted.includes(address))
         world.rule(

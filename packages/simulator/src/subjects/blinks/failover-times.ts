@@ -1,18 +1,18 @@
 import { Draw } from '../../draw.ts'
-import { beginHistory, printTime, WARM_MS } from '../../history.ts'
+import { beginHistory, formatTime, WARM_MS } from '../../history.ts'
 import { play } from '../../play.ts'
 import { askWithTtl } from '../../world/user.ts'
 import { addInitService } from '../gray/init-fleet.ts'
 import { fleetOf, type Scene } from './histories.ts'
 
 /** How long clients get a primary that fails alone, with either kind of failback. Each line has the means of SEEDS histories. */
-export async function* printFailoverTimes(seed: number): AsyncGenerator<string> {
+export async function* formatFailoverTimes(seed: number): AsyncGenerator<string> {
   for (const vantages of [3, 1]) {
     for (const { text, ...failure } of FAILURES) {
       for (const failback of ['auto', 'manual']) {
         const all: Times[] = []
         for (let i = 0; i < SEEDS; i++) all.push(await measure(seed + i, failback, { vantages, ...failure }))
-        const mean = (key: keyof Times): string => printTime(all.reduce((sum, one) => sum + one[key], 0) / SEEDS)
+        const mean = (key: keyof Times): string => formatTime(all.reduce((sum, one) => sum + one[key], 0) / SEEDS)
         yield `vantages ${vantages}, ${text}, ${failback}: answered for ${mean('answeredMs')}, cached for ${mean('cachedMs')}`
       }
     }

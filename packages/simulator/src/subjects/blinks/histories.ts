@@ -1,5 +1,5 @@
 import { Draw } from '../../draw.ts'
-import { beginHistory, type History, printTime, WARM_MS } from '../../history.ts'
+import { beginHistory, formatTime, type History, WARM_MS } from '../../history.ts'
 import { type Layout, layoutOf } from '../../layout.ts'
 import type { Condition } from '../../world/origins.ts'
 import { addInitService } from '../gray/init-fleet.ts'
@@ -66,7 +66,7 @@ export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): Hist
   const fail = (what: string, tiers: number, atMs: number, forMs: number): unknown =>
     history.steps.push({
       atMs,
-      text: `${what} are ${condition} for ${printTime(forMs)}`,
+      text: `${what} are ${condition} for ${formatTime(forMs)}`,
       run: ({ network }) => {
         for (const address of services.flatMap(({ pools }) => pools.slice(0, tiers).flat()))
           network.origins.set(address, condition, forMs)

@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/system'
 import { type Notice, noticesOf, openPages, RANK_MS, unreachedIn } from '../../evidence/notice.ts'
-import { printTime } from '../../history.ts'
+import { formatTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
@@ -37,7 +37,7 @@ function judgeHarm(world: World, harm: Harm): Ruling | 'pending' {
   if (open.some(({ kind }) => kind === 'isolated')) return KEPT
   if (harm.lastSeenAt < now) return now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2'
   if (now < deadlineOf(world, harm)) return 'pending'
-  return broken(`${harm.name} has been down since ${printTime(harm.seenAt)}, and no page says so`)
+  return broken(`${harm.name} has been down since ${formatTime(harm.seenAt)}, and no page says so`)
 }
 
 function names(notice: Notice, { service, pool }: Harm): boolean {

@@ -1,7 +1,7 @@
 import type { IncidentReportBody, Output } from '@windrose/api'
 import type { Hearing } from '../../evidence/hearing.ts'
 import { hadSeveralFaults } from '../../evidence/truth.ts'
-import { printTime } from '../../history.ts'
+import { formatTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
@@ -114,7 +114,7 @@ export class ReportJudge {
       .filter(({ since, allDownAt }) => leftAt === -NEVER || (since <= leftAt + JUDGE_MS && allDownAt < leftAt))
     const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
     return (
-      last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS && `${last.key} got it until ${printTime(last.at)}`
+      last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS && `${last.key} got it until ${formatTime(last.at)}`
     )
   }
 }
@@ -145,12 +145,12 @@ function spanOf(spans: readonly Span[], seenAt: number): Span | undefined {
 }
 
 function findGap(spans: readonly Span[], downAt: number): string | false {
-  return covering(spans, downAt).length === 0 && `it was down at ${printTime(downAt)}`
+  return covering(spans, downAt).length === 0 && `it was down at ${formatTime(downAt)}`
 }
 
 function findWell(wellTimes: readonly number[], from: number, to: number): string | false {
   const wellAt = wellTimes.find((at) => at > from && at < to)
-  return wellAt !== undefined && `it was well at ${printTime(wellAt)}`
+  return wellAt !== undefined && `it was well at ${formatTime(wellAt)}`
 }
 
 const NEVER = Number.POSITIVE_INFINITY

@@ -2,7 +2,7 @@ import { RENEWALS_PER_SECOND } from '@windrose/health'
 import { beginHistory, type History, type Step } from '../../history.ts'
 import { addressAt, layoutOf } from '../../layout.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
-import { type GrayFailure, printGrayFailure } from '../../world/gray-failure.ts'
+import { formatGrayFailure, type GrayFailure } from '../../world/gray-failure.ts'
 
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {
@@ -51,7 +51,7 @@ export function addInitService(
 export function grayStep(addresses: readonly string[], failure: GrayFailure, atMs: number, forMs?: number): Step {
   return {
     atMs,
-    text: `${addresses.join(' ')}: ${printGrayFailure(failure)}`,
+    text: `${addresses.join(' ')}: ${formatGrayFailure(failure)}`,
     run: ({ network: { grayFailures }, timeline }) => {
       for (const address of addresses) {
         grayFailures.set(address, failure)

@@ -21,7 +21,7 @@ export function healthHistory(
   const history = beginHistory(seed, { ...layout, hasDownAfter: seed % 3 === 2 }, busyMs)
   judgeHealth(history, { isHeld: true })
   history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal: seed % 2 === 1 }))
-  const inOrder = steps.toSorted((one, other) => one.atMs - other.atMs)
+  const inOrder = steps.toSorted((a, b) => a.atMs - b.atMs)
   return { ...history, steps: inOrder, endMs: WARM_MS + busyMs + endedMs(layout) + 4000 }
 }
 

@@ -3,7 +3,7 @@ import { type History, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
-import { ask, printAnswer } from '../../world/user.ts'
+import { ask, formatAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
 export const ALL_STORES = 'all stores'
@@ -81,7 +81,7 @@ function findUnserved(world: World, heard: readonly string[], clients: readonly 
     for (const { label, site } of clients) {
       const answer = ask(world, server, label, site)
       if (answer === undefined || answer.addresses.some((address) => world.network.isUp(address))) continue
-      return `${server.name} gives clients of ${label} at ${site} ${printAnswer(answer)}`
+      return `${server.name} gives clients of ${label} at ${site} ${formatAnswer(answer)}`
     }
   }
   return undefined

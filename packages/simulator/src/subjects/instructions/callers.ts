@@ -1,5 +1,5 @@
 import { Rtype } from '@windrose/dns'
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { Draw } from '../../draw.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
@@ -41,7 +41,7 @@ export function drawInstruction(draw: Draw, target: string): Instruction {
 
 export function drain(target: string, forMs: number | undefined): Instruction {
   return {
-    text: `a drain of ${target}${printFor(forMs)}`,
+    text: `a drain of ${target}${formatFor(forMs)}`,
     forMs,
     make: () => ({ method: 'POST', path: 'overrides', body: { target, ...DRAIN, ...duration(forMs) } }),
     end: () => ({ method: 'DELETE', path: `overrides/${encodeURIComponent(target)}` }),
@@ -54,7 +54,7 @@ function share(endpoint: string, forMs: number | undefined): Instruction {
   const target = `part-${endpoint.split('.')[3]}*/${SITE}`
   return {
     ...drain(target, forMs),
-    text: `a drain of a share of ${target}${printFor(forMs)}`,
+    text: `a drain of a share of ${target}${formatFor(forMs)}`,
     make: () => ({ method: 'POST', path: 'overrides', body: { target, ...DRAIN, share: 0.3, ...duration(forMs) } }),
     isInForce: async (world, server) =>
       server.dns &&
@@ -83,7 +83,7 @@ export function alert(target: string): Instruction {
 export function challenge(value: string, forMs: number): Instruction {
   const name = `ops.${ZONE}`
   return {
-    text: `the challenge ${value.slice(0, 6)}${printFor(forMs)}`,
+    text: `the challenge ${value.slice(0, 6)}${formatFor(forMs)}`,
     forMs,
     make: () => ({ method: 'POST', path: 'acme', body: { name, value, ...duration(forMs) } }),
     end: () => ({ method: 'DELETE', path: `acme/${name}?value=${value}` }),
@@ -98,7 +98,7 @@ export function challenge(value: string, forMs: number): Instruction {
 export function drill(address: string, forMs: number): Instruction {
   return {
     ...drain(`site:${SITE}`, forMs),
-    text: `a drill of ${SITE}${printFor(forMs)}`,
+    text: `a drill of ${SITE}${formatFor(forMs)}`,
     make: () => ({ method: 'POST', path: 'drills', body: { site: SITE, ...duration(forMs) } }),
     isDrill: true,
     isInForce: lacks(`ops/${SITE}/${address}`),
@@ -119,6 +119,6 @@ function duration(forMs: number | undefined): object {
   return forMs === undefined ? {} : { for: `${forMs / 1000}s` }
 }
 
-function printFor(forMs: number | undefined): string {
-  return forMs === undefined ? '' : ` for ${printSpan(forMs)}`
+function formatFor(forMs: number | undefined): string {
+  return forMs === undefined ? '' : ` for ${formatSpan(forMs)}`
 }

@@ -1,4 +1,4 @@
-import { printTime, type Step } from '../../history.ts'
+import { formatTime, type Step } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, KEPT } from '../../ruling.ts'
 import { type Fault, LOSE_DISK } from '../../world/faults.ts'
@@ -75,7 +75,7 @@ export class InstructionJudge {
       const found = exception ? undefined : await isInForce(world, server)
       if (found === undefined) continue
       if (found === expected.isInForce) followers++
-      const since = `${expected.why} at ${printTime(expected.since)}`
+      const since = `${expected.why} at ${formatTime(expected.since)}`
       const flaw = `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`
       world.rule(promise, found === expected.isInForce ? KEPT : broken(flaw))
     }

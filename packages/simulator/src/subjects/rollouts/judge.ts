@@ -5,7 +5,7 @@ import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
-import { ask, printAnswer, read } from '../../world/user.ts'
+import { ask, formatAnswer, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { Checks } from '../sources/checks.ts'
 import { Circumstances } from './circumstances.ts'
@@ -91,7 +91,7 @@ export class RolloutJudge {
     const missing = sure.find((address) => !answer.addresses.includes(address))
     return brokenBy(
       missing &&
-        `${server.name} answers shop with ${printAnswer(answer)} in edition ${edition}, although ${missing} is up`,
+        `${server.name} answers shop with ${formatAnswer(answer)} in edition ${edition}, although ${missing} is up`,
     )
   }
 

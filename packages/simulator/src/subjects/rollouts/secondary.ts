@@ -122,7 +122,7 @@ class SecondaryJudge {
     const isReached = running.some(({ member }) => network.reaches(OUTSIDE, member))
     if (isReached && held.content !== first.content)
       return broken(
-        `the secondary keeps ${printOwn(held, first)} with serial ${held.serial}; all serve ${printOwn(first, held)} with ${first.serial}`,
+        `the secondary keeps ${formatOwn(held, first)} with serial ${held.serial}; all serve ${formatOwn(first, held)} with ${first.serial}`,
       )
     const isLate = timeline.now > this.#agreedAt + SPREAD_MS
     return brokenBy(isLate && `one content has the serials ${copies.map(({ serial }) => serial).join(', ')}`)
@@ -138,7 +138,7 @@ function judgeSerial(world: World, given: Given, rivals: readonly Given[]): Ruli
   const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
   if (rival === undefined) return rivals.length === 0 ? KEPT : 'ER11'
   return broken(
-    `${server.name} gives out ${printOwn(given, rival)} with the serial that ${rival.server.name} gave to ${printOwn(rival, given)}`,
+    `${server.name} gives out ${formatOwn(given, rival)} with the serial that ${rival.server.name} gave to ${formatOwn(rival, given)}`,
   )
 }
 
@@ -160,7 +160,7 @@ function hasHadWrongClock({ network }: World, byMs = 0): boolean {
 }
 
 /** The records that only the first has. */
-function printOwn({ records }: Given, other: Given): string {
+function formatOwn({ records }: Given, other: Given): string {
   return `[${records.filter((record) => !other.records.includes(record)).join(', ')}]`
 }
 

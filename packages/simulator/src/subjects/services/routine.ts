@@ -1,4 +1,4 @@
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { Draw } from '../../draw.ts'
 import { type History, type Step, WARM_MS } from '../../history.ts'
 import type { Condition } from '../../world/origins.ts'
@@ -31,7 +31,7 @@ export interface Spell {
 export function spellStep({ addresses, condition, atMs, forMs }: Spell): Step {
   return {
     atMs,
-    text: `${addresses.join(' ')}: ${condition} for ${printSpan(forMs)}`,
+    text: `${addresses.join(' ')}: ${condition} for ${formatSpan(forMs)}`,
     run: ({ network }) => {
       for (const address of addresses) network.origins.set(address, condition, forMs)
     },

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { type Notice, namesService, noticesOf, openPages, RANK_MS } from '../../evidence/notice.ts'
 import { statusOf } from '../../evidence/truth.ts'
-import { type History, printTime } from '../../history.ts'
+import { formatTime, type History } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
@@ -44,8 +44,8 @@ function judgeEstimate(world: World, { name, users, estimates, intervalMs, check
   const tolerance = 0.05 + 3 * Math.sqrt((truth * (1 - truth) * intervalMs) / forMs)
   for (const [server, { share, coveredMs }] of estimates.all) {
     const hasGap = Math.abs(forMs - coveredMs) > START_MS + checkMs
-    const gap = `${server} has an estimate of ${name} for ${printTime(coveredMs)} of ${printTime(forMs)}`
-    const error = `${printShare(truth)} of the requests to ${name} failed, but ${server} estimates ${printShare(share)}`
+    const gap = `${server} has an estimate of ${name} for ${formatTime(coveredMs)} of ${formatTime(forMs)}`
+    const error = `${formatShare(truth)} of the requests to ${name} failed, but ${server} estimates ${formatShare(share)}`
     world.rule('A9 estimate', brokenBy(hasGap ? gap : Math.abs(share - truth) > tolerance && error))
   }
 }
@@ -103,7 +103,7 @@ class ShareJudge {
     const sends = `${page.from.name} sends "${page.text}", but`
     const worst = Math.max(...world.layout.sites.map((site) => users.failedShare(page.at - CAUSE_MS, page.at, site)))
     if (isQuiet) world.rule('A9 quiet', broken(`${sends} ${name} needs no page`))
-    world.rule('A9 true', brokenBy(worst <= NOISE && `${sends} only ${printShare(worst)} of ${name} failed`))
+    world.rule('A9 true', brokenBy(worst <= NOISE && `${sends} only ${formatShare(worst)} of ${name} failed`))
     const hasSameClients = ({ harms }: Notice): boolean =>
       news.every(({ clients }) => harms.some((one) => one.service === name && one.clients === clients))
     const rival = earlier.find((one) => one.kind === 'pool_unreliable' || hasSameClients(one))
@@ -117,7 +117,7 @@ class ShareJudge {
       const from = now - probes * intervalMs
       // What fails in the first TTL may be a failover.
       if (from < FAILS_AT + checkMs + 1000 * ttlSeconds || users.lastingShare(from, now) < share) continue
-      const fails = `over ${printShare(share)} of the requests to ${name} have failed since ${printTime(from)}, but`
+      const fails = `over ${formatShare(share)} of the requests to ${name} have failed since ${formatTime(from)}, but`
       const since = mayPause ? from : now
       for (const server of problems.keys()) {
         const silent = now - server.readyAt < START_MS ? 'EH3' : broken(`${fails} ${server.name} has no error`)
@@ -147,7 +147,7 @@ export function resolvedMs(): number {
 }
 
 /** `12.5 %`. */
-export function printShare(share: number): string {
+export function formatShare(share: number): string {
   return `${(100 * share).toFixed(1)} %`
 }
 

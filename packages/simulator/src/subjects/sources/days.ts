@@ -1,4 +1,4 @@
-import { printSpan } from '@windrose/text'
+import { formatSpan } from '@windrose/text'
 import type { Draw } from '../../draw.ts'
 import { faultStep, type History, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
@@ -15,7 +15,7 @@ const DAY_MS = 86_400_000
 export function passDays({ steps }: History, atMs: number, days: number): void {
   steps.push({
     atMs,
-    text: `the fleet is switched off for ${printSpan(days * DAY_MS)}`,
+    text: `the fleet is switched off for ${formatSpan(days * DAY_MS)}`,
     run: (world) => {
       const stops = world.machines.map(({ name }) => world.begin({ kind: 'stopped', at: name }))
       world.timeline.after(OFF_MS, () => {

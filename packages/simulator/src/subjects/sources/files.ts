@@ -12,10 +12,10 @@ import {
   drawList,
   drawPoolOptions,
   drawTimes,
+  formatList,
   GRACE_MS,
   type Pool,
   type PoolOptions,
-  printList,
 } from './pool.ts'
 import { hasJustFoundStore, type Reading, Readings, votersOf } from './readings.ts'
 
@@ -49,14 +49,14 @@ export class EndpointFile {
 
   /** Undefined writes a file with a mistake. */
   change(atMs: number, addresses: Reading): void {
-    const text = `the file of ${this.pool.name} ${addresses === undefined ? 'gets a mistake' : `lists ${printList(addresses)}`}`
+    const text = `the file of ${this.pool.name} ${addresses === undefined ? 'gets a mistake' : `lists ${formatList(addresses)}`}`
     this.#history.steps.push({ atMs, text, run: (world) => this.#deploy(world, addresses) })
   }
 
   installWith(addresses: readonly string[]): void {
     this.#history.steps.push({
       atMs: 0,
-      text: `on a server that is installed again, the file of ${this.pool.name} lists ${printList(addresses)}`,
+      text: `on a server that is installed again, the file of ${this.pool.name} lists ${formatList(addresses)}`,
       run: () => {
         this.#image = addresses
       },

@@ -1,9 +1,9 @@
 import { hasHad, hearingOf, type Moment } from '../../evidence/hearing.ts'
-import { type History, printTime } from '../../history.ts'
+import { formatTime, type History } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, isException, KEPT, type Ruling } from '../../ruling.ts'
-import { type Answer, ask, printAnswer, read } from '../../world/user.ts'
+import { type Answer, ask, formatAnswer, read } from '../../world/user.ts'
 import { Checks } from './checks.ts'
 import { type Claim, GRACE_MS, type Owner, type Pool } from './pool.ts'
 
@@ -88,7 +88,7 @@ class Watch {
         this.#heldAt.set(address, now)
     }
     const breaks: Breaks = (why) =>
-      broken(`${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
+      broken(`${this.#server.name} answers ${formatAnswer(answer)} for ${pool.name}, although ${why}`)
 
     // Each address is a sample: of S1 if its owner wants it, and of S3 if not. The fixed one belongs to no source.
     for (const address of new Set([...this.#claims.keys(), ...answer.addresses])) {
@@ -128,7 +128,7 @@ class Watch {
     if (claim === 'lapsed')
       return isChecked && serving.length === 0 ? 'ES10' : breaks(`${address} has no lease any more`)
     if (now - since > GRACE_MS + SLACK_MS)
-      return breaks(`${address} was dropped before ${printTime(since)}, and its grace period is over`)
+      return breaks(`${address} was dropped before ${formatTime(since)}, and its grace period is over`)
     const isAllUp = [...this.#claims].every(
       ([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other),
     )

@@ -13,10 +13,10 @@ import {
   drawPoolOptions,
   drawTimes,
   FIRST_MS,
+  formatList,
   GRACE_MS,
   type Pool,
   type PoolOptions,
-  printList,
 } from './pool.ts'
 
 /** A caller that replaces its whole list: that of a pool, or that of a site with `staleAfter`, as Kubernetes does. */
@@ -51,7 +51,7 @@ export class Lists {
   list(atMs: number, server: string, addresses: readonly string[], isForced = false): void {
     this.#history.steps.push({
       atMs,
-      text: `${this.pool.name} lists ${printList(addresses)} at ${server}${isForced ? ', with force' : ''}`,
+      text: `${this.pool.name} lists ${formatList(addresses)} at ${server}${isForced ? ', with force' : ''}`,
       run: (world) => {
         const sent = send(world, world.server(server), this.#begin(world, addresses, isForced))
         return this.#ledger.record(world, world.server(server), OUTSIDE, { addresses, isForced }, sent)

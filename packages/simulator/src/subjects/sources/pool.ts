@@ -121,13 +121,13 @@ export function drawTimes({ busyMs }: History, draw: Draw, count: number): reado
   return draw
     .some(slots, count)
     .map((atMs) => atMs + draw.between(0, 1999))
-    .sort((one, other) => one - other)
+    .sort((a, b) => a - b)
 }
 
 const SLOT_MS = 6000
 /** The servers have started. */
 export const FIRST_MS = 5000
 
-export function printList(addresses: readonly string[]): string {
+export function formatList(addresses: readonly string[]): string {
   return addresses.join(' ') || 'nothing'
 }

@@ -15,10 +15,10 @@ import {
   drawList,
   drawPoolOptions,
   drawTimes,
+  formatList,
   GRACE_MS,
   type Pool,
   type PoolOptions,
-  printList,
 } from './pool.ts'
 import { hasJustFoundStore, type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
 
@@ -73,7 +73,7 @@ export class SrvName {
   }
 
   change(atMs: number, addresses: readonly string[]): void {
-    this.#step(atMs, `leads to ${printList(addresses)}`, () => {
+    this.#step(atMs, `leads to ${formatList(addresses)}`, () => {
       this.#addresses = addresses
       this.#failure = undefined
     })

@@ -1,9 +1,9 @@
 import { createHmac } from 'node:crypto'
 import {
   composeMessage,
+  formatRcode,
   type Name,
   Opcode,
-  printRcode,
   queryMessage,
   Rclass,
   Rcode,
@@ -85,14 +85,14 @@ export class Updates {
         const from = somebodyAt(site)
         const packet = composeUpdate(name, record, atMs & 0xffff, world.network.wallMs(OUTSIDE))
         const sent = exchange(world, server, packet, from).then((response): Outcome => {
-          world.trace?.(`UPDATE at ${at}: ${response === undefined ? 'no response' : printRcode(response.rcode)}`)
+          world.trace?.(`UPDATE at ${at}: ${response === undefined ? 'no response' : formatRcode(response.rcode)}`)
           if (response === undefined || response.rcode === Rcode.SERVFAIL) return 'unknown'
           const isTaken = response.rcode === Rcode.NOERROR
           // TSIG refuses a wrong time, and a server refuses an update that seems older than one that it has.
           const exception = !isTaken && world.network.episodes.some(({ fault }) => fault.kind === 'clock') && 'ES4'
           world.rule(
             'S4 write',
-            exception || brokenBy(!isTaken && `${at} refuses an UPDATE: ${printRcode(response.rcode)}`),
+            exception || brokenBy(!isTaken && `${at} refuses an UPDATE: ${formatRcode(response.rcode)}`),
           )
           return isTaken ? 'acknowledged' : 'refused'
         })

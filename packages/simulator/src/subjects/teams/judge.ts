@@ -7,7 +7,7 @@ import { isRunning } from '../rollouts/operators.ts'
 import { addressesOf, isExcess, OWNERS, PLATFORM } from './editions.ts'
 import { LossJudge } from './judge-losses.ts'
 import { listMisfits, OutcomeJudge } from './judge-outcome.ts'
-import { Ledger, type Listed, printAnswers, type Shown } from './ledger.ts'
+import { formatAnswers, Ledger, type Listed, type Shown } from './ledger.ts'
 import type { Attempt, Owners } from './owners.ts'
 
 /** T1 to T5. */
@@ -73,7 +73,7 @@ export class TeamJudge {
     for (const [i, owner] of OWNERS.entries()) {
       const { edition } = holdings[owner]
       const addresses = owner === PLATFORM ? [] : addressesOf(world.layout, owner, edition, holdings[PLATFORM].edition)
-      const wanted = printAnswers(owner, edition.number, addresses)
+      const wanted = formatAnswers(owner, edition.number, addresses)
       const promise = attempt?.isRollback && attempt.owner === owner ? 'T3' : 'T2'
       const when = attempt === undefined ? 'without a rollout' : `after ${attempt.reason}, of ${attempt.owner}`
       world.rule(

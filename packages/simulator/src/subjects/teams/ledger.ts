@@ -96,7 +96,7 @@ export function after(before: Holdings, { owner, edition }: Attempt): Holdings {
   return { ...before, [owner]: { edition: edition ?? previous, previous: present } }
 }
 
-export function printAnswers(owner: Owner, edition: number | undefined, addresses: readonly string[]): string {
+export function formatAnswers(owner: Owner, edition: number | undefined, addresses: readonly string[]): string {
   return `${owner} with edition ${edition} and ${addresses.join(' ') || 'no address'}`
 }
 
@@ -104,5 +104,5 @@ export function printAnswers(owner: Owner, edition: number | undefined, addresse
 function answersOf(world: World, server: ServerMachine): readonly string[] | undefined {
   const editions = OWNERS.map((owner) => editionAt(server, owner))
   if (editions.includes(undefined)) return undefined
-  return OWNERS.map((owner, i) => printAnswers(owner, editions[i], ask(world, server, owner)?.addresses ?? []))
+  return OWNERS.map((owner, i) => formatAnswers(owner, editions[i], ask(world, server, owner)?.addresses ?? []))
 }

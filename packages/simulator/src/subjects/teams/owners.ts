@@ -49,7 +49,7 @@ export class Owners {
 
   apply(atMs: number, at: string, owner: Owner, change: Change, overrule: readonly Team[] = []): void {
     const edition = { number: ++this.#editions, change }
-    const text = `${owner} applies edition ${edition.number}, with ${change}, at ${at}${printOverruled(overrule)}`
+    const text = `${owner} applies edition ${edition.number}, with ${change}, at ${at}${formatOverruled(overrule)}`
     this.#step(atMs, text, (world) => {
       const request: Request =
         owner === PLATFORM
@@ -61,7 +61,7 @@ export class Owners {
 
   rollBack(atMs: number, at: string, owner: Owner, overrule: readonly Team[] = []): void {
     const request = { method: 'POST', path: owner === PLATFORM ? 'rollbacks' : `teams/${owner}/rollbacks` } as const
-    this.#step(atMs, `${owner} rolls back at ${at}${printOverruled(overrule)}`, (world) =>
+    this.#step(atMs, `${owner} rolls back at ${at}${formatOverruled(overrule)}`, (world) =>
       this.#attempt(world, world.server(at), { owner, edition: undefined, isRollback: true, overrule }, request),
     )
   }
@@ -129,7 +129,7 @@ async function list(world: World, server: ServerMachine): Promise<RolloutsBody |
   return (await call<RolloutsBody>(world, server, { method: 'GET', path: 'rollouts' }))?.body
 }
 
-function printOverruled(teams: readonly Team[]): string {
+function formatOverruled(teams: readonly Team[]): string {
   return teams.length === 0 ? '' : `, and overrules ${teams.join(', ')}`
 }
 

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { formatName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { realMachine } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
@@ -194,8 +194,8 @@ _web. SRV 1 0 80 a.\n_web. SRV 1 5 80 b.\n_web. SRV 1 2 81 b.\n_web. SRV 1 1 80 
 b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
   const rcodes = new Map()
   const ask = async ({ qname, qtype }) => {
-    const rcode = rcodes.get(printName(qname)) ?? Rcode.NOERROR
-    const answers = zone.filter((one) => !rcode && printName(one.owner) === printName(qname) && one.rtype === qtype)
+    const rcode = rcodes.get(formatName(qname)) ?? Rcode.NOERROR
+    const answers = zone.filter((one) => !rcode && formatName(one.owner) === formatName(qname) && one.rtype === qtype)
     const additionals = records('a. 30 A 192.0.2.10\nother. 30 A 192.0.2.66')
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers, additionals }
   }
@@ -221,8 +221,8 @@ describe('an SRV target that does not resolve', () => {
   const ask = async ({ qname, qtype }) => {
     const lines = hosts.map((n) => `_web. 1 SRV ${n < 20 ? 1 : 2} 1 80 n${n}.\nn${n}. 1 A 192.0.2.${n}`)
     const { records } = readMasterFile({ file: '', origin: ROOT, text: lines.join('\n') })
-    const answers = records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype)
-    const rcode = failing.some((n) => printName(qname) === `n${n}.`) ? Rcode.SERVFAIL : Rcode.NOERROR
+    const answers = records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype)
+    const rcode = failing.some((n) => formatName(qname) === `n${n}.`) ? Rcode.SERVFAIL : Rcode.NOERROR
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers }
   }
   const listOf = ({ sources }) =>

@@ -1,6 +1,6 @@
 import type { DeclaredSource } from '@windrose/config'
-import { printTime } from '@windrose/core'
-import { printFirst } from '@windrose/text'
+import { formatTime } from '@windrose/core'
+import { formatFirst } from '@windrose/text'
 import { staleAtOf } from '../lists/list-state.ts'
 import { listedIn, listKey, type SourceList } from '../lists/source-list.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
@@ -186,7 +186,7 @@ export class Publisher {
     if (problem !== undefined) failures.set(this.#declared, problem)
     else if (differing.length === 0) failures.clear(this.key)
     else {
-      const reason = `the servers disagree: ${this.#origin} has other endpoints than the list at ${printFirst(differing.sort(), SHOWN_MAX)}`
+      const reason = `the servers disagree: ${this.#origin} has other endpoints than the list at ${formatFirst(differing.sort(), SHOWN_MAX)}`
       failures.set(this.#declared, reason, { afterMs: lagMs + DISAGREEMENT_MS })
     }
   }
@@ -204,7 +204,7 @@ export class Publisher {
   #authorOf(contentAt: number | undefined): Pick<Listing, 'author' | 'content'> {
     const file = this.#origin
     if (contentAt === undefined) return { author: file }
-    return { author: `${file} of ${printTime(contentAt)}`, content: { file, at: contentAt } }
+    return { author: `${file} of ${formatTime(contentAt)}`, content: { file, at: contentAt } }
   }
 }
 

@@ -8,7 +8,7 @@ import {
   resolverAddresses,
   type SrvLookup,
 } from '@windrose/dns-client'
-import { printAddress } from '@windrose/ip'
+import { formatAddress } from '@windrose/ip'
 import { SOURCE_LIMITS } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { SourceReading } from './publisher.ts'
@@ -37,11 +37,11 @@ export async function readSrv(
       known: {
         endpoints,
         lagMs: Math.min(SRV_WAITS.refreshMs[1], targets.length > 0 ? 1000 * ttl : 0),
-        targets: targets.map(({ key, address }) => ({ key, address: printAddress(address) })),
+        targets: targets.map(({ key, address }) => ({ key, address: formatAddress(address) })),
         unresolved: unresolved[0] && {
           keys: new Set(unresolved.map(({ key }) => key)),
           isStandby: unresolved[0].priority > first,
-          problem: `${printFailure(name, unresolved[0].failure)}; the targets that resolve still count`,
+          problem: `${formatFailure(name, unresolved[0].failure)}; the targets that resolve still count`,
         },
       },
       ttl: targets.length > 0 ? ttl : undefined,
@@ -49,11 +49,11 @@ export async function readSrv(
     }
   } catch (error) {
     if (!(error instanceof ResolverFailure)) throw error
-    return { known: { problem: printFailure(name, error) } }
+    return { known: { problem: formatFailure(name, error) } }
   }
 }
 
-function printFailure(name: string, { message, code }: ResolverFailure): string {
+function formatFailure(name: string, { message, code }: ResolverFailure): string {
   return `SRV ${name}: ${message}${/^[A-Z]/.test(code) ? ` (${code})` : ''}`
 }
 
@@ -61,7 +61,7 @@ function printFailure(name: string, { message, code }: ResolverFailure): string 
 function endpointsOf(targets: SrvLookup['targets'], first: number): readonly GivenEndpoint[] {
   const found = new Map<string, { readonly priority: number; readonly weight: number }>()
   for (const { address, priority, weight } of targets) {
-    const text = printAddress(address)
+    const text = formatAddress(address)
     const known = found.get(text) ?? { priority, weight: 0 }
     // In an SRV record, weight 0 is the smallest share, and the usual one where all are equal.
     if (known.priority === priority)

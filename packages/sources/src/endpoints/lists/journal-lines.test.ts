@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { printSavedAt, printState, readJournal } from './journal-lines.ts'
+import { formatSavedAt, formatState, readJournal } from './journal-lines.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
 
@@ -29,7 +29,7 @@ function leftAfter(text, wallMs) {
 function journalAt(savedAt) {
   const registry = open(EPOCH)
   registry.merge([LIST], 'taken')
-  return printState(registry.stateOf(KEY), 0) + printSavedAt(open(savedAt), true)
+  return formatState(registry.stateOf(KEY), 0) + formatSavedAt(open(savedAt), true)
 }
 
 test.each([
@@ -55,9 +55,9 @@ test('held endpoints are read and written in a form that does not change', () =>
   const held = forms.map((form, i) => ({ address: `192.0.2.${i}`, until: EPOCH + MINUTE, ...form }))
   const line = { ...LIST, hasLapsed: true, own: { seenAt: EPOCH, held } }
   const registry = open(EPOCH)
-  readJournal(`${JSON.stringify(line)}\n${printSavedAt(registry, true)}`, registry)
+  readJournal(`${JSON.stringify(line)}\n${formatSavedAt(registry, true)}`, registry)
   expect(registry.stateOf(KEY).held.map(({ hold }) => hold)).toEqual(['sudden', 'replaced', 'reserve', 'lastResort'])
-  expect(JSON.parse(printState(registry.stateOf(KEY), 0))).toEqual(line)
+  expect(JSON.parse(formatState(registry.stateOf(KEY), 0))).toEqual(line)
 })
 
 test('a line with any wrong field is skipped or well-formed, and the others count', async () => {
@@ -76,6 +76,6 @@ test('a process that takes over drops what the old one has found to be removed',
   const next = open(EPOCH)
   readJournal(journalAt(EPOCH), next)
   old.watermarks.adopt({ 'lease a/a': EPOCH })
-  readJournal(printSavedAt(old, true), next)
+  readJournal(formatSavedAt(old, true), next)
   expect(next.lists).toEqual([])
 })

@@ -31,7 +31,7 @@ interface SavedHeld extends Omit<HeldEndpoint, 'hold'> {
 }
 
 /** The line of one list. `offsetMs` is that of the SteadyClock. */
-export function printState(state: ListState, offsetMs: number): string {
+export function formatState(state: ListState, offsetMs: number): string {
   const { list, seenAt, listed, lease, held } = shift(state, offsetMs)
   const isComplete = listed.length === initialState(list, 0).listed.length
   const own: SavedState = {
@@ -63,7 +63,7 @@ function readState(list: SourceList, { seenAt, endsAt, listed: addresses, held =
 }
 
 /** The line that says until when this server ran. */
-export function printSavedAt({ clock, watermarks, heardAt }: SourceRegistry, withWatermarks: boolean): string {
+export function formatSavedAt({ clock, watermarks, heardAt }: SourceRegistry, withWatermarks: boolean): string {
   return `${JSON.stringify({ savedAt: clock.wallMs(), silentMs: clock.now() - heardAt, horizon: withWatermarks ? watermarks.saved : undefined })}\n`
 }
 

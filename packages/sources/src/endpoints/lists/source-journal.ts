@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import { type DamageReporter, type Draft, type Log, type Machine, Value } from '@windrose/system'
-import { printSavedAt, printState, readJournal } from './journal-lines.ts'
+import { formatSavedAt, formatState, readJournal } from './journal-lines.ts'
 import type { ListState } from './list-state.ts'
 import { listKey } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
@@ -131,7 +131,7 @@ export class SourceJournal {
     if (isRewrite) return this.#rewrite()
     if (keys.size > 0 || savesTime) {
       if (this.#room === undefined) return this.#rewrite()
-      const text = this.#printChanges(keys)
+      const text = this.#formatChanges(keys)
       if (this.#room < text.length) return this.#rewrite()
       this.#room -= text.length
       await disk.append(this.#file, text)
@@ -139,12 +139,12 @@ export class SourceJournal {
     if (isFlushed && this.#room !== undefined) await disk.flush(this.#file)
   }
 
-  #printChanges(keys: Iterable<string>): string {
+  #formatChanges(keys: Iterable<string>): string {
     const { clock } = this.#registry
-    const lines = [...printPieces(this.#statesOf(keys), clock.offsetMs)].join('')
+    const lines = [...formatPieces(this.#statesOf(keys), clock.offsetMs)].join('')
     if (clock.now() - this.#savedAt < SAVED_AT_MS) return lines
     this.#savedAt = clock.now()
-    return lines + printSavedAt(this.#registry, false)
+    return lines + formatSavedAt(this.#registry, false)
   }
 
   /** Prints the lists piece by piece: other work runs in between, and on a full disk the attempt ends with the first piece. */
@@ -156,7 +156,7 @@ export class SourceJournal {
       this.#written = { marks: registry.watermarks.marks, offsetMs }
       this.#savedAt = registry.clock.now()
       const states = this.#statesOf(registry.lists.map(listKey))
-      for (const piece of printPieces(states, offsetMs, printSavedAt(registry, true))) {
+      for (const piece of formatPieces(states, offsetMs, formatSavedAt(registry, true))) {
         await draft.writeFile(piece)
         octets += piece.length
       }
@@ -182,10 +182,10 @@ interface Write {
   isFlushed?: boolean
 }
 
-function* printPieces(states: readonly ListState[], offsetMs: number, head = ''): Generator<string> {
+function* formatPieces(states: readonly ListState[], offsetMs: number, head = ''): Generator<string> {
   let piece = head
   for (const state of states) {
-    piece += printState(state, offsetMs)
+    piece += formatState(state, offsetMs)
     if (piece.length < PIECE_OCTETS) continue
     yield piece
     piece = ''

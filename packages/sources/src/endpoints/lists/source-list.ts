@@ -1,6 +1,6 @@
 import { NAME_OCTETS_MAX, TTL_MAX } from '@windrose/dns'
 import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
-import { printAddress, readAddress } from '@windrose/ip'
+import { formatAddress, readAddress } from '@windrose/ip'
 import * as z from 'zod'
 
 /**
@@ -225,5 +225,5 @@ export function isHostName(text: string): boolean {
 
 function isCanonical(text: string): boolean {
   const address = readAddress(text)
-  return address !== undefined && printAddress(address) === text
+  return address !== undefined && formatAddress(address) === text
 }

@@ -1,6 +1,6 @@
 import type { ListingBody } from '@windrose/api'
 import { findOrderingWeights, type Grant, teamOfService } from '@windrose/config'
-import { ApiError, authorOf, printTime, refuseExcess, type Touched } from '@windrose/core'
+import { ApiError, authorOf, formatTime, refuseExcess, type Touched } from '@windrose/core'
 import { findOutsideNetworks, indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { isOwnList } from '../list-owners.ts'
@@ -38,7 +38,7 @@ export async function replacePool(
   return {
     ...body,
     ...(unwanted === undefined ? {} : { kept: holders.map(({ id }) => id) }),
-    ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
+    ...(list?.expiresAt === undefined ? {} : { expiresAt: formatTime(list.expiresAt) }),
     warnings: [...body.warnings, ...holders.map((holder) => `${holder.id} stays: ${ownerOf(holder)} has it`)],
   }
 }
@@ -83,7 +83,7 @@ export async function replaceLists(
   return {
     added,
     removed,
-    held: held.map(({ endpoint, until }) => ({ endpoint, until: printTime(until) })),
+    held: held.map(({ endpoint, until }) => ({ endpoint, until: formatTime(until) })),
     refused,
     warnings: [
       ...server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),

@@ -1,7 +1,7 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { ApiError, authorOf, findExcess, printOwner, refuseExcess } from '@windrose/core'
-import { printAddress, readAddress } from '@windrose/ip'
+import { ApiError, authorOf, findExcess, formatOwner, refuseExcess } from '@windrose/core'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { findSecretLeak } from '@windrose/snapshot'
 import { approveAddresses } from '../approve-addresses.ts'
 import { isOwnList, listsAtSite } from '../list-owners.ts'
@@ -9,7 +9,7 @@ import { hasEndpoints } from '../lists/list-state.ts'
 import { latestReport, type SiteSource } from '../lists/site-report.ts'
 import { listKey, SOURCE_LIMITS } from '../lists/source-list.ts'
 import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
-import { printSource } from '../source-failures.ts'
+import { formatSource } from '../source-failures.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
 import { addressesOf, givenEndpoints, isOperator, isUnapproved, replaceLists, touchedByList } from './replace-lists.ts'
@@ -44,7 +44,7 @@ export async function replaceSite(
       findExcess(configuration, caller, touchedByList(server, caller, { service, site, source }, listed))
     const leakOf = (text: string): string | undefined => {
       const octets = readAddress(text)
-      const address = octets && printAddress(octets)
+      const address = octets && formatAddress(octets)
       if (address === undefined || isApproved(service, address)) return undefined
       return findSecretLeak(configured, { service, source, address, isUnapproved: true })
     }
@@ -150,7 +150,7 @@ export async function retireSource(
   })
   const kept = foreign
     .slice(0, SOURCE_LIMITS.endpoints)
-    .map((list) => `${printSource(listKey(list))} stays: it belongs to ${printOwner(list)}`)
+    .map((list) => `${formatSource(listKey(list))} stays: it belongs to ${formatOwner(list)}`)
   return { ...body, warnings: [...body.warnings, ...kept] }
 }
 

@@ -1,6 +1,6 @@
 import type { SourceListBody, SourcesBody } from '@windrose/api'
-import { ApiError, authorOf, explainError, findExcess, printTime, refuseExcess, urlOf } from '@windrose/core'
-import { printAddress, readAddress } from '@windrose/ip'
+import { ApiError, authorOf, explainError, findExcess, formatTime, refuseExcess, urlOf } from '@windrose/core'
+import { formatAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import type { FastifyError, FastifyRequest } from 'fastify'
@@ -71,7 +71,7 @@ function readEndpoint(text: string): { readonly address: string; readonly source
   if (octets === undefined) {
     throw new ApiError(400, `invalid endpoint ${JSON.stringify(text)}: expected an IP address without a port`)
   }
-  const address = printAddress(octets)
+  const address = formatAddress(octets)
   return { address, source: `endpoint:${address}` }
 }
 
@@ -134,19 +134,19 @@ function listSources(
       weight,
       ...(standby && { standby }),
       ...(ready === false && { ready }),
-      ...(heldUntil === undefined ? {} : { heldUntil: printTime(heldUntil) }),
+      ...(heldUntil === undefined ? {} : { heldUntil: formatTime(heldUntil) }),
     }))
     return [
       {
         ...{ service, site, source, endpoints, author, server },
-        listedAt: printTime(Math.max(listedAt, whole?.listedAt ?? 0)),
-        ...(expiresAt === undefined ? {} : { expiresAt: printTime(expiresAt) }),
-        ...(staleAt === undefined ? {} : { staleAt: printTime(staleAt) }),
+        listedAt: formatTime(Math.max(listedAt, whole?.listedAt ?? 0)),
+        ...(expiresAt === undefined ? {} : { expiresAt: formatTime(expiresAt) }),
+        ...(staleAt === undefined ? {} : { staleAt: formatTime(staleAt) }),
         ...(failure === undefined ? {} : { failure }),
       },
     ]
   })
-  return { now: printTime(timeMs), lists: lists.sort((a, b) => (listKey(a) < listKey(b) ? -1 : 1)) }
+  return { now: formatTime(timeMs), lists: lists.sort((a, b) => (listKey(a) < listKey(b) ? -1 : 1)) }
 }
 
 /**

@@ -2,9 +2,9 @@ import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
 import {
   type Address,
   containsAddress,
+  formatPrefix,
   isWildcard,
   type Prefix,
-  printPrefix,
   readAddress,
   readPrefix,
 } from '@windrose/ip'
@@ -147,7 +147,7 @@ function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]):
   const groups = new Map<string, { port: number; networks: Prefix[]; addresses: Address[] }>()
   for (const { address, network, ports } of own) {
     const isAlone = network.length === 8 * address.length
-    const matched = sources.filter((source) => containsAddress(source, address)).map(printPrefix)
+    const matched = sources.filter((source) => containsAddress(source, address)).map(formatPrefix)
     for (const port of ports) {
       const key = [address.length, port, isAlone, ...matched].join()
       if (!groups.has(key)) groups.set(key, { port, networks: [], addresses: [] })

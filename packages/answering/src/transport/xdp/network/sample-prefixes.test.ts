@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { containsAddress, maskAddress, printPrefix } from '@windrose/ip'
+import { containsAddress, formatPrefix, maskAddress } from '@windrose/ip'
 import fc from 'fast-check'
 import { samplePrefixes } from './sample-prefixes.ts'
 
@@ -16,9 +16,9 @@ test('each prefix that is the longest match of any address gets the lowest such 
       const expected = new Map<string, number[]>()
       for (let last = 31; last >= 0; last--) {
         const match = longestFirst.find((prefix) => containsAddress(prefix, addressOf(last)))
-        if (match !== undefined) expected.set(printPrefix(match), [...addressOf(last)])
+        if (match !== undefined) expected.set(formatPrefix(match), [...addressOf(last)])
       }
-      const found = samplePrefixes(prefixes).map(({ prefix, sample }) => [printPrefix(prefix), [...sample]])
+      const found = samplePrefixes(prefixes).map(({ prefix, sample }) => [formatPrefix(prefix), [...sample]])
       assert.deepStrictEqual(found.sort(), [...expected].sort())
     }),
     { numRuns: 400 },

@@ -44,7 +44,7 @@ function overrideOf(text: string, { sites, services, endpoints }: LaidOut, more 
   return { id: text, target, action: 'drain', reason: '', author: 'al', createdAt: 0, ...more }
 }
 
-const printAll = (shown: readonly Override[]): string =>
+const formatAll = (shown: readonly Override[]): string =>
   shown.map(({ target }) => formatOverrideTarget(target)).join(' ')
 
 /** The targets after each change. A server that restarts, and a plan, must find the same as one that reloads. */
@@ -61,7 +61,7 @@ function follow(text: string, first: Pools, changes: readonly Pools[], more = {}
     server.update([made], [], [])
     before = after
     expect([restarted.show(made), planned]).toEqual([server.show(made), server.show(made)])
-    return printAll(server.show(made))
+    return formatAll(server.show(made))
   })
 }
 
@@ -80,7 +80,7 @@ test.each([
   ['fra', 'a split', { 'db/fra1': [1], 'db/fra2': [2], 'db/iad': [3] }, 'site:fra1 site:fra2'],
   ['fra', 'a merge under a new name', { 'db/eu': [1, 2, 3] }, 'db/eu/1 db/eu/2'],
 ])('a drain of %s follows %s, and the way back', (text, _, pools, expected) => {
-  const made = printAll([overrideOf(text, configure(DB))])
+  const made = formatAll([overrideOf(text, configure(DB))])
   expect(follow(text, DB, [pools, DB])).toEqual([expected, made])
 })
 
@@ -113,7 +113,7 @@ test('a drain follows a start with other names and a state file without notes', 
   const made = overrideOf('db/fra', configure(DB))
   const server = new FollowedOverrides(configure({ 'sql/fra': [1] }), ['db/fra/1'])
   server.update([made], [], [])
-  expect(printAll(server.show(made))).toBe('sql/fra')
+  expect(formatAll(server.show(made))).toBe('sql/fra')
 })
 
 test('a configuration that is too large to note moves a drain only if its name is gone', () => {
@@ -154,7 +154,7 @@ test('a drain spares the addresses that served under its old name when its own c
     server.adopt(configure(pools))
     server.update([made], [], [])
   }
-  expect(printAll(server.show(made))).toBe('db/fra/1')
+  expect(formatAll(server.show(made))).toBe('db/fra/1')
 })
 
 test('a drain takes a renamed pool with its new addresses, whatever else is removed', () => {
@@ -189,7 +189,7 @@ describe('the drain of a pool of a source', () => {
       server.passTime(0)
       server.update([made], [], [])
     }
-    return printAll(server.show(made))
+    return formatAll(server.show(made))
   }
 
   test('follows when its addresses register under the new name', () => {
@@ -234,7 +234,7 @@ test('a hold whose addresses join another pool stays a hold, and names that pool
   const before = configure(TWO)
   const after = configure({ 'web/iad': [1, 3, 4] })
   const shown = followOverrides([overrideOf('web/fra', before, { author: 'windrose' })], before, after)
-  expect(shown.map((one) => [printAll([one]), ownerOf(one), one.reason.split(': ').at(-1)])).toEqual([
+  expect(shown.map((one) => [formatAll([one]), ownerOf(one), one.reason.split(': ').at(-1)])).toEqual([
     ['web/iad/1', 'hold', 'windrose failback web/iad'],
   ])
 })
@@ -325,5 +325,5 @@ test('the next version of the drain of alerts stands where the last one stood', 
   server.adopt(configure({ 'sql/fra': [1, 2] }))
   server.update([first], [], [])
   server.update([next], [], [])
-  expect(printAll(server.show(next))).toBe('sql/fra')
+  expect(formatAll(server.show(next))).toBe('sql/fra')
 })
