@@ -71,7 +71,10 @@ async function main(): Promise<number> {
     return 2
   }
   const wanted =
-    values.only?.split(',') ?? [...SUITES.keys()].filter((name) => !OPTIONAL.has(name) || isOnPath(OPTIONAL.get(name)!))
+    values.only?.split(',') ??
+    SUITES.keys()
+      .filter((name) => !OPTIONAL.has(name) || isOnPath(OPTIONAL.get(name)!))
+      .toArray()
   const isRoot = process.getuid?.() === 0
   const names = wanted.filter((name) => isRoot || !SUITES.get(name)!.needsRoot)
   if (!hasPrograms(names.map((name) => SUITES.get(name)!))) return 1

@@ -1,6 +1,7 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { dirname, join } from 'node:path'
+import tls from 'node:tls'
 import { EMAIL } from '../../packages/monitoring/src/notices/formats/email.ts'
 import { sendNotice } from '../../packages/server/src/host/receivers/send-notice.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
@@ -67,10 +68,8 @@ test('the mail server of this machine needs neither a login nor a trusted certif
 })
 
 test("the machine's own authorities are trusted", async () => {
-  process.env.SSL_CERT_FILE = exim.caFile
-  await send(`smtp://localhost:${exim.ports.starttls}`, { trusts: false }).finally(
-    () => delete process.env.SSL_CERT_FILE,
-  )
+  const authorities = jest.spyOn(tls, 'getCACertificates').mockReturnValue([readFileSync(exim.caFile, 'utf8')])
+  await send(`smtp://localhost:${exim.ports.starttls}`, { trusts: false }).finally(() => authorities.mockRestore())
   expect(await exim.nextMails()).toHaveLength(1)
 })
 

@@ -48,7 +48,7 @@ export async function playShape(bench: Bench, shape: Shape): Promise<Played> {
   } finally {
     await inAll((fleet) => fleet.stop())
   }
-  const costs = new Map([...runs].map(([name, all]) => [name, medianCosts(all)]))
+  const costs = new Map(runs.entries().map(([name, all]) => [name, medianCosts(all)]))
   // A server that has an applied revision reloads no edits of its files.
   const fresh = new TimedFleet(bench, shape, own.version)
   return { costs, failoverDelayS: await delayOfFailover(fresh, bench.say).finally(() => fresh.stop()) }

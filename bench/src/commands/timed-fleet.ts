@@ -119,7 +119,9 @@ export class TimedFleet {
   /** The processor time of the first server so far. Its probes do not depend on a command, and would only add noise. */
   serverSeconds(): number {
     const { pid } = this.servers[0]!
-    const prober = [...threadTimes(pid).values()].find(({ name }) => name === 'prober')
+    const prober = threadTimes(pid)
+      .values()
+      .find(({ name }) => name === 'prober')
     return processSeconds(pid) - (prober?.ns ?? 0) / 1e9
   }
 

@@ -198,8 +198,10 @@ class BenchFleet {
     const start = performance.now()
     const reader = this.#join({ kind: 'server', vantage: 'bench', name })
     const isWhole = (): boolean =>
-      [...reader.received.values()].filter(({ kind, parts }) => kind === 'agent' && parts.has('detail')).length ===
-      AGENTS
+      reader.received
+        .values()
+        .filter(({ kind, parts }) => kind === 'agent' && parts.has('detail'))
+        .toArray().length === AGENTS
     while (!isWhole()) {
       await reader.beat()
       await pause(1)

@@ -94,7 +94,7 @@ export async function untilAllUp(api: string, endpoints: number, secondsMax: num
 /** Adds up the series of a server that match a pattern. */
 export async function sumMetric(api: string, series: string): Promise<number> {
   const text = await (await fetchApi(`${api}/metrics?endpoints=off`)).text()
-  return [...text.matchAll(new RegExp(`^${series} (\\d+)`, 'gm'))].reduce((sum, [, count]) => sum + Number(count), 0)
+  return text.matchAll(new RegExp(`^${series} (\\d+)`, 'gm')).reduce((sum, [, count]) => sum + Number(count), 0)
 }
 
 async function untilMoved(watcher: Watcher, wanted: boolean): Promise<number> {

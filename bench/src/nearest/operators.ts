@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Coordinates } from '@windrose/geo'
@@ -39,7 +39,7 @@ export function readOperators(folder: string): readonly PlacedNetwork[] {
 function addressIn(text: string): Prefix | undefined {
   const prefix = readPrefix(text)?.prefix
   if (prefix === undefined) return undefined
-  const noise = createHash('sha256').update(text).digest()
+  const noise = hash('sha256', text, 'buffer')
   const hostBits = (i: number): number => 0xff >> Math.min(8, Math.max(0, prefix.length - i * 8))
   const address = prefix.address.map((octet, i) => octet | (noise[i]! & hostBits(i)))
   return { address, length: address.length * 8 }

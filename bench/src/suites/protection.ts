@@ -101,5 +101,5 @@ async function cookieFrom({ address, port }: Target): Promise<string> {
   const cookie =
     'malformed' in message ? undefined : message.edns?.options.find(({ code }) => code === EdnsOption.COOKIE)
   if (cookie === undefined) throw new Error('the server gives no cookie')
-  return Buffer.from(cookie.data).toString('hex')
+  return cookie.data.toHex()
 }

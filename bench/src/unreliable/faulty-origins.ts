@@ -98,8 +98,7 @@ http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.l
     const times = new Map<string, number[]>()
     for (const line of readFileSync(join(this.#folder, 'probes.log'), 'utf8').split('\n')) {
       const key = line.slice(line.indexOf(' ') + 1)
-      if (!times.has(key)) times.set(key, [])
-      times.get(key)!.push(1000 * Number.parseFloat(line))
+      times.getOrInsert(key, []).push(1000 * Number.parseFloat(line))
     }
     return (address, path) => times.get(`${address} ${path}`) ?? []
   }

@@ -52,7 +52,10 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
       const ttlsMs = new Map<Rival, number>()
       for (const { trials, rivals } of batches)
         for (const rival of rivals) ttlsMs.set(rival, 1000 * (await ttlOf(rival, trials)))
-      const ttls = [...ttlsMs.values()].map((ms) => ms / 1000)
+      const ttls = ttlsMs
+        .values()
+        .map((ms) => ms / 1000)
+        .toArray()
       if (new Set(ttls).size > 1)
         throw new Error(`the balancers answer with the TTLs ${ttls.join(', ')}: expected the same from all`)
       say(`${round.flat().length} trials begin within minutes, and last up to ${soakSeconds} s`)

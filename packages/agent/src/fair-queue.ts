@@ -21,7 +21,7 @@ export class FairQueue<Item> {
     if (this.#groupOf.get(item) === group) return
     this.delete(item)
     this.#groupOf.set(item, group)
-    this.#groups.set(group, (this.#groups.get(group) ?? new Set<Item>()).add(item))
+    this.#groups.getOrInsertComputed(group, () => new Set<Item>()).add(item)
   }
 
   delete(item: Item): void {

@@ -284,10 +284,13 @@ export class Fronts {
 
   /** The detached applications that are up. One whose probes have all failed is about to go down. */
   #listExamined({ detached }: Front): readonly Detached[] {
-    return [...detached.values()].filter(({ target, passes }) => {
-      const state = this.#options.stateOf(target.id)
-      return passes > 0 ? isUpState(state) : state === TargetState.up
-    })
+    return detached
+      .values()
+      .filter(({ target, passes }) => {
+        const state = this.#options.stateOf(target.id)
+        return passes > 0 ? isUpState(state) : state === TargetState.up
+      })
+      .toArray()
   }
 }
 

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Check, findFront, OWN_HOST, type ProbeResult, type ProbeTarget, probeText } from '@windrose/health'
 import type { Clock } from '@windrose/system'
 import type { PassedHost } from './probes/probing.ts'
@@ -57,7 +57,10 @@ export class PassedHosts {
 
   setTargets(targets: ReadonlyMap<string, ProbeTarget>, twins: ReadonlyMap<string, ProbeTarget>): void {
     for (const [id, twin] of twins) if (this.#byId.has(twin.id)) this.#byId.set(id, this.#byId.get(twin.id)!)
-    const gone = [...this.#byId.keys()].filter((id) => !targets.has(id))
+    const gone = this.#byId
+      .keys()
+      .filter((id) => !targets.has(id))
+      .toArray()
     this.changeTargets([...targets.values()], gone)
     const listed = new Set(
       [...targets.values()].flatMap(({ check }) => ('impliedHosts' in check && check.impliedHosts) || []),
@@ -97,7 +100,7 @@ export class PassedHosts {
   memory(targets: ReadonlyMap<string, ProbeTarget>): HostsMemory {
     this.#expire()
     if (this.#byId.size + this.#unclaimed.size === 0) return {}
-    const named = [...targets.values()].filter(hasNames)
+    const named = targets.values().filter(hasNames).toArray()
     const users = new Map<string, number>()
     for (const key of named.map(probeKey)) users.set(key, (users.get(key) ?? 0) + 1)
     const all = new Map(this.#unclaimed)
@@ -105,7 +108,10 @@ export class PassedHosts {
       all.set(users.get(probeKey(target)) === 1 ? probeKey(target) : target.id, this.#byId.get(target.id)!)
     const hosts = new Map<string, string[]>()
     for (const [key, { host }] of all) (hosts.get(host) ?? hosts.set(host, []).get(host)!).push(key)
-    const stopgaps = [...all.keys()].filter((key) => all.get(key)!.searchIn !== undefined)
+    const stopgaps = all
+      .keys()
+      .filter((key) => all.get(key)!.searchIn !== undefined)
+      .toArray()
     return { hosts: Object.fromEntries(hosts), ...(stopgaps.length > 0 && { stopgaps }) }
   }
 
@@ -123,7 +129,7 @@ function hasNames({ check }: ProbeTarget): boolean {
 function probeKey(target: ProbeTarget): string {
   if (!KEYS.has(target)) {
     const text = `${target.address} ${target.connectTo} ${probeText(target.check)}`
-    KEYS.set(target, createHash('sha256').update(text).digest().toString('base64url', 0, 9))
+    KEYS.set(target, hash('sha256', text, 'buffer').toString('base64url', 0, 9))
   }
   return KEYS.get(target)!
 }

@@ -46,7 +46,7 @@ export async function probeOnce(
     }
     await Promise.all(Array.from({ length: Math.min(maxConcurrent, CONCURRENT) }, work))
   }
-  await Promise.all([...new Map(targets.map(({ check }) => [check.name, check])).values()].map(run))
+  await Promise.all(new Map(targets.map(({ check }) => [check.name, check])).values().map(run).toArray())
   lost.stop()
   return results
 }

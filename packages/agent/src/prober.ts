@@ -173,7 +173,7 @@ export function startProber(
   const askOtherSites = (): OtherSites =>
     new OtherSites({
       vantage: options.vantage,
-      targets: [...targets.values()].filter(isOfEndpoint),
+      targets: targets.values().filter(isOfEndpoint).toArray(),
       details,
       probe: (target, signal, hooks) => host.probe(target, surroundings, signal, hooks),
     })
@@ -389,7 +389,6 @@ function isOfEndpoint({ check }: ProbeTarget): boolean {
 }
 
 function observe(durations: Map<Check['type'], DurationHistogram>, type: Check['type'], durationMs: number): void {
-  const histogram = durations.get(type) ?? new DurationHistogram()
-  durations.set(type, histogram)
+  const histogram = durations.getOrInsertComputed(type, () => new DurationHistogram())
   histogram.observe(durationMs)
 }

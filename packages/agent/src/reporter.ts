@@ -137,7 +137,7 @@ export class Reporter {
   }
 
   #forgetUnwatched(): void {
-    const addresses = new Set([...this.#tracked.values()].map(({ address }) => address))
+    const addresses = new Set(this.#tracked.values().map(({ address }) => address))
     for (const address of this.#seenUp) if (!addresses.has(address)) this.#seenUp.delete(address)
   }
 

@@ -67,7 +67,10 @@ export class Scores {
 
   memory(targets: ReadonlyMap<string, unknown>): ScoresMemory {
     const scored = [...this.#scores].filter(([id]) => targets.has(id))
-    const paused = [...this.#pausedAt.keys()].filter((id) => targets.has(id) && this.isPaused(id))
+    const paused = this.#pausedAt
+      .keys()
+      .filter((id) => targets.has(id) && this.isPaused(id))
+      .toArray()
     return { ...(scored.length > 0 && { scores: Object.fromEntries(scored) }), ...(paused.length > 0 && { paused }) }
   }
 }

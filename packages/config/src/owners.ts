@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Settings } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
 
@@ -101,10 +101,7 @@ export function machineDigests(settings: Settings): Readonly<Record<string, stri
     typeof value !== 'object' || value === null || Array.isArray(value)
       ? value
       : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-  const digest = (value: unknown): string =>
-    createHash('sha256')
-      .update(JSON.stringify(value ?? null, sorted))
-      .digest('hex')
+  const digest = (value: unknown): string => hash('sha256', JSON.stringify(value ?? null, sorted), 'hex')
   const paths = PATHS.filter((path) => ownerOf(path) === 'machine')
   return Object.fromEntries(paths.map((path) => [path.join('.'), digest(valueIn(settings, path))]))
 }

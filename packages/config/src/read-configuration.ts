@@ -280,7 +280,7 @@ function withSourceLines(problems: readonly Problem[], reader: FileReader): Prob
 function sortProblems(problems: readonly Problem[], reader: FileReader): Problem[] {
   const order = new Map(reader.files().map((path, i) => [path, i]))
   const files = new Set(problems.map(({ position }) => position.file))
-  const ranks = new Map([...files].map((file) => [file, order.get(resolve(file)) ?? -1]))
+  const ranks = new Map(files.values().map((file) => [file, order.get(resolve(file)) ?? -1]))
   return problems.toSorted(
     ({ position: a }, { position: b }) =>
       ranks.get(a.file)! - ranks.get(b.file)! || a.line - b.line || a.column - b.column,

@@ -76,8 +76,9 @@ function countCells(
  * as long as counting them.
  */
 function groupsOf(endpoints: Configuration['endpoints'], by: 'service' | 'site'): Uint32Array {
-  const groups = GROUPS[by].get(endpoints) ?? Uint32Array.from(endpoints, (endpoint) => endpoint[by])
-  GROUPS[by].set(endpoints, groups)
+  const groups = GROUPS[by].getOrInsertComputed(endpoints, () =>
+    Uint32Array.from(endpoints, (endpoint) => endpoint[by]),
+  )
   return groups
 }
 

@@ -41,7 +41,10 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
     throw new ResolverFailure(`${formatName(name)} has ${first.size} targets: the limit is ${targetsMax}`, 'limit')
   }
   const given = addressesIn(additionals)
-  const missing = [...hosts.values()].filter((host) => !FAMILIES.some((rtype) => given.has(keyOf(host, rtype))))
+  const missing = hosts
+    .values()
+    .filter((host) => !FAMILIES.some((rtype) => given.has(keyOf(host, rtype))))
+    .toArray()
   const asked = await lookUpHosts(resolvers, missing)
   const results = records
     .filter(({ target }) => hosts.has(nameKey(target)))

@@ -75,7 +75,10 @@ export class NameFollower<Known> {
   }
 
   get all(): readonly Known[] {
-    return [...this.#names.values()].map(({ known }) => known)
+    return this.#names
+      .values()
+      .map(({ known }) => known)
+      .toArray()
   }
 
   /** Resolves when the first lookup of each name has succeeded or failed. */

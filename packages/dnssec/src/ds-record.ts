@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { digestedOctets, keyTag, type Name } from '@windrose/dns'
 import type { ZoneKey } from './zone-key.ts'
 
@@ -20,7 +20,7 @@ export function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean
 /** The fields are tag, algorithm, digest type and digest (RFC 4034 section 5.1). */
 function digestKey(apex: Name, dnskey: Uint8Array, type: number): Buffer {
   const tag = keyTag(dnskey)
-  const digest = createHash(DIGESTS[type]!).update(digestedOctets(apex, dnskey)).digest()
+  const digest = hash(DIGESTS[type]!, digestedOctets(apex, dnskey), 'buffer')
   return Buffer.concat([Uint8Array.of(tag >>> 8, tag & 0xff, dnskey[3]!, type), digest])
 }
 

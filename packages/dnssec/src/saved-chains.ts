@@ -25,9 +25,11 @@ export function readChains(zones: unknown): ReadonlyMap<string, Chain> {
 
 export function printChains(chains: ReadonlyMap<string, Chain>): object {
   return Object.fromEntries(
-    [...chains].map(([apex, { ds, folder, until }]) => [
-      apex,
-      { ds: ds.map((one) => Buffer.from(one).toString('hex')), folder, ...(Number.isFinite(until) && { until }) },
-    ]),
+    chains
+      .entries()
+      .map(([apex, { ds, folder, until }]) => [
+        apex,
+        { ds: ds.map((one) => one.toHex()), folder, ...(Number.isFinite(until) && { until }) },
+      ]),
   )
 }

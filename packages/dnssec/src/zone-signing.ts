@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
 import type { SigningKey, ZoneSigner } from '@windrose/nameserver'
 import { dsRdata } from './ds-record.ts'
@@ -68,13 +68,13 @@ const WARNED_SECONDS = 30 * 86_400
 export const DNSKEY_TTL = 3600
 
 function signingKey({ algorithm, tag, dnskey, privateKey, signatureOctets, times }: ZoneKey): SigningKey {
-  const hash = createHash('sha256').update(dnskey).digest()
+  const digest = hash('sha256', dnskey, 'buffer')
   const key = {
     algorithm,
     tag,
     signatureOctets,
-    hashA: hash.readInt32LE(0),
-    hashB: hash.readInt32LE(4),
+    hashA: digest.readInt32LE(0),
+    hashB: digest.readInt32LE(4),
     handle: privateKey,
   }
   return times.Delete === undefined ? key : { ...key, withdrawnAt: times.Delete }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createHash, hash } from 'node:crypto'
 import { formatPrefix, type Prefix } from '@windrose/ip'
 import { type AreaTable, matcherKey } from './areas/area-table.ts'
 import type { Coordinates } from './distance/great-circle.ts'
@@ -80,7 +80,7 @@ export function mapSpecKey(spec: MapSpec, now: number): string {
     spec.views ?? GLOBAL_VIEW,
     (spec.areas ?? []).map((table) => table.map(({ of, area }) => [matcherKey(of), area])),
   ])
-  return createHash('sha256').update(text).digest('base64url')
+  return hash('sha256', text, 'base64url')
 }
 
 /** Cached, with a short key: thousands of services may have the same thousands of rules. */

@@ -17,7 +17,7 @@ export function isUpState(state: number): boolean {
 export function packStates(states: Uint8Array): string {
   const octets = new Uint8Array((states.length + 3) >> 2)
   for (let i = 0; i < states.length; i++) octets[i >> 2]! |= states[i]! << ((i & 3) << 1)
-  return Buffer.from(octets).toString('base64')
+  return octets.toBase64()
 }
 
 /** Returns undefined if the text does not hold exactly `count` states. */

@@ -27,7 +27,7 @@ export function countVotes(votes: readonly Vote[], own: Uint8Array): Votes {
     if (together === undefined) places.set(vantage, [states])
     else together.push(states)
   }
-  const vantages = new Map([...places].map(([vantage, rows]) => [vantage, countOnce(rows, own.length)]))
+  const vantages = new Map(places.entries().map(([vantage, rows]) => [vantage, countOnce(rows, own.length)]))
   const global = countOnce([...vantages.values()], own.length)
   if (global.some((state) => state !== TargetState.none)) return { global, vantages, basis: 'witnesses' }
   const seesAnything = own.some(isUpState)

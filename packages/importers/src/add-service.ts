@@ -38,7 +38,7 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
   const pools = splitPools(draft, choice, { style, request })
   const draws = [...pools.values()].flatMap((pool) => ('draw' in pool ? [pool] : []))
   const checks = mostCommon(draws.flatMap(({ endpoints }) => endpoints.map((endpoint) => endpoint.checks ?? [])))
-  const hasNext = by instanceof Map ? [...(by as Areas).values()].some((area) => area.sites.length > 1) : sites.size > 1
+  const hasNext = by instanceof Map ? (by as Areas).values().some((area) => area.sites.length > 1) : sites.size > 1
   const printed = [...pools].map(([site, pool]): [string, YamlValue] => {
     return [site, 'draw' in pool ? pool.endpoints.map((one) => endpointValue(one, checks)) : pool]
   })
@@ -108,7 +108,10 @@ function splitPools(
 
 /** Whether clients go to another site if theirs lacks their address family; the default is to stay. */
 function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name, origin }: ServiceRequest): boolean {
-  const served = [...sites.values()].map(({ plan }) => familiesOf(plan))
+  const served = sites
+    .values()
+    .map(({ plan }) => familiesOf(plan))
+    .toArray()
   // The families of a name are unknown: it counts like the addresses beside it.
   const known = ['ipv4', 'ipv6'].filter((family) => served.some((one) => one.includes(family))).join(' ')
   const families = served.map((one) => (/cname|alias/.test(one) ? known : one))
@@ -132,8 +135,10 @@ function policyOf({ by, sites }: SiteSelection, draw: Draw['draw']): YamlValue {
 function stepOf({ by, sites }: SiteSelection, draws: readonly string[]): YamlValue {
   if (by === 'order') return 'failover'
   if (by === 'latency') return 'latency'
-  if (by instanceof Map) return section({ geo: geoStep(by as Areas, [...sites.keys()].map(entryName), draws) })
-  const bias = section(Object.fromEntries([...sites].map(([site, part]) => [entryName(site), part.bias || undefined])))
+  if (by instanceof Map) return section({ geo: geoStep(by as Areas, sites.keys().map(entryName).toArray(), draws) })
+  const bias = section(
+    Object.fromEntries(sites.entries().map(([site, part]) => [entryName(site), part.bias || undefined])),
+  )
   return nearestStep(bias.size === 0 ? undefined : bias)
 }
 
@@ -150,14 +155,19 @@ function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): S
     const nearest = section({ sites: [listed], policy: [nearestStep(), ...draws] })
     areas.set(area, new Noted(byDistance === true ? nearest : listed, origin))
   }
-  const isFenced = [...by.values()].some(({ sites }) => sites.length < all.length)
+  const isFenced = by.values().some(({ sites }) => sites.length < all.length)
   return section({ areas, fence: isFenced || undefined })
 }
 
 /** The address families of a plan's endpoints. */
 function familiesOf(plan: Plan): string {
   const families =
-    'draw' in plan ? plan.endpoints.map(familyOf) : [...plan.sites.values()].map((part) => familiesOf(part.plan))
+    'draw' in plan
+      ? plan.endpoints.map(familyOf)
+      : plan.sites
+          .values()
+          .map((part) => familiesOf(part.plan))
+          .toArray()
   return [...new Set(families.join(' ').split(' '))].sort().join(' ')
 }
 
@@ -172,20 +182,24 @@ function mostCommon(lists: readonly (readonly YamlValue[])[]): readonly YamlValu
 function needsPanic({ panic, endpoints }: Draw): boolean {
   if (panic === 0.5) return false
   const active = endpoints.filter(({ standby }) => standby !== true)
-  return [...Map.groupBy(active, rivalKey(active)).values()].some((family) => {
-    const isEven = family.every(({ weight }) => weight === undefined)
-    return family.some((_, up) => up > 0 && (!isEven || up / family.length < panic !== up / family.length < 0.5))
-  })
+  return Map.groupBy(active, rivalKey(active))
+    .values()
+    .some((family) => {
+      const isEven = family.every(({ weight }) => weight === undefined)
+      return family.some((_, up) => up > 0 && (!isEven || up / family.length < panic !== up / family.length < 0.5))
+    })
 }
 
 /** Whether a site can have too few endpoints up while it has some. The other programs then move all its clients. */
 function mayPanic(plan: Plan): boolean {
-  if (!('draw' in plan)) return [...plan.sites.values()].some((part) => mayPanic(part.plan))
+  if (!('draw' in plan)) return plan.sites.values().some((part) => mayPanic(part.plan))
   const active = plan.endpoints.filter(({ standby }) => standby !== true)
-  return [...Map.groupBy(active, rivalKey(active)).values()].some((family) => {
-    const weights = family.map(({ weight = 1 }) => weight).filter((weight) => weight > 0)
-    return Math.min(...weights) < plan.panic * weights.reduce((sum, weight) => sum + weight, 0)
-  })
+  return Map.groupBy(active, rivalKey(active))
+    .values()
+    .some((family) => {
+      const weights = family.map(({ weight = 1 }) => weight).filter((weight) => weight > 0)
+      return Math.min(...weights) < plan.panic * weights.reduce((sum, weight) => sum + weight, 0)
+    })
 }
 
 /** Converts weights to what windrose accepts: whole numbers up to 65,535, and none if all are equal. */

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { factsOf, readConfiguration } from '@windrose/config'
@@ -33,37 +33,34 @@ export interface ImportResult {
  */
 export async function finishDraft(draft: Draft, from: string): Promise<ImportResult> {
   if (draft.zones.size === 0 && draft.services.size === 0) return resultOf(draft, [])
-  const folder = mkdtempSync(join(tmpdir(), 'windrose-import-'))
-  try {
-    for (let round = 0; round < ROUNDS_MAX; round++) {
-      const printed = printFiles(draft, from)
-      const files = [...printed].map(([path, { text }]) => ({ path, text }))
-      for (const { path, text } of files) {
-        mkdirSync(dirname(join(folder, path)), { recursive: true })
-        writeFileSync(join(folder, path), text)
-      }
-      const { problems } = await readConfiguration(join(folder, 'windrose.yaml'))
-      const errors = problems.filter(({ severity }) => severity === 'error')
-      const pathOf = ({ position }: Problem): string => position.file.slice(folder.length + 1)
-      const pieceOf = (problem: Problem): Piece | undefined =>
-        printed.get(pathOf(problem))?.lines[problem.position.line - 1]
-      if (errors.length === 0) {
-        for (const warning of problems) reportWarning(draft, pieceOf(warning), warning)
-        return resultOf(draft, files)
-      }
-      const positions = new Set<string>()
-      // From the end, so that earlier positions stay valid.
-      for (const problem of errors.toReversed()) {
-        const piece = pieceOf(problem)
-        if (piece !== undefined) removePiece(draft, pathOf(problem), piece, problem)
-        else if (!positions.has(valueKey(problem.position))) removeEntry(draft, problem, files[0]!.text)
-        positions.add(valueKey(problem.position))
-      }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'windrose-import-'))
+  const folder = temporary.path
+  for (let round = 0; round < ROUNDS_MAX; round++) {
+    const printed = printFiles(draft, from)
+    const files = [...printed].map(([path, { text }]) => ({ path, text }))
+    for (const { path, text } of files) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true })
+      writeFileSync(join(folder, path), text)
     }
-    throw new Error('could not produce a valid configuration')
-  } finally {
-    rmSync(folder, { recursive: true })
+    const { problems } = await readConfiguration(join(folder, 'windrose.yaml'))
+    const errors = problems.filter(({ severity }) => severity === 'error')
+    const pathOf = ({ position }: Problem): string => position.file.slice(folder.length + 1)
+    const pieceOf = (problem: Problem): Piece | undefined =>
+      printed.get(pathOf(problem))?.lines[problem.position.line - 1]
+    if (errors.length === 0) {
+      for (const warning of problems) reportWarning(draft, pieceOf(warning), warning)
+      return resultOf(draft, files)
+    }
+    const positions = new Set<string>()
+    // From the end, so that earlier positions stay valid.
+    for (const problem of errors.toReversed()) {
+      const piece = pieceOf(problem)
+      if (piece !== undefined) removePiece(draft, pathOf(problem), piece, problem)
+      else if (!positions.has(valueKey(problem.position))) removeEntry(draft, problem, files[0]!.text)
+      positions.add(valueKey(problem.position))
+    }
   }
+  throw new Error('could not produce a valid configuration')
 }
 
 /** Each round removes the errors that the last one revealed. Usually there are at most three. */

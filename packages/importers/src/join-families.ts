@@ -20,8 +20,19 @@ export function joinFamilies(one: Plan, other: Plan): Plan {
 export function joinAlike(one: Plan, other: Plan): Plan | undefined {
   if ('draw' in one && 'draw' in other) return joinDraws(one, other)
   if ('draw' in one || 'draw' in other || valueKey(one.by) !== valueKey(other.by)) return undefined
-  const shared = [...one.sites.keys()].filter((name) => other.sites.has(name))
-  if (shared.join('\n') !== [...other.sites.keys()].filter((name) => one.sites.has(name)).join('\n')) return undefined
+  const shared = one.sites
+    .keys()
+    .filter((name) => other.sites.has(name))
+    .toArray()
+  if (
+    shared.join('\n') !==
+    other.sites
+      .keys()
+      .filter((name) => one.sites.has(name))
+      .toArray()
+      .join('\n')
+  )
+    return undefined
   const sites = new Map([...one.sites, ...other.sites])
   for (const name of shared) {
     const own = one.sites.get(name)!

@@ -137,10 +137,15 @@ function findNeutralName(isTaken: (name: string) => boolean): string {
 function rankNames({ pools }: Group): string[] {
   const byName = Map.groupBy(pools, ({ site }) => site)
   const count = (name: string): number => byName.get(name)!.length
-  const ranks = [...byName.keys()].filter((name) => RANK.test(name))
+  const ranks = byName
+    .keys()
+    .filter((name) => RANK.test(name))
+    .toArray()
   const isTrue = (name: string): boolean => !ROLE.test(name) || ranks.every((rank) => rank === name)
-  return [...byName.keys()]
+  return byName
+    .keys()
     .filter(isTrue)
+    .toArray()
     .toSorted((a, b) => Number(ROLE.test(a)) - Number(ROLE.test(b)) || count(b) - count(a))
 }
 

@@ -30,8 +30,7 @@ export function planByArea(
       continue
     }
     const key = valueKey(plan)
-    const site = names.get(key) ?? siteFor(area, sites)
-    names.set(key, site)
+    const site = names.getOrInsertComputed(key, () => siteFor(area, sites))
     sites.set(site, { plan })
     areas.set(area, { sites: [site] })
   }

@@ -77,7 +77,7 @@ function isShort(value: YamlValue): boolean {
 function isLong(value: YamlValue): boolean {
   if (value instanceof Noted)
     return value.origin.beside !== undefined || value.origin.above !== undefined || isLong(value.value)
-  if (value instanceof Map) return [...value].some(([key, inner]) => APART.has(key) || isLong(inner))
+  if (value instanceof Map) return value.entries().some(([key, inner]) => APART.has(key) || isLong(inner))
   return Array.isArray(value) && value.some(isLong)
 }
 

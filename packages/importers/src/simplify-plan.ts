@@ -13,8 +13,7 @@ export function simplifyPlan(plan: Plan): Plan | undefined {
   const names = new Map<string, string>()
   const byContent = new Map<string, string>()
   // In these choices, equal endpoints at two sites have a meaning: another distance, or a second chance in a draw.
-  const isByPosition =
-    by instanceof Map ? [...(by as Areas).values()].some(({ byDistance }) => byDistance) : by !== 'order'
+  const isByPosition = by instanceof Map ? (by as Areas).values().some(({ byDistance }) => byDistance) : by !== 'order'
   for (const [name, part] of plan.sites) {
     const simple = simplifyPlan(part.plan)
     if (simple === undefined) continue
@@ -34,9 +33,9 @@ export function simplifyPlan(plan: Plan): Plan | undefined {
   }
   const last = areas.get('default')
   if (last === undefined) return undefined
-  const isListed = (name: string): boolean => [...areas.values()].some((area) => area.sites.includes(name))
+  const isListed = (name: string): boolean => areas.values().some((area) => area.sites.includes(name))
   for (const name of sites.keys()) if (!isListed(name)) sites.delete(name)
-  if ([...areas.values()].some((area) => listKey(area) !== listKey(last))) {
+  if (areas.values().some((area) => listKey(area) !== listKey(last))) {
     return { ...plan, by: withoutRepeats(areas), sites }
   }
   const inOrder = new Map(last.sites.map((name) => [name, sites.get(name)!]))
@@ -54,7 +53,7 @@ function withoutRepeats(areas: Areas): Areas {
     !/^(continent|country|subdivision):/.test(area) ||
     rule.origin?.beside !== undefined ||
     listKey(rule) !== listKey(areas.get(outerOf(area))!)
-  return new Map([...areas].filter(isNeeded))
+  return new Map(areas.entries().filter(isNeeded))
 }
 
 function onlySite(sites: ReadonlyMap<string, PlanPart>, by: SiteSelection['by']): Plan | undefined {
@@ -70,7 +69,7 @@ function withoutComments({ own: _, ...plan }: Plan): Plan {
 
 /** Merges single endpoints with weights into one pool. Endpoints with weight 0 become standby. */
 function byWeight(plan: SiteSelection): Plan {
-  const isEven = [...plan.sites.values()].every(({ weight }) => weight === 0)
+  const isEven = plan.sites.values().every(({ weight }) => weight === 0)
   const parts = [...plan.sites].map(([name, part]) => ({ name, ...part, weight: isEven ? 1 : (part.weight ?? 1) }))
   const draws = parts.flatMap(({ plan: inner, ...part }) => ('draw' in inner ? [{ ...part, ...inner }] : []))
   if (draws.length === parts.length && draws.every(({ endpoints }) => isSingle(endpoints))) {

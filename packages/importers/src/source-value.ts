@@ -202,8 +202,7 @@ function includer(draft: Draft, file: string, dialect: YamlDialect, above: Inclu
   }
   return ({ text = '', position }) => {
     const path = isAbsolute(text) ? text : join(dirname(file), text)
-    if (!known.has(path)) known.set(path, read(path, position))
-    return known.get(path)
+    return known.getOrInsertComputed(path, () => read(path, position))
   }
 }
 

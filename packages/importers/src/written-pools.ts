@@ -16,7 +16,10 @@ export interface WrittenPool {
 
 /** Lists the pools of all services. */
 export function listPools(draft: Draft): WrittenPool[] {
-  const services = [...draft.services.values()].map((service) => unwrap(service) as Section)
+  const services = draft.services
+    .values()
+    .map((service) => unwrap(service) as Section)
+    .toArray()
   const findInner = (pool: YamlValue): Section | undefined =>
     pool instanceof Map ? (unwrap(draft.services.get(pool.get('service') as string)!) as Section) : undefined
   const listTargets = (pool: YamlValue): string[] => {
@@ -24,7 +27,7 @@ export function listPools(draft: Draft): WrittenPool[] {
     if (inner === undefined) return (pool as readonly YamlValue[]).map(readTarget)
     return getPools(inner).size === 1 ? [...getPools(inner).values()].flatMap(listTargets) : []
   }
-  const nested = new Set(services.flatMap((service) => [...getPools(service).values()].map(findInner)))
+  const nested = new Set(services.flatMap((service) => getPools(service).values().map(findInner).toArray()))
   return services.flatMap((service) => {
     const isFixed = /"(nearest|latency)"/.test(valueKey(service.get('policy')))
     return [...getPools(service)].map(([site, pool]) => ({
@@ -76,10 +79,10 @@ export function renamePools(service: Section, names: ReadonlyMap<string, string>
     if (typeof value === 'string') return key === 'areas' || key === 'sites' ? rename(value) : value
     if (Array.isArray(value)) return value.map((item) => visit(item, key))
     if (!(value instanceof Map)) return value
-    if (key === 'pools' || key === 'bias') return new Map([...value].map(([site, inner]) => [rename(site), inner]))
+    if (key === 'pools' || key === 'bias') return new Map(value.entries().map(([site, inner]) => [rename(site), inner]))
     // An area has a list of sites, or a mapping with `sites` and `policy`.
     const keyFor = (name: string): string => (key === 'areas' && name !== 'policy' ? key : name)
-    return new Map([...value].map(([name, inner]) => [name, visit(inner, keyFor(name))]))
+    return new Map(value.entries().map(([name, inner]) => [name, visit(inner, keyFor(name))]))
   }
   for (const key of ['policy', 'pools']) service.set(key, visit(service.get(key)!, key))
 }

@@ -81,7 +81,7 @@ export class Informer {
       await this.#follow()
     } catch (error) {
       // A right that is taken away must not withdraw names.
-      const isUsed = [...this.objects.values()].some((one) => one.listeners || one.publication?.state !== 'ignored')
+      const isUsed = this.objects.values().some((one) => one.listeners || one.publication?.state !== 'ignored')
       const isNeeded = withoutRight === undefined || (kind !== 'EndpointSlice' && isUsed)
       if (isNeeded || !hasStatus(error, 403)) throw error
       if (!this.#expectsDenial) {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { GrowingSet } from '@windrose/store'
 import {
   formatOverrideTarget,
@@ -21,8 +21,7 @@ export function drainAfterFall(
   timeMs: number,
   isElsewhere: (drain: Override) => boolean = () => false,
 ): Override | undefined {
-  const idOf = (count: number): string =>
-    createHash('sha256').update(`failback ${service}/${site} ${count}`).digest('hex').slice(0, 8)
+  const idOf = (count: number): string => hash('sha256', `failback ${service}/${site} ${count}`, 'hex').slice(0, 8)
   let count = 0
   while (cleared.has(idOf(count)) || (made.has(idOf(count)) && isElsewhere(made.get(idOf(count))!))) count++
   const id = idOf(count)

@@ -16,8 +16,11 @@ export class Coverage {
   readonly #rows = new Map<string, Row>()
 
   count(promise: Line, ruling: Ruling, isDuringFault: boolean): void {
-    const row = this.#rows.get(promise) ?? { all: newCount(), duringFaults: newCount(), exceptions: new Map() }
-    this.#rows.set(promise, row)
+    const row = this.#rows.getOrInsertComputed(promise, () => ({
+      all: newCount(),
+      duringFaults: newCount(),
+      exceptions: new Map(),
+    }))
     const outcome = isException(ruling) ? 'excused' : 'judged'
     row.all[outcome]++
     if (isDuringFault) row.duringFaults[outcome]++

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Chance } from '@windrose/system'
 
 /** Random numbers that are the same for the same seed (sfc32). */
@@ -8,7 +8,7 @@ export class Draw implements Chance {
 
   constructor(seed: number | string) {
     this.#seed = String(seed)
-    const digest = createHash('sha256').update(this.#seed).digest()
+    const digest = hash('sha256', this.#seed, 'buffer')
     this.#state = Int32Array.from([0, 4, 8, 12], (offset) => digest.readInt32LE(offset))
   }
 

@@ -35,7 +35,7 @@ export function updatedRrsets(added: readonly AddedEndpoint[]): NonNullable<Snap
     added.filter(({ ttl }) => ttl !== undefined),
     (one) => updatedRrsetKey(one, one.address.includes(':') ? Rtype.AAAA : Rtype.A),
   )
-  return new Map([...rrsets].map(([key, endpoints]) => [key, rrsetOf(endpoints)]))
+  return new Map(rrsets.entries().map(([key, endpoints]) => [key, rrsetOf(endpoints)]))
 }
 
 function rrsetOf(endpoints: readonly AddedEndpoint[]): UpdatedRrset {

@@ -188,7 +188,7 @@ export class FileSource extends Value<Compiled> {
   /** The served copies of the transferred zones that `compiled` lacks. */
   #findLostCopies(compiled: Compiled): FileContents {
     const copies = new Set(compiled.configuration.transfers.map(({ file }) => file))
-    return new Map([...this.current.contents].filter(([file]) => copies.has(file) && !compiled.contents.has(file)))
+    return new Map(this.current.contents.entries().filter(([file]) => copies.has(file) && !compiled.contents.has(file)))
   }
 
   /**

@@ -133,8 +133,7 @@ function renewServices(
   for (const row of changed) {
     if (row < configured || row >= endpoints.length) continue
     const { endpoint, service, site } = endpoints[row]!
-    if (!joined.has(poolOf(service, site))) joined.set(poolOf(service, site), [])
-    joined.get(poolOf(service, site))!.push(endpoint)
+    joined.getOrInsert(poolOf(service, site), []).push(endpoint)
   }
   const rows = new Set(changed)
   /** The service with its present endpoints, including those of nested services. */

@@ -34,7 +34,6 @@ const indexes = new WeakMap<readonly Service[], ReadonlyMap<string, Service>>()
 
 /** The services by name. */
 export function indexServices(services: readonly Service[]): ReadonlyMap<string, Service> {
-  const index = indexes.get(services) ?? new Map(services.map((service) => [service.name, service]))
-  indexes.set(services, index)
+  const index = indexes.getOrInsertComputed(services, () => new Map(services.map((service) => [service.name, service])))
   return index
 }

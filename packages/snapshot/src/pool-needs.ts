@@ -38,8 +38,9 @@ export class PoolNeeds {
     if (owner === undefined) return true
     return joinRules[owner]!.servedBy.some((user) => {
       const key = `${user} ${family} ${isDrained}`
-      if (!this.#wanted.has(key)) this.#wanted.set(key, this.#findWanted(services[user]!, family, isDrained))
-      return this.#wanted.get(key)!.has(`${owner}/${site}`)
+      return this.#wanted
+        .getOrInsertComputed(key, () => this.#findWanted(services[user]!, family, isDrained))
+        .has(`${owner}/${site}`)
     })
   }
 

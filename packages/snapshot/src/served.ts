@@ -58,7 +58,7 @@ export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>
   const expanded = new AliasEndpoints(compiled.configuration).expand(compiled.zones, aliases)
   // Nothing is known of names that only this configuration has.
   const known = new Map(
-    [...expanded].filter(([, { addresses, outside }]) => addresses.length > 0 || outside !== undefined),
+    expanded.entries().filter(([, { addresses, outside }]) => addresses.length > 0 || outside !== undefined),
   )
   return { ...compiled, configuration: mergeEndpoints(compiled.configuration, added, known).configuration }
 }
@@ -249,7 +249,7 @@ const WAITING_POLL_MS = 1000
 /** The TXT records of all challenges, without duplicate values. */
 function recordsOf(challenges: readonly Challenge[]): NonNullable<Snapshot['challenges']> {
   const values = new Map<string, Set<string>>()
-  for (const { name, value } of challenges) values.set(name, (values.get(name) ?? new Set()).add(value))
+  for (const { name, value } of challenges) values.getOrInsertComputed(name, () => new Set()).add(value)
   const records = [...values].flatMap(([text, texts]) => {
     const name = readName(text)
     if ('problem' in name) return []

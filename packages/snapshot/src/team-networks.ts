@@ -77,8 +77,10 @@ export function withoutProbesByName(
     const expanded = aliases.get(row)
     if (expanded === undefined) confined.set(row, unchecked)
     else if (expanded.alias.targets === configuration.endpoints[row]!.targets) {
-      if (!UNCHECKED.has(expanded)) UNCHECKED.set(expanded, { ...expanded, alias: withRule(expanded.alias, NO_CHECKS) })
-      confined.set(row, UNCHECKED.get(expanded)!)
+      confined.set(
+        row,
+        UNCHECKED.getOrInsertComputed(expanded, () => ({ ...expanded, alias: withRule(expanded.alias, NO_CHECKS) })),
+      )
     }
   }
   return confined

@@ -23,7 +23,7 @@ export function withoutFleet(
   const awaited = new Set(configuration.services.filter(awaitsSources).map(addressesKey))
   const isWhole = ({ apex, used }: Compiled['copies'][number]): boolean =>
     !templates.some((name) => isWithin(name, readName(apex) as Name)) &&
-    ![...used.keys()].some((key) => awaited.has(key) || key.startsWith(challengeKey('')))
+    !used.keys().some((key) => awaited.has(key) || key.startsWith(challengeKey('')))
   return { unheard: { services, templates }, copies: copies.filter(isWhole) }
 }
 

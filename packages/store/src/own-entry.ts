@@ -190,7 +190,7 @@ export class OwnEntry {
 
   #signBeat(): Buffer {
     this.#beat++
-    const parts = JSON.stringify(Object.fromEntries([...this.#parts].map(([name, { part }]) => [name, part])))
+    const parts = JSON.stringify(Object.fromEntries(this.#parts.entries().map(([name, { part }]) => [name, part])))
     const head = `"format":${FORMAT},"life":${this.#incarnation},"beat":${this.#beat},"start":${this.#start}`
     return this.#signer.close(this.#key, `{${head},"parts":${parts},"body":${this.#body}}`)
   }

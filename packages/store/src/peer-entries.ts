@@ -75,16 +75,16 @@ export class PeerEntries {
 
   /** Whether some server was seen to write, and all its parts are here. */
   get hasLivingServer(): boolean {
-    return [...this.#received.values()].some(
-      (known) => known.kind === 'server' && Number.isFinite(known.receivedAt) && this.#isWhole(known),
-    )
+    return this.#received
+      .values()
+      .some((known) => known.kind === 'server' && Number.isFinite(known.receivedAt) && this.#isWhole(known))
   }
 
   /** Whether all parts are here, of all servers that a store has. */
   hasServersOf(cache: StoreCache): boolean {
-    return [...this.#known.values()].every(
-      (known) => known.kind !== 'server' || cache.get(known.key)?.beat === undefined || this.#isWhole(known),
-    )
+    return this.#known
+      .values()
+      .every((known) => known.kind !== 'server' || cache.get(known.key)?.beat === undefined || this.#isWhole(known))
   }
 
   /** Takes a value that was read under a writer's key. Returns the writer if the entry is new. */
@@ -320,14 +320,14 @@ export class PeerEntries {
   }
 
   #isWhole(known: Known): boolean {
-    return ![...known.versions.keys()].some((name) => this.#lacks(known, name))
+    return !known.versions.keys().some((name) => this.#lacks(known, name))
   }
 
   /** Whether a part may arrive soon. */
   #awaitsParts(known: Known, now: number): boolean {
     const isSoon = (name: string) =>
       !known.leftBehind.has(name) && (known.readAgainAt.get(name) ?? now) <= now + BEAT_MS
-    return [...known.versions.keys()].some((name) => isSoon(name) && this.#lacks(known, name))
+    return known.versions.keys().some((name) => isSoon(name) && this.#lacks(known, name))
   }
 
   #openPart(key: string, name: string, value: ReadValue): KnownPart | undefined {

@@ -131,7 +131,12 @@ export class Replicator {
   /** The servers of other fleets in the same stores and namespace. */
   get strangers(): readonly PeerEntry[] {
     const { all, received } = this.#entries
-    return all.size === received.size ? [] : [...all.values()].filter(({ key }) => !received.has(key))
+    return all.size === received.size
+      ? []
+      : all
+          .values()
+          .filter(({ key }) => !received.has(key))
+          .toArray()
   }
 
   /** True while another process uses this name, so that others ignore this process. */

@@ -100,7 +100,9 @@ export class StoreSession {
 
   /** What such an entry holds is unknown, so the store counts as lost, and not as empty. */
   get #hasNewerServer(): boolean {
-    return this.isOwnEntryNewer || [...this.cache].some(([key, one]) => one.isNewerFormat && key.startsWith('server:'))
+    return (
+      this.isOwnEntryNewer || this.cache.entries().some(([key, one]) => one.isNewerFormat && key.startsWith('server:'))
+    )
   }
 
   /** Whether everything in the store was read once, or the store is lost. */

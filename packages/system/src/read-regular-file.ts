@@ -1,4 +1,5 @@
-import { closeSync, constants, fstatSync, openSync, readSync, type Stats, statSync } from 'node:fs'
+import { constants, fstatSync, openSync, readSync, type Stats, statSync } from 'node:fs'
+import { ownDescriptor } from './owned-descriptor.ts'
 
 /** Why a file cannot be read. */
 export interface ReadProblem {
@@ -16,12 +17,8 @@ export function readRegularFile(path: string, octetsMax: number): Uint8Array | R
   try {
     if (!statSync(path).isFile()) return { problem: kindOf(statSync(path)) }
     // The file may have been replaced since the check: open it without blocking, and check again.
-    const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
-    try {
-      return fstatSync(descriptor).isFile() ? readOpenFile(descriptor, octetsMax) : { problem: kindOf(statSync(path)) }
-    } finally {
-      closeSync(descriptor)
-    }
+    using file = ownDescriptor(openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0)))
+    return fstatSync(file.fd).isFile() ? readOpenFile(file.fd, octetsMax) : { problem: kindOf(statSync(path)) }
   } catch (error) {
     return { problem: reasonOf(error), code: (error as NodeJS.ErrnoException).code }
   }

@@ -1,10 +1,11 @@
-import { closeSync, createReadStream, openSync } from 'node:fs'
+import { createReadStream, openSync } from 'node:fs'
 import { pipeline, type Readable } from 'node:stream'
 import { TextDecoder } from 'node:util'
 import { createGunzip } from 'node:zlib'
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 import { findUndecoded, findUnreadable, formatUnreadable, lineComments, type Unreadable } from '@windrose/text'
 import { decodeText } from './decode-text.ts'
+import { ownDescriptor } from './owned-descriptor.ts'
 import { type ReadProblem, readOpenFile } from './read-regular-file.ts'
 
 /** Keys, tokens and certificates are far smaller. */
@@ -45,12 +46,8 @@ function withoutPemComments(text: string): string {
 }
 
 function readOctets(path: string, octetsMax: number): Uint8Array | ReadProblem {
-  const descriptor = openSync(path, 'r')
-  try {
-    return readOpenFile(descriptor, octetsMax)
-  } finally {
-    closeSync(descriptor)
-  }
+  using file = ownDescriptor(openSync(path, 'r'))
+  return readOpenFile(file.fd, octetsMax)
 }
 
 /** `readText` of what was read from `path`. */

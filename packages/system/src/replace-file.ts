@@ -36,7 +36,7 @@ export async function replaceFile(
 ): Promise<void> {
   const draft = draftOf(file)
   await rm(draft, { force: true })
-  const handle = await open(draft, NEW_FILE, mode)
+  await using handle = await open(draft, NEW_FILE, mode)
   try {
     await write(handle)
     await handle.sync()
@@ -46,8 +46,6 @@ export async function replaceFile(
     // On a full disk, half a file would take the last free space.
     await rm(draft, { force: true })
     throw error
-  } finally {
-    await handle.close()
   }
   await open(dirname(file))
     .then((folder) => folder.sync().finally(() => folder.close()))

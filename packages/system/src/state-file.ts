@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createHash, hash } from 'node:crypto'
 import type { Disk } from './host/disk.ts'
 import { isDiskHang } from './host/guard-disk.ts'
 import type { Log } from './log.ts'
@@ -166,7 +166,7 @@ function readChecked(disk: Disk, path: string, format: number): { readonly read:
   const end = text.indexOf('\n')
   const checksum = text.slice(0, end)
   const body = text.slice(end + 1).trimEnd()
-  if (createHash('sha256').update(body).digest('hex') !== checksum) return unusable('its checksum is wrong')
+  if (hash('sha256', body, 'hex') !== checksum) return unusable('its checksum is wrong')
   const content = JSON.parse(body) as SavedContent
   if (content['format'] !== format) return unusable(`it has format ${content['format']}, expected ${format}`)
   return { read: { content }, checksum }

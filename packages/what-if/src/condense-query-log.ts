@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { formatName, formatRtype } from '@windrose/dns'
 import { formatAddress, formatPrefix } from '@windrose/ip'
 import { type BadLines, QueryLogReader, type RecordedQuery } from './read-query-log.ts'
@@ -27,8 +27,7 @@ export async function condenseQueryLog(
   const reader = new QueryLogReader()
   const groups = new Map<string, Group>()
   let oneIn = 1
-  const isTaken = (key: string): boolean =>
-    oneIn === 1 || createHash('sha1').update(key).digest().readUInt32BE() % oneIn === 0
+  const isTaken = (key: string): boolean => oneIn === 1 || hash('sha1', key, 'buffer').readUInt32BE() % oneIn === 0
   const span = { first: Number.POSITIVE_INFINITY, last: Number.NEGATIVE_INFINITY }
   for await (const queries of reader.stream(pieces)) {
     for (const query of queries) {

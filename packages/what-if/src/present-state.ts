@@ -40,7 +40,7 @@ function partFor(name: string, configuration: Configuration): Configuration {
   const needed = new Set(endpoints.filter(({ servedBy }) => service !== undefined && servedBy.includes(service.index)))
   const [first] = needed
   if (service === undefined || first === undefined) return configuration
-  const within = new Set([...needed].map((one) => one.service))
+  const within = new Set(needed.values().map((one) => one.service))
   const { rule } = first
   const unchecked = (one: typeof first): typeof first => ({ ...one, targets: NO_TARGETS, rule })
   const other = unchecked(first)

@@ -164,8 +164,7 @@ class LineReader {
   #resolver(text: unknown): Address | undefined {
     if (typeof text !== 'string') return undefined
     if (this.#resolvers.size > CACHED_MAX) this.#resolvers.clear()
-    if (!this.#resolvers.has(text)) this.#resolvers.set(text, readPrefix(text)?.prefix.address)
-    return this.#resolvers.get(text)
+    return this.#resolvers.getOrInsertComputed(text, () => readPrefix(text)?.prefix.address)
   }
 }
 

@@ -46,8 +46,9 @@ export class CheckFiles {
   /** Reads the files of a check for the other methods, which throw if one is unusable. Undefined if none is due. Never rejects. */
   load(check: ProbedCheck): Promise<unknown> | undefined {
     if (check.type === 'command') return this.#programs.load(check.argv[0])
-    if (!FILES.has(check)) FILES.set(check, textFilesOf(check as FileSettings))
-    const loads = FILES.get(check)!.flatMap((name) => this.#texts.load(name) ?? [])
+    const loads = FILES.getOrInsertComputed(check, () => textFilesOf(check as FileSettings)).flatMap(
+      (name) => this.#texts.load(name) ?? [],
+    )
     return loads.length === 0 ? undefined : Promise.all(loads)
   }
 

@@ -70,9 +70,9 @@ function missingAnswer({ answers }: Message, { qtype, expectAnswers = [] }: DnsC
 
 /** A text that is equal for equal rdata: names in lower case, the strings of a TXT record joined. */
 function spell(rtype: number, rdata: Uint8Array): string {
-  if (rtype !== rtypeOf('TXT')) return Buffer.from(canonicalRdata(rtype, rdata)).toString('hex')
+  if (rtype !== rtypeOf('TXT')) return canonicalRdata(rtype, rdata).toHex()
   let joined = ''
   for (let at = 0; at < rdata.length; at += 1 + rdata[at]!)
-    joined += Buffer.from(rdata.subarray(at + 1, at + 1 + rdata[at]!)).toString('hex')
+    joined += rdata.subarray(at + 1, at + 1 + rdata[at]!).toHex()
   return joined
 }

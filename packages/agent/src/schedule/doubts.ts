@@ -219,8 +219,9 @@ export class Doubts {
   #takeFirstSample(watched: Watched): boolean {
     const { site } = watched.target
     if (site === undefined) return true
-    if (!this.#samples.has(site)) this.#samples.set(site, new Allowance(SAMPLES_BURST, SAMPLE_MS))
-    const isAllowed = this.#samples.get(site)!.tryTake(this.#options.clock.monotonicMs())
+    const isAllowed = this.#samples
+      .getOrInsertComputed(site, () => new Allowance(SAMPLES_BURST, SAMPLE_MS))
+      .tryTake(this.#options.clock.monotonicMs())
     if (isAllowed) this.#takeSample(watched, SAMPLE, false)
     return isAllowed
   }

@@ -126,9 +126,13 @@ export class HandshakeLimit {
   }
 
   #siteOf(name: string | undefined): Site {
-    if (!this.#sites.has(name))
-      this.#sites.set(name, { paced: 0, others: 0, answers: 0, ...AT_REST, waiting: new PoolQueue() })
-    return this.#sites.get(name)!
+    return this.#sites.getOrInsertComputed(name, () => ({
+      paced: 0,
+      others: 0,
+      answers: 0,
+      ...AT_REST,
+      waiting: new PoolQueue(),
+    }))
   }
 }
 

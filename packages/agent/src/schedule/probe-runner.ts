@@ -67,7 +67,10 @@ export class ProbeRunner {
   }
 
   get checks(): readonly CheckStats[] {
-    return [...this.#loads.values()].map(({ stats }) => stats)
+    return this.#loads
+      .values()
+      .map(({ stats }) => stats)
+      .toArray()
   }
 
   /** The totals include the checks that are gone, so they never fall. */
@@ -94,11 +97,7 @@ export class ProbeRunner {
   }
 
   loadOf(check: Check): CheckLoad {
-    let load = this.#loads.get(check.name)
-    if (load === undefined) {
-      load = new CheckLoad(check)
-      this.#loads.set(check.name, load)
-    }
+    const load = this.#loads.getOrInsertComputed(check.name, () => new CheckLoad(check))
     return load
   }
 
@@ -177,8 +176,7 @@ export class ProbeRunner {
     if ((check.maxRate ?? check.maxConcurrent) === undefined) return undefined
     const load = this.loadOf(check)
     if (!load.targets.isShared) return undefined
-    if (!this.#limits.has(load)) this.#limits.set(load, new LimitQueue(this.#options.clock, load, check))
-    return this.#limits.get(load)
+    return this.#limits.getOrInsertComputed(load, () => new LimitQueue(this.#options.clock, load, check))
   }
 
   /** Why a probe may not start now; undefined if it may. */

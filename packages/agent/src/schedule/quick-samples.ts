@@ -142,8 +142,10 @@ export class QuickSamples {
   #takeBudget(entry: Entry, owner: Owner, isStrong: boolean): boolean {
     const { id, check } = entry.target
     const now = this.#options.clock.monotonicMs()
-    const ofOwner = this.#ofOwners.get(owner) ?? new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND)
-    this.#ofOwners.set(owner, ofOwner)
+    const ofOwner = this.#ofOwners.getOrInsertComputed(
+      owner,
+      () => new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND),
+    )
     const isCompared = this.isCompared(entry)
     if (!ofOwner.has(now, isCompared || isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2)) return false
     const evidence = isCompared ? 'comparison' : isStrong ? 'pattern' : 'hint'

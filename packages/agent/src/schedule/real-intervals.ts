@@ -44,7 +44,8 @@ export class RealIntervals {
   behindAt(now: number): Behind | undefined {
     if (now - this.#since < WINDOW_MS) return this.#behind
     const factorOf = ({ realIntervalMs, intervalMs }: Behind): number => realIntervalMs / intervalMs
-    this.#behind = [...this.#gaps.values()]
+    this.#behind = this.#gaps
+      .values()
       .map(({ check, owner, intervalMs, sumMs, count }) => ({
         check,
         ...(owner !== undefined && { owner }),
@@ -53,6 +54,7 @@ export class RealIntervals {
         lacks: this.#lacks,
       }))
       .filter((one) => factorOf(one) > TOLERATED)
+      .toArray()
       .sort((a, b) => Number(b.owner === undefined) - Number(a.owner === undefined) || factorOf(b) - factorOf(a))[0]
     this.#gaps.clear()
     this.#lacks = 'cpu'

@@ -52,9 +52,12 @@ export class StartQueue {
 
   /** Usually calls `start` at once. */
   add(start: () => void, lane: Lane, owner?: Owner): void {
-    if (!this.#lines.has(owner))
-      this.#lines.set(owner, { lanes: { urgent: new Set(), cheap: new Set(), costly: new Set() }, starts: 0 })
-    this.#lines.get(owner)!.lanes[lane].add(start)
+    this.#lines
+      .getOrInsertComputed(owner, () => ({
+        lanes: { urgent: new Set(), cheap: new Set(), costly: new Set() },
+        starts: 0,
+      }))
+      .lanes[lane].add(start)
     this.admit()
   }
 

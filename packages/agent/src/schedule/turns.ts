@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { asksApplication, findFront, type ProbeTarget } from '@windrose/health'
 
 /** The position of a prober's place among all places that probe. */
@@ -21,7 +21,7 @@ export class Turns {
   add(target: ProbeTarget): void {
     if (asksApplication(target.check)) return
     const site = siteOf(target)
-    this.#sites.set(site, (this.#sites.get(site) ?? new Map<string, string>()).set(target.id, target.check.name))
+    this.#sites.getOrInsertComputed(site, () => new Map<string, string>()).set(target.id, target.check.name)
   }
 
   remove(target: ProbeTarget): void {
@@ -40,7 +40,10 @@ export class Turns {
     const { index, of } = this.turn
     const ids = this.#sites.get(siteOf(target))
     if (ids === undefined || ids.size > RANKED_MAX) return ownPhaseOf(target) + index / of
-    const rank = [...ids.keys()].filter((id) => id < target.id).length
+    const rank = ids
+      .keys()
+      .filter((id) => id < target.id)
+      .toArray().length
     return fractionOf(siteOf(target)) + (index + rank / ids.size) / of
   }
 
@@ -66,8 +69,7 @@ export class Turns {
 }
 
 function ownPhaseOf(target: ProbeTarget): number {
-  if (!PHASES.has(target)) PHASES.set(target, fractionOf(target.id))
-  return PHASES.get(target)!
+  return PHASES.getOrInsertComputed(target, () => fractionOf(target.id))
 }
 
 const PHASES = new WeakMap<ProbeTarget, number>()
@@ -81,5 +83,5 @@ function siteOf({ site, id }: ProbeTarget): string {
 
 /** A number from 0 to below 1 that is the same in every process. */
 export function fractionOf(text: string): number {
-  return createHash('sha256').update(text).digest().readUInt32BE() / 2 ** 32
+  return hash('sha256', text, 'buffer').readUInt32BE() / 2 ** 32
 }

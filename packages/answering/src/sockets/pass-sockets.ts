@@ -1,4 +1,5 @@
 import type { Libc } from '@windrose/system'
+import { ownDescriptor } from '@windrose/system'
 import * as linux from './linux.ts'
 import { SocketError, sharedOctets } from './udp-socket.ts'
 
@@ -13,12 +14,8 @@ export function sendWithSockets(libc: Libc, over: number, text: Uint8Array, fds:
 
 /** Sends one datagram to the UNIX socket at a path. Throws a SocketError, also if its queue is full and not `mayWait`. */
 export function sendToUnix(libc: Libc, path: string, text: Uint8Array, fds: readonly number[], mayWait = true): void {
-  const over = libc.socket(linux.AF_UNIX, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC, 0)
-  try {
-    send(libc, over, text, fds, unixAddress(path), mayWait ? 0 : linux.MSG_DONTWAIT)
-  } finally {
-    libc.close(over)
-  }
+  using socket = ownDescriptor(libc.socket(linux.AF_UNIX, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC, 0), libc.close)
+  send(libc, socket.fd, text, fds, unixAddress(path), mayWait ? 0 : linux.MSG_DONTWAIT)
 }
 
 function send(libc: Libc, over: number, text: Uint8Array, fds: readonly number[], to: Uint8Array, flags = 0): void {

@@ -96,7 +96,7 @@ function heldBatch({ cells }: AnsweringThread, readBatch: ReadBatch | undefined)
   if (readBatch === undefined || end === 0) return ''
   cells[WorkerCell.held] = 0
   const packets = readBatch(cells[WorkerCell.atHand]!, end)
-  const [first, ...rest] = packets.map((packet) => Buffer.from(packet).toString('hex'))
+  const [first, ...rest] = packets.map((packet) => packet.toHex())
   return `; lost ${end} packets, while answering ${first}, before ${rest.join(' ') || 'no other'}`
 }
 

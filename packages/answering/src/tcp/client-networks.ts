@@ -11,8 +11,7 @@ export class ClientNetworks<Member extends { readonly source: Uint8Array }> {
 
   add(member: Member): void {
     const key = networkOf(member.source)
-    const network = this.#networks.get(key) ?? new Set()
-    this.#networks.set(key, network)
+    const network = this.#networks.getOrInsertComputed(key, () => new Set())
     this.#change(network, () => network.add(member))
   }
 

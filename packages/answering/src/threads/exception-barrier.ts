@@ -103,5 +103,5 @@ function formatQuery({ packet, packetView, query, source, family, tcp }: Exchang
 }
 
 function formatPacket({ packet, length }: Exchange): string {
-  return Buffer.from(packet.subarray(0, Math.min(length, LOGGED_OCTETS_MAX))).toString('hex')
+  return packet.subarray(0, Math.min(length, LOGGED_OCTETS_MAX)).toHex()
 }

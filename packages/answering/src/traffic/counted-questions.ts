@@ -47,8 +47,8 @@ function nameType(rtype: number): string {
 const apexes = new WeakMap<Asked['zones'], readonly string[]>()
 
 function apexesOf(zones: Asked['zones']): readonly string[] {
-  const names =
-    apexes.get(zones) ?? Array.from(openZones(zones), (image) => formatName(nodeName(image, APEX)).toLowerCase())
-  apexes.set(zones, names)
+  const names = apexes.getOrInsertComputed(zones, () =>
+    Array.from(openZones(zones), (image) => formatName(nodeName(image, APEX)).toLowerCase()),
+  )
   return names
 }

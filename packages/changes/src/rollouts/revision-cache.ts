@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { join } from 'node:path'
 import { type RevisionFiles, readRevisionFiles } from '@windrose/config'
 import type { Compression, Host } from '@windrose/core'
@@ -25,13 +25,9 @@ const hashes = new WeakMap<RevisionFiles, string>()
 
 /** The same for the same files, in any order. */
 export function hashOf(revision: RevisionFiles): string {
-  const hash =
-    hashes.get(revision) ??
-    createHash('sha256')
-      .update(formatRevision({ ...revision, filesFormat: undefined }))
-      .digest('hex')
-  hashes.set(revision, hash)
-  return hash
+  return hashes.getOrInsertComputed(revision, () =>
+    hash('sha256', formatRevision({ ...revision, filesFormat: undefined }), 'hex'),
+  )
 }
 
 /** Compresses a revision, outside the main thread. */

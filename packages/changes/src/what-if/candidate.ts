@@ -118,7 +118,7 @@ type InForce = Pick<Compiled, 'configuration' | 'contents' | 'kept'>
 
 /** The zones that were transferred. */
 function copiesIn({ configuration: { transfers }, contents }: InForce): FileContents {
-  return new Map([...contents].filter(([path]) => transfers.some((transfer) => transfer.file === path)))
+  return new Map(contents.entries().filter(([path]) => transfers.some((transfer) => transfer.file === path)))
 }
 
 /** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */

@@ -139,7 +139,7 @@ function describeZone(
       ),
     ),
   )
-  const isIpv6 = ![...siteOf.keys()].some((address) => address.includes('.'))
+  const isIpv6 = !siteOf.keys().some((address) => address.includes('.'))
   const qtype = isIpv6 ? Rtype.AAAA : Rtype.A
   return {
     ...delegated,

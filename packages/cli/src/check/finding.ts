@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Something between a fleet and real traffic. `hint` is its remedy. */
@@ -18,7 +18,7 @@ export function error(kind: string, message: string, hint: string, subject: stri
 }
 
 function digestOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 8)
+  return hash('sha256', text, 'hex').slice(0, 8)
 }
 
 /** Reads the values of `--accept` into reasons by id. Throws a usage error. */
@@ -44,7 +44,8 @@ export function applyAcceptances(
   reasons: ReadonlyMap<string, string>,
 ): { readonly findings: readonly Finding[]; readonly accepted: readonly (Finding & { readonly reason: string })[] } {
   const found = new Set(all.map(({ id }) => id))
-  const unused = [...reasons.keys()]
+  const unused = reasons
+    .keys()
     .filter((id) => !found.has(id))
     .map(
       (id): Finding => ({
@@ -52,6 +53,7 @@ export function applyAcceptances(
         level: 'warn',
       }),
     )
+    .toArray()
   return {
     findings: [...all.filter(({ id }) => !reasons.has(id)), ...unused],
     accepted: all.filter(({ id }) => reasons.has(id)).map((one) => ({ ...one, reason: reasons.get(one.id)! })),

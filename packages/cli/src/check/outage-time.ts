@@ -82,10 +82,12 @@ function findFailoverRounds(
     ({ service }) => service,
   )
   return new Map(
-    [...manual].map(([service, own]) => [
-      service,
-      maxOf([0, ...own.flatMap(({ rule }) => probedIn(rule, checks)).map(roundMs)]),
-    ]),
+    manual
+      .entries()
+      .map(([service, own]) => [
+        service,
+        maxOf([0, ...own.flatMap(({ rule }) => probedIn(rule, checks)).map(roundMs)]),
+      ]),
   )
 }
 

@@ -14,14 +14,17 @@ export interface TurnTime {
 /** Undefined if no services take turns. With TLS, only a new connection can ask for another name, so a turn waits for its `renewal`. */
 export function findTurnTime({ probeTargets }: Configuration, renewal: RenewalTime | undefined): TurnTime | undefined {
   const fronts = Map.groupBy(probeTargets.filter(findFront), (target) => findFront(target)?.id)
-  const times = [...fronts.values()].map((applications) => {
-    const { address, check } = applications[0]!
-    const waitsForRenewal = renewal !== undefined && usesTls(check) && check.keepConnectionMs !== undefined
-    const turnMs = waitsForRenewal ? 1000 * renewal.maxSeconds : check.intervalMs
-    // An application that hangs first uses up the timeout of its turn.
-    const maxMs = (applications.length - 1) * turnMs + 2 * check.timeoutMs + checkTimeMs(check)[1]
-    return { address, check: check.name, services: applications.length, maxSeconds: Math.ceil(maxMs / 1000) }
-  })
+  const times = fronts
+    .values()
+    .map((applications) => {
+      const { address, check } = applications[0]!
+      const waitsForRenewal = renewal !== undefined && usesTls(check) && check.keepConnectionMs !== undefined
+      const turnMs = waitsForRenewal ? 1000 * renewal.maxSeconds : check.intervalMs
+      // An application that hangs first uses up the timeout of its turn.
+      const maxMs = (applications.length - 1) * turnMs + 2 * check.timeoutMs + checkTimeMs(check)[1]
+      return { address, check: check.name, services: applications.length, maxSeconds: Math.ceil(maxMs / 1000) }
+    })
+    .toArray()
   return times.toSorted((a, b) => b.maxSeconds - a.maxSeconds)[0]
 }
 

@@ -1,6 +1,7 @@
-import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync, readlinkSync } from 'node:fs'
+import { constants, fstatSync, lstatSync, openSync, readFileSync, readlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isRunning } from '@windrose/server'
+import { ownDescriptor } from '@windrose/system'
 
 /** A token, and the URL of the server that it may be sent to. */
 export interface Credential {
@@ -35,15 +36,12 @@ export function readServerToken(file: string, api: string): Credential | undefin
 
 /** Undefined if there is no file. A link, which may lead elsewhere, and a pipe, which may block, are none. */
 function readOwned(file: string): { readonly text: string; readonly owner: number } | undefined {
-  let descriptor: number | undefined
   try {
-    descriptor = openSync(file, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK)
-    const found = fstatSync(descriptor)
-    return found.isFile() ? { text: readFileSync(descriptor, 'utf8'), owner: found.uid } : undefined
+    using opened = ownDescriptor(openSync(file, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK))
+    const found = fstatSync(opened.fd)
+    return found.isFile() ? { text: readFileSync(opened.fd, 'utf8'), owner: found.uid } : undefined
   } catch (error) {
     if (['ENOENT', 'ELOOP'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined
     throw error
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor)
   }
 }

@@ -33,7 +33,7 @@ export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<vo
   const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content }, isPulled: true })
   const inDir = (name: string): string => join(dir, name)
   const file = inDir(plan.main)
-  const written = [...plan.writes.keys()].map(inDir)
+  const written = plan.writes.keys().map(inDir).toArray()
   const removed = plan.removals.map(inDir)
   const saved = plan.saves.map(inDir)
   if (backup !== undefined) {

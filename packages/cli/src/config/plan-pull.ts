@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
@@ -109,9 +109,10 @@ export function planTeamPull(dir: string, team: string, texts: TeamTexts): PullP
     // A file with the same settings keeps its comments.
     const changed = wanted.filter(([name, own]) => local[name === main ? TEAM_FILE : name] !== own)
     const writes = new Map(changed.map(([name, own]) => [name, octetsOfText(own)]))
-    const saves = [...writes.keys()].filter(
-      (name) => existsSync(join(dir, name)) && pulled.get(name) !== hashOf(readFileSync(join(dir, name))),
-    )
+    const saves = writes
+      .keys()
+      .filter((name) => existsSync(join(dir, name)) && pulled.get(name) !== hashOf(readFileSync(join(dir, name))))
+      .toArray()
     for (const [name, octets] of writes) pulled.set(name, hashOf(octets))
     return { main, writes, removals: [], saves, folders: [], pulled: Object.fromEntries(pulled) }
   } catch (error) {
@@ -159,7 +160,7 @@ function readPulledList(file: string): Map<string, string> {
 }
 
 function hashOf(octets: Uint8Array): string {
-  return createHash('sha256').update(octets).digest('hex')
+  return hash('sha256', octets, 'hex')
 }
 
 function refusal(why: string, advice?: string): CommandFailure {

@@ -90,7 +90,10 @@ export async function compareServers(
     }
   }
   await Promise.all(Array.from({ length: Math.min(manner.concurrency, queries.length) }, work))
-  const apart = [...ttls.values()].filter(({ ours, theirs }) => areApart(ours, theirs))
+  const apart = ttls
+    .values()
+    .filter(({ ours, theirs }) => areApart(ours, theirs))
+    .toArray()
   byKind.ttl = apart.length
   examples.push(...apart.slice(0, manner.examples).map(ttlExample))
   return { queries: queries.length, equal: queries.length - different, different, asked, byKind, examples }
@@ -108,8 +111,7 @@ function addTtls(all: Map<string, NameTtls>, query: AskedQuery, ours: SeenAnswer
   const name = formatName(query.qname)
   const type = formatRtype(query.qtype)
   const key = `${name} ${type}`
-  const known = all.get(key) ?? { name, type, ours: [], theirs: [] }
-  all.set(key, known)
+  const known = all.getOrInsert(key, { name, type, ours: [], theirs: [] })
   known.ours.push(...ours.ttls)
   known.theirs.push(...theirs.ttls)
 }

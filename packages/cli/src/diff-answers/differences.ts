@@ -25,7 +25,8 @@ export function differencesOf(one: SeenAnswers, other: SeenAnswers, asks: number
   // In large pools every record is rare, but equal pools overlap as soon as records repeat.
   const isOtherPool = one.repeats + other.repeats >= SURE && areDisjoint(one, other)
   if (isOtherPool || mostOneSided(one.records, other.records) >= needed) kinds.push('answers')
-  const isSameScope = one.scopes.size === other.scopes.size && [...one.scopes].every((scope) => other.scopes.has(scope))
+  const isSameScope =
+    one.scopes.size === other.scopes.size && one.scopes.values().every((scope) => other.scopes.has(scope))
   if (!isSameScope) kinds.push('scope')
   return kinds
 }
@@ -51,5 +52,5 @@ function mostOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<strin
 }
 
 function areDisjoint(one: SeenAnswers, other: SeenAnswers): boolean {
-  return ![...one.records.keys()].some((record) => other.records.has(record))
+  return !one.records.keys().some((record) => other.records.has(record))
 }

@@ -106,7 +106,7 @@ function decisionLines({ service, clientClass, decision, picked }: Partial<Expla
 /** Groups endpoints by reason, in the order of the first endpoint of each. */
 function leftOutTexts(leftOut: ExplainedDecisionBody['decision']['leftOut']): string[] {
   const byReason = new Map<string, string[]>()
-  for (const { endpoint, reason } of leftOut) byReason.set(reason, [...(byReason.get(reason) ?? []), endpoint])
+  for (const { endpoint, reason } of leftOut) byReason.getOrInsert(reason, []).push(endpoint)
   return [...byReason].map(([reason, endpoints]) => `${endpoints.join(', ')}: ${reason}`)
 }
 

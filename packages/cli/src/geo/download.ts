@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { describeConnectionError, fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
@@ -74,7 +74,7 @@ async function downloadPackage(name: string, limit: SizeLimit): Promise<Uint8Arr
   // The registry may return its public address although this machine uses a mirror. The path is the same on both.
   const path = pathname.slice(pathname.indexOf(`/${name}/-/`) + 1)
   const octets = await download(new URL(`./${path.replace(/^\/+/, '')}`, url), request)
-  const found = `sha512-${createHash('sha512').update(octets).digest('base64')}`
+  const found = `sha512-${hash('sha512', octets, 'base64')}`
   if (found !== integrity) throw new CommandFailure(`${name}@${version} is damaged: its checksum is ${found}`)
   const plain = unpack(octets, limit)
   const composed = composeGeoipCountry(readTar(plain) ?? new Map(), version)

@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from 'node:crypto'
+import { hash, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
 import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
@@ -35,7 +35,7 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
 }
 
 function hashOf(password: string): string {
-  return createHash('sha256').update(password).digest('hex')
+  return hash('sha256', password, 'hex')
 }
 
 function userOf({ namespace, agent }: InputOf<typeof STORE_ACL>): { readonly user: string; readonly rules: string } {

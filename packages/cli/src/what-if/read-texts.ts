@@ -6,5 +6,5 @@ import { CommandFailure } from '@windrose/terminal'
 export async function readTexts(file: string): Promise<Readonly<Record<string, string>>> {
   const { contents, problems } = await readConfiguration(file)
   if (!contents.has(file)) throw new CommandFailure(problems[0]!.message)
-  return Object.fromEntries([...contents].map(([path, octets]) => [path, decodeText(octets)]))
+  return Object.fromEntries(contents.entries().map(([path, octets]) => [path, decodeText(octets)]))
 }

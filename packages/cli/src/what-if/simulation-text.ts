@@ -109,7 +109,10 @@ function movesTable(populations: readonly NamedPopulation[]): string {
   if (keys.size === 0) return 'No clients move.'
   const share = ({ moves }: PopulationBody, key: string): string =>
     formatAlignedPercent(moves.find((move) => formatMove(move) === key)?.share ?? 0)
-  const rows = [...keys.keys()].map((key) => [key, ...populations.map(({ population }) => share(population, key))])
+  const rows = keys
+    .keys()
+    .map((key) => [key, ...populations.map(({ population }) => share(population, key))])
+    .toArray()
   const all = ['total', ...populations.map(({ population }) => formatAlignedPercent(population.moved))]
   return numberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
 }

@@ -40,7 +40,7 @@ export function keepSettings(
   const folder = dirname(resolve(file))
   return {
     octets: shared(new TextEncoder().encode(JSON.stringify(tree))),
-    files: new Map([...digests].map(([path, digest]) => [relative(folder, path), digest])),
+    files: new Map(digests.entries().map(([path, digest]) => [relative(folder, path), digest])),
     hasMachineSettings: machinePathsIn(document.value).length > 0,
     isFleetFile,
   }

@@ -1,5 +1,5 @@
 import { isAscii, isUtf8 } from 'node:buffer'
-import { createHash, type Hash } from 'node:crypto'
+import { type Hash, hash } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { decodeKeepingOctets, decodeText, escapeOctets } from '@windrose/system'
 
@@ -27,7 +27,7 @@ export function stampOf(path: string): string | undefined {
 const SETTLED_MS = 2000
 
 export function digestOf(content: FileContent): string {
-  content.digest ??= createHash('sha256').update(content.octets).digest('base64url')
+  content.digest ??= hash('sha256', content.octets, 'base64url')
   return content.digest
 }
 

@@ -227,9 +227,11 @@ function matchNames(pattern: string, only: FileContents | undefined): Uint8Array
 
 function namesIn(files: FileContents, folder: string): string[] {
   // The results of patterns are among the contents.
-  return [...files.keys()]
+  return files
+    .keys()
     .filter((path) => dirname(path) === folder && !path.includes('*'))
     .map((path) => basename(path))
+    .toArray()
 }
 
 const NOT_IN_REVISION = 'it is not in the revision; name a file in the folder of the configuration, by a relative path'

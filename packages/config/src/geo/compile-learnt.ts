@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
 import { findTextProblem } from '@windrose/system'
@@ -47,13 +47,10 @@ export function compileLearnt(
   const until = read.madeAt + LEARNT_LIFE_MS
   const knowsNetworks = databases?.some(({ schema }) => schema.fields.asn.length > 0) ?? true
   if (until <= Date.now()) warn(`${file} is older than two weeks, and is not used`, 'run "windrose learn" again')
-  else if (!knowsNetworks && [...groups.keys()].some((group) => asnOf(group) !== undefined)) {
+  else if (!knowsNetworks && groups.keys().some((group) => asnOf(group) !== undefined)) {
     warn(`${file} has groups by AS number, and no database knows AS numbers`, 'add an ASN database to geo.databases')
   }
   // The indexes of sites are part of the map.
-  const hash = createHash('sha256')
-    .update(`${sites.map((site) => site.name)}\n${content.text}`)
-    .digest('hex')
-    .slice(0, 12)
-  return { file, map: { hash, until, groups } }
+  const digest = hash('sha256', `${sites.map((site) => site.name)}\n${content.text}`, 'hex').slice(0, 12)
+  return { file, map: { hash: digest, until, groups } }
 }

@@ -149,7 +149,7 @@ function readClaim(entry: Entry, services: readonly Service[]): Guarantee['claim
   const pools = services.flatMap((service) => servicesWithin(service)).flatMap((service) => service.pools)
   const used = new Set(pools.flatMap(({ site, nested }) => (nested === undefined ? (sites[site] ?? []) : [])))
   if (within === undefined) {
-    if (load !== undefined && used.size > 0 && [...used].every(({ capacity }) => capacity === undefined)) {
+    if (load !== undefined && used.size > 0 && used.values().every(({ capacity }) => capacity === undefined)) {
       reportError(compilation, [...path, 'load'], 'no site has a capacity to compare it with', 'give the sites one')
     }
     return { kind: 'survives', load }

@@ -49,6 +49,8 @@ export function isInNetworks({ networks }: Pick<TeamGrant, 'networks'>, text: st
 const BY_NAME = new WeakMap<readonly TeamGrant[], ReadonlyMap<string, TeamGrant>>()
 
 function indexOf(teams: readonly TeamGrant[]): ReadonlyMap<string, TeamGrant> {
-  if (!BY_NAME.has(teams)) BY_NAME.set(teams, new Map(teams.flatMap((team) => team.names.map((name) => [name, team]))))
-  return BY_NAME.get(teams)!
+  return BY_NAME.getOrInsertComputed(
+    teams,
+    () => new Map(teams.flatMap((team) => team.names.map((name) => [name, team]))),
+  )
 }

@@ -18,8 +18,7 @@ export function hideForeignText(problems: readonly Problem[], configFile: string
   }
   return problems.map((problem) => {
     const { file } = problem.position
-    const foreign = known.get(file) ?? isForeign(file)
-    known.set(file, foreign)
+    const foreign = known.getOrInsertComputed(file, () => isForeign(file))
     if (!foreign) return problem
     const { severity, position, message } = problem
     const hint = `the text of files outside ${folders[0]} is not shown`

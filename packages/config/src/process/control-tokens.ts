@@ -120,7 +120,7 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
   }
   const read = schema.safeParse(document)
   if (read.success) {
-    const starts = new Map([...text.matchAll(ISSUED)].map(([, sha256, issued]) => [sha256, issued]))
+    const starts = new Map(text.matchAll(ISSUED).map(([, sha256, issued]) => [sha256, issued]))
     const tokens = Object.entries(read.data).map(([name, token]) => {
       const issued = starts.get(token.sha256) ?? ''
       return { name, ...token, ...(!Number.isNaN(Date.parse(issued)) && { issued }) }

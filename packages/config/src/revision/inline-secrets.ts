@@ -80,7 +80,7 @@ function rate([key, header = '']: readonly string[], value: string): Severity {
 }
 
 function rateText(text: string): Severity {
-  const assigned = [...text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED)].map(rateAssigned)
+  const assigned = text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED).map(rateAssigned).toArray()
   if (assigned.includes('error') || CREDENTIALS.test(text)) return 'error'
   const isRandom = (word: string): boolean =>
     word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word) && !JOINED_WORDS.test(word)

@@ -73,8 +73,7 @@ const THINGS = new WeakMap<FileSettings, readonly LocalThing[]>()
 
 /** Returns a test of whether a file that a compilation reads belongs to the machine, by its absolute path. */
 export function localFileTest(read: FileSettings): (path: string) => boolean {
-  const things = THINGS.get(read) ?? findLocalThings(read)
-  THINGS.set(read, things)
+  const things = THINGS.getOrInsertComputed(read, () => findLocalThings(read))
   const named = (...kinds: Kind[]): ReadonlySet<string> =>
     new Set(things.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name))
   const files = named('geo database', 'learnt map')

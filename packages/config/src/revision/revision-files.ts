@@ -104,8 +104,7 @@ const parsed = new WeakMap<Uint8Array, RevisionFiles>()
 export function revisionIn(contents: FileContents | undefined, file: string): RevisionFiles | undefined {
   const octets = contents?.get(revisionEntry(file))
   if (octets === undefined) return undefined
-  if (!parsed.has(octets)) parsed.set(octets, JSON.parse(Buffer.from(octets).toString()) as RevisionFiles)
-  return parsed.get(octets)
+  return parsed.getOrInsertComputed(octets, () => JSON.parse(Buffer.from(octets).toString()) as RevisionFiles)
 }
 
 /** The contents as if the files of their revision, if they have one, were on the disk in place of the server's own. */

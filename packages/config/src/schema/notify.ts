@@ -59,7 +59,7 @@ export const notifySchema = z
       ca_file: pathSchema
         .optional()
         .describe(
-          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. The variable `SSL_CERT_FILE` can name another bundle.",
+          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. The variable `SSL_CERT_FILE` can name another bundle. After a change of the bundle, restart the server.",
         ),
       auth: z
         .strictObject({

@@ -183,18 +183,21 @@ function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
   const named: NamedArea[] = []
   for (const { of, gets, path, label } of written) {
     const key = JSON.stringify(gets)
-    const area = merged.get(key) ?? { gets, labels: new Set(), number: merged.size }
-    merged.set(key, area)
+    const area = merged.getOrInsertComputed(key, () => ({ gets, labels: new Set(), number: merged.size }))
     if (of === undefined) continue
     area.labels.add(label)
     if (of === 'default') continue
     table.push({ of, area: area.number })
     named.push({ of, path, label, isList: !gets.fence && gets.steps === undefined })
   }
-  const areas = [...merged.values()].map(
-    ({ gets, labels }): GeoArea => ({ label: formatFirst([...labels], LISTED), ...gets }),
-  )
-  const firstLabels = [...merged.values()].map(({ labels: [first] }) => first)
+  const areas = merged
+    .values()
+    .map(({ gets, labels }): GeoArea => ({ label: formatFirst([...labels], LISTED), ...gets }))
+    .toArray()
+  const firstLabels = merged
+    .values()
+    .map(({ labels: [first] }) => first)
+    .toArray()
   const withHeads = named.map((one, i) => {
     const { area } = table[i]!
     return one.label === firstLabels[area] ? { ...one, heads: areas[area]! } : one

@@ -56,8 +56,7 @@ export function compileServices(
     const spec = compileMapSpec(compilation, tree, sources)
     if (spec === undefined) return -1
     const key = mapSpecKey(spec, 0)
-    const index = mapIndexes.get(key) ?? mapSpecs.push(spec) - 1
-    mapIndexes.set(key, index)
+    const index = mapIndexes.getOrInsertComputed(key, () => mapSpecs.push(spec) - 1)
     return index
   }
 

@@ -40,7 +40,11 @@ export function noService(
   const service = 'get' in services ? services.get(name) : services.find((each) => each.name === name)
   if (service === undefined) {
     const names = (): string[] =>
-      [...services.values()].map((each) => each.name).filter((known) => !isPoolReference(known))
+      services
+        .values()
+        .map((each) => each.name)
+        .filter((known) => !isPoolReference(known))
+        .toArray()
     const hint = suggest(name, () => [...names(), 'whoami'], 'give it an entry in "services"')
     return { message: `there is no service "${name}"`, hint }
   }

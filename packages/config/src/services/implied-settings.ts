@@ -55,9 +55,12 @@ function findOrdered({ answers }: Service, tier: PossibleTier, family: Family): 
     const key = endpoint.group ?? endpoint.id
     groups.getOrInsertComputed(key, () => ({ weight: 0, first: endpoint })).weight += endpoint.weight
   }
-  const weights = [...groups.values()].map(({ weight }) => weight)
+  const weights = groups
+    .values()
+    .map(({ weight }) => weight)
+    .toArray()
   const size = Math.min(tier.draw === 'all' ? Number.POSITIVE_INFINITY : answers, groups.size)
   if (own.every(({ weight }) => weight === own[0]!.weight) || !losesWeights(weights, size)) return undefined
-  const { first: heaviest } = [...groups.values()].reduce((most, one) => (one.weight > most.weight ? one : most))
+  const { first: heaviest } = groups.values().reduce((most, one) => (one.weight > most.weight ? one : most))
   return { tier, size, heaviest }
 }

@@ -12,7 +12,10 @@ export function findWaysToServices(
 ): Pick<Configuration, 'unsteered' | 'steeredNames' | 'steeredTargets' | 'missingTargets'> {
   const steeredNames = services.map((): string | undefined => undefined)
   for (const { steered } of zones) for (const { service, owner } of steered) steeredNames[service] ??= formatName(owner)
-  const unsteered = [...services.keys()].filter((service) => steeredNames[service] === undefined)
+  const unsteered = services
+    .keys()
+    .filter((service) => steeredNames[service] === undefined)
+    .toArray()
 
   const steeredTargets = new Map<string, string | undefined>()
   const names = services.flatMap(({ pools }) =>

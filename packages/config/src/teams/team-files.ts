@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { posix } from 'node:path'
 import { escapeOddCharacters } from '@windrose/migrations'
 import type { Configuration } from '../configuration.ts'
@@ -71,11 +71,7 @@ export function withTeamHashes<Own extends Hashes>(
   })
   if (served.length === 0) return hashes
   const ofTeams = buildKey(served)
-  const extend = (hash: string): string =>
-    createHash('sha256')
-      .update(hash + ofTeams)
-      .digest('hex')
-      .slice(0, hash.length)
+  const extend = (digest: string): string => hash('sha256', digest + ofTeams, 'hex').slice(0, digest.length)
   const { revision, bareRevision } = hashes
   return {
     ...hashes,

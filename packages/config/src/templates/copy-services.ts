@@ -64,7 +64,7 @@ function probeForHost(rule: CheckRule, host: string, probes: Map<string, ProbeTa
   return mapLeaves(rule, (leaf) => {
     const { address, family, check, connectTo } = probes.get(leaf.target)!
     const probe = makeProbeTarget(address, family, withHost(check, host), connectTo)
-    if (!probes.has(probe.id)) probes.set(probe.id, probe)
+    probes.getOrInsert(probe.id, probe)
     return { ...leaf, target: probe.id }
   })
 }

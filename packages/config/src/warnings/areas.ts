@@ -54,7 +54,8 @@ export function warnOfOverruledAreas(
   for (const { of, label, path, isList } of areas) {
     if (of.kind !== 'prefix' || !isList || label !== formatPrefix(of.prefix)) continue
     const { address, length } = of.prefix
-    const rule = [...lengths]
+    const rule = lengths
+      .values()
       .filter((shorter) => shorter <= length)
       .map((shorter) => formatPrefix({ address: maskAddress(address, shorter), length: shorter }))
       .find((prefix) => placed.has(prefix))

@@ -128,7 +128,10 @@ function grantTemplates(
     }
   }
   const granted = new Set(patterns.map(suffixOf))
-  return [...known.keys()].map((suffix) => ({ suffix, isGranted: granted.has(suffix) }))
+  return known
+    .keys()
+    .map((suffix) => ({ suffix, isGranted: granted.has(suffix) }))
+    .toArray()
 }
 
 /** The key of an owner under `names`. Empty if the entry cannot change it; this was reported. */

@@ -128,9 +128,9 @@ export class CertificateWatch {
     const at = clock.monotonicMs()
     const linkSince = store.link.since
     if (last?.linkSince === linkSince) {
-      const isUrgent = [...last.chains.values()].some(
-        (chain) => chain.length === 0 || chain.some((one) => datesOf(one).dueAt <= clock.wallMs()),
-      )
+      const isUrgent = last.chains
+        .values()
+        .some((chain) => chain.length === 0 || chain.some((one) => datesOf(one).dueAt <= clock.wallMs()))
       if (at - last.at < (isUrgent ? URGENT_HANDSHAKE_MS : HANDSHAKE_MS)) return
     }
     const nodes = await store.readCertificates?.().catch(() => undefined)

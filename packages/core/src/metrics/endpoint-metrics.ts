@@ -50,8 +50,7 @@ function perEndpoint(
     isPerEndpoint: true,
     *collect({ fleet: { endpointIndex } }) {
       const { configuration, endpoints, table } = endpointIndex
-      const blocks = kept.get(endpointIndex) ?? []
-      kept.set(endpointIndex, blocks)
+      const blocks = kept.getOrInsert(endpointIndex, [])
       for (let start = 0, i = 0; start < endpoints.length; start += BLOCK, i++) {
         const length = Math.min(BLOCK, endpoints.length - start)
         const keyAt = (at: number): number => shownKey(healthOf(table.health, start + at))

@@ -1,6 +1,6 @@
 import { formatName } from '../name-text.ts'
 import type { Reader } from '../reader.ts'
-import { formatBase32Hex, formatBase64, formatHex, readBase32Hex, readBase64, readHex } from './base-encodings.ts'
+import { formatBase32Hex, formatHex, readBase32Hex, readBase64, readHex } from './base-encodings.ts'
 import type { Field } from './field.ts'
 import { plainName } from './name-fields.ts'
 import { counted, takeCounted, wordField } from './word-field.ts'
@@ -163,7 +163,7 @@ export const hostIdentity: Field = {
     const tagLength = reader.u8()
     const algorithm = reader.u8()
     const keyLength = reader.u16()
-    const texts = [String(algorithm), formatHex(reader.take(tagLength)), formatBase64(reader.take(keyLength))]
+    const texts = [String(algorithm), formatHex(reader.take(tagLength)), reader.take(keyLength).toBase64()]
     while (reader.remaining > 0) texts.push(formatName(reader.plainName()))
     return texts.join(' ')
   },

@@ -1,4 +1,4 @@
-import { formatBase64, formatHex, readBase64, readHex } from './base-encodings.ts'
+import { formatHex, readBase64, readHex } from './base-encodings.ts'
 import type { Field } from './field.ts'
 
 /** All octets to the end in hexadecimal, which may be split by blanks: digests, fingerprints. */
@@ -8,7 +8,7 @@ export function hex(what: string): Field {
 
 /** All octets to the end in base 64, which may be split by blanks: keys, signatures. */
 export function base64(what: string): Field {
-  return restField(what, 'base 64 with its padding', { decode: readBase64, print: formatBase64 })
+  return restField(what, 'base 64 with its padding', { decode: readBase64, print: (octets) => octets.toBase64() })
 }
 
 /** A last field that may be missing: the key of a KEY without one, or of IPSECKEY. */
@@ -28,7 +28,7 @@ export function optional(some: Field): Field {
 /** base64 with `-` for no octets: the data of DOA. */
 export const base64OrDash: Field = restField('data', 'base 64 with its padding, or -', {
   decode: (text) => (text === '-' ? new Uint8Array(0) : readBase64(text)),
-  print: (octets) => formatBase64(octets) || '-',
+  print: (octets) => octets.toBase64() || '-',
   least: 0,
 })
 

@@ -1,6 +1,6 @@
 import { formatAddress, readAddress } from '@windrose/ip'
 import { formatQuoted } from '../character-string.ts'
-import { formatBase64, readBase64 } from './base-encodings.ts'
+import { readBase64 } from './base-encodings.ts'
 
 /** How to read the value of a SvcParamKey from the octets of its text, how to print it, and whether it is well formed. */
 export interface SvcParamForm {
@@ -122,7 +122,7 @@ const ech: SvcParamForm = {
   key: SvcParamKey.ECH,
   mnemonic: 'ech',
   read: (text) => readBase64(asText(text)) ?? 'expected base 64',
-  print: (value) => (value.length === 0 ? '' : `"${formatBase64(value)}"`),
+  print: (value) => (value.length === 0 ? '' : `"${value.toBase64()}"`),
   // BIND also serves an empty one.
   isWellFormed: () => true,
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Configuration, Grant } from '@windrose/config'
 import { findExcess, touchedBy } from '@windrose/core'
 import { indexServices } from '@windrose/snapshot'
@@ -32,8 +32,11 @@ export async function admitAlerts(
     if ('problem' in read) return { ...read, problem: printableText(read.problem, 500), alerts: [] }
     // `fra` and `site:fra` are one target.
     const name = formatOverrideTarget(read.target)
-    if (!firing.has(name)) firing.set(name, { ...read, isConfigured: isConfigured(read, configuration), alerts: [] })
-    return firing.get(name)!
+    return firing.getOrInsertComputed(name, () => ({
+      ...read,
+      isConfigured: isConfigured(read, configuration),
+      alerts: [],
+    }))
   }
 
   for (const { isFiring, target, labels, ...alert } of sent) {
@@ -44,7 +47,14 @@ export async function admitAlerts(
     if (isFiring) byText.get(text)!.alerts.push({ ...alert, key })
     else ends.set(key, Math.max(alert.end, ends.get(key) ?? 0))
   }
-  return { firing, ends, refused: [...byText.values()].filter((one) => 'problem' in one) }
+  return {
+    firing,
+    ends,
+    refused: byText
+      .values()
+      .filter((one) => 'problem' in one)
+      .toArray(),
+  }
 }
 
 type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
@@ -52,7 +62,7 @@ type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
 /** Every server finds the same key. Saved drains have it, so the text must not change. */
 function keyOf(author: string, target: string, labels: string): string {
   const text = `[${JSON.stringify(author)},${JSON.stringify(target)},${labels}]`
-  return createHash('sha256').update(text).digest('hex').slice(0, 12)
+  return hash('sha256', text, 'hex').slice(0, 12)
 }
 
 function readTarget(

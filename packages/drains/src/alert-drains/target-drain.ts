@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { ALERT_ENDS, alertEndOf } from '@windrose/fleet'
 import type { AlertEnd, FiringAlert, Override } from '@windrose/overrides'
 import { type Clearing, type GrowingSet, isExpired } from '@windrose/store'
@@ -105,7 +105,10 @@ export class TargetDrain {
   fire(alerts: readonly Alert[], forMs: number, room: number): Record<'late' | 'ignored', readonly Alert[]> {
     const until = this.#timeMs + forMs
     const sent = new Map(alerts.map((alert) => [idOf(alert), alert]))
-    const known = [...this.#firing.values()].filter((alert) => sent.has(idOf(alert)))
+    const known = this.#firing
+      .values()
+      .filter((alert) => sent.has(idOf(alert)))
+      .toArray()
     const isFresh = (alert: FiringAlert): boolean => alert.until > until - forMs / 4
     const isDue = !known.every(isFresh)
     this.#isChanged ||= isDue
@@ -161,12 +164,10 @@ export class TargetDrain {
     const summary = this.#summaries.get(idOf(first))
     const others = new Set(firing.map(idOf)).size - 1
     const more = others === 0 ? '' : ` (and ${others + 1 < SAMPLE_MAX ? '' : 'at least '}${others} more)`
-    const hash = createHash('sha256')
-      .update(`${this.#version} ${firing.map(tagOf)}`)
-      .digest()
+    const digest = hash('sha256', `${this.#version} ${firing.map(tagOf)}`, 'buffer')
     const { author, target } = this.#owner
     return {
-      id: `alert-${first.key}-${first.start.toString(36)}-${hash.readUIntBE(0, 5)}`,
+      id: `alert-${first.key}-${first.start.toString(36)}-${digest.readUIntBE(0, 5)}`,
       target,
       action: 'drain',
       alerts: { version: this.#version, replaces: this.#inForce.map(({ id }) => id), firing, resolved: this.#resolved },

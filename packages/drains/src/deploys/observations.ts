@@ -30,7 +30,10 @@ export class Observations {
     const { fleet, self } = this.#server
     for (const [id, { askedAt }] of this.#running)
       if (fleet.clock.now() - askedAt > UNASKED_MS || !this.#isInForce(id)) this.#running.delete(id)
-    const all = [...this.#running.values()].map(({ observation }) => observation)
+    const all = this.#running
+      .values()
+      .map(({ observation }) => observation)
+      .toArray()
     const wanted = all.flatMap((one) => one.step(readTarget(fleet, one.drain.target)))
     const listener = (id: string, hasFailed: boolean): void => {
       for (const one of all) one.addSample(self.vantage, id, hasFailed)

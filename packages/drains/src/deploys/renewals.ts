@@ -88,12 +88,12 @@ export class Renewals {
       for (const known of this.#known.values())
         if (fleet.clock.now() - known.heardAt < ABANDONED_MS) known.heardAt = fleet.clock.now()
     }
-    const renewals = Object.fromEntries([...this.#known].map(([id, { count, isLast }]) => [id, { count, isLast }]))
+    const renewals = Object.fromEntries(this.#known.entries().map(([id, { count, isLast }]) => [id, { count, isLast }]))
     const text = JSON.stringify(renewals)
     if (text !== this.#published) this.#part.publish(renewals)
     this.#published = text
     // A count only has to grow, so it is not worth a write.
-    this.#file.save(Object.fromEntries([...this.#known].map(([id, { isLast }]) => [id, { count: 0, isLast }])))
+    this.#file.save(Object.fromEntries(this.#known.entries().map(([id, { isLast }]) => [id, { count: 0, isLast }])))
   }
 
   /** Silence proves nothing if the command may be at a server that this one cannot hear. */

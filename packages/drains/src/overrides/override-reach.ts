@@ -65,9 +65,10 @@ export class OverrideReach {
       const known = overrides.at(key)
       const lacked = standing.filter(({ id }) => !known.made.has(id))
       // After a restart, this server does not know what a silent one has.
-      const kept = [...new Map([...known.made, ...set.made]).values()].filter(
-        (one) => !isCleared(known, one.id) && !isExpired(one, nowMs) && isCleared(set, one.id),
-      )
+      const kept = new Map([...known.made, ...set.made])
+        .values()
+        .filter((one) => !isCleared(known, one.id) && !isExpired(one, nowMs) && isCleared(set, one.id))
+        .toArray()
       const isRunning = lacked.length + kept.length > 0 && this.#others.isRunning(server)
       return [...lacked, ...kept].map((override) => ({ override, server, isRunning }))
     })

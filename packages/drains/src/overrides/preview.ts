@@ -87,7 +87,10 @@ export function preview(
 }
 
 function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
-  return [...Map.groupBy(all, keyOf).values()].map(([first]) => first!)
+  return Map.groupBy(all, keyOf)
+    .values()
+    .map(([first]) => first!)
+    .toArray()
 }
 
 /** Names the time and the bookings behind the warnings of a period. The overrides in force are in the status for all to see. */

@@ -30,9 +30,8 @@ export function findUnconfirmed(
     const position = counting.find((i) => states[i] === TargetState.none && !isAwaited(targets[i]!))
     if (position === undefined || (!hasVerdict(id) && detailOf(position)?.isBlind !== true)) continue
     const { site } = configuration.endpoints[index]!
-    const first = bySite.get(site) ?? { id, position, count: 0 }
+    const first = bySite.getOrInsert(site, { id, position, count: 0 })
     first.count++
-    bySite.set(site, first)
   }
   const notVoting = peers.flatMap((one) => (isVoting(one) ? [] : `${one.vantage}/${one.name}`)).slice(0, 3)
   return [...bySite].map(([site, { id, position, count }]) => {

@@ -73,8 +73,7 @@ export class Problems<K extends Kind = ProblemKind> {
   set(kind: K, found: readonly FoundProblem[]): void {
     const now = this.#clock.now()
     const subjects = new Set(found.map(({ subject }) => subject))
-    const ofKind = this.#known.get(kind) ?? new Map<string, Known<K>>()
-    this.#known.set(kind, ofKind)
+    const ofKind = this.#known.getOrInsertComputed(kind, () => new Map<string, Known<K>>())
     for (const [subject, { problem, foundAt, isReported }] of ofKind) {
       if (subjects.has(subject)) continue
       ofKind.delete(subject)
@@ -128,7 +127,12 @@ export class Problems<K extends Kind = ProblemKind> {
   /** The worst problems first. All readers share the list until a problem changes. */
   get all(): readonly ListedProblem<K>[] {
     this.#listed ??= [...this.#known.values()]
-      .flatMap((ofKind) => [...ofKind.values()].filter(({ isReported }) => isReported))
+      .flatMap((ofKind) =>
+        ofKind
+          .values()
+          .filter(({ isReported }) => isReported)
+          .toArray(),
+      )
       .sort(worstFirst)
       .map(({ problem }) => problem)
     return this.#listed

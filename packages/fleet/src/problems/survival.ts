@@ -113,7 +113,7 @@ function findMissing(fleet: Fleet, predictor: LossPredictor, site: number): Reco
   const { lost, kept } = withVotesOf(fleet, left)
   const loss = { how: 'failure', sites: [site] } as const
   const { unserved, following, unnoticed, overloads, possibleOverload } = predictor.predict(loss)
-  const rows = new Set([...lost].filter((one) => siteOf(one) !== site && isInService(fleet, one)))
+  const rows = new Set(lost.values().filter((one) => siteOf(one) !== site && isInService(fleet, one)))
   const unconfirmed = rows.size === 0 ? [] : predictor.predict({ ...loss, rows }).unserved
   const named = new Set(unserved.map(({ name }) => name))
   const stuck = [...kept].filter((one) => siteOf(one) === site && isInService(fleet, one))

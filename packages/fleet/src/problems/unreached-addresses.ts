@@ -28,8 +28,10 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
       if (isUnreached(reach)) for (const endpoint of endpointsOf[position]!) found.set(endpoint, reach.failing)
       else awaitsVantages ||= reach.failing.length + reach.awaited > reach.reached.length
     }
-    const healthy = [...found.keys()]
+    const healthy = found
+      .keys()
       .filter(({ index }) => isHealthy(healthOf(table.health, index)))
+      .toArray()
       .sort((a, b) => a.index - b.index)
     const byService = Map.groupBy(
       healthy,

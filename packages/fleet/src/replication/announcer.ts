@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
 import { healthOf, packedRows } from '@windrose/steering'
@@ -133,7 +133,7 @@ export function digestOf({ configuration, table }: EndpointIndex): string {
   return DIGESTS.of(table, [packedRows(table.health, count)], () => {
     const verdicts = new Uint8Array(count)
     for (let row = 0; row < verdicts.length; row++) verdicts[row] = comparedBits(healthOf(table.health, row))
-    return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
+    return hash('sha1', verdicts, 'hex').slice(0, 12)
   })
 }
 

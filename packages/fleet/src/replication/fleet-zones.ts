@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Configuration, zoneNamesOf } from '@windrose/config'
 import { fieldsOf } from './entries/fields-of.ts'
 import type { ReplicationOptions } from './replication-options.ts'
@@ -70,7 +70,7 @@ export class FleetZones {
 }
 
 function markOf(zone: string): string {
-  return createHash('sha256').update(zone).digest('base64url').slice(0, MARK_LENGTH)
+  return hash('sha256', zone, 'base64url').slice(0, MARK_LENGTH)
 }
 
 /** Undefined if the value is no list. Malformed marks are dropped. */

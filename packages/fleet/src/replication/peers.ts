@@ -277,7 +277,7 @@ export class Peers {
       if (kind === 'server' && body !== undefined)
         published.set(body, this.#published.get(body) ?? readPublished(body).list)
     }
-    const isNew = [...published.keys()].some((body) => !this.#published.has(body))
+    const isNew = published.keys().some((body) => !this.#published.has(body))
     this.#published = published
     // Forget the data of processes that are gone.
     if (isNew || this.#read.size > received.size) this.#readAgain()

@@ -1,4 +1,4 @@
-import { createHash, type KeyObject } from 'node:crypto'
+import { hash, type KeyObject } from 'node:crypto'
 import { type FleetKeys, formatPublicKey, isReplicas, LastResult, memberOf, writerKey } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
 import type { Peer } from './peers.ts'
@@ -55,8 +55,5 @@ function formatFingerprints(keys: FleetKeys): string {
 
 /** It only has to tell a few keys apart, because nothing is trusted by it. */
 function fingerprintOf(member: string, key: KeyObject): string {
-  return createHash('sha256')
-    .update(`${member} ${formatPublicKey(key)}`)
-    .digest('base64url')
-    .slice(0, 5)
+  return hash('sha256', `${member} ${formatPublicKey(key)}`, 'base64url').slice(0, 5)
 }

@@ -86,14 +86,12 @@ export function reindexChanged(
   /** By position of a target that gains or loses endpoints: the ones that it gains. */
   const joined = new Map<number, IndexedEndpoint[]>()
   for (const row of rows) {
-    for (const position of before.endpoints[row]?.positions.values() ?? [])
-      joined.set(position, joined.get(position) ?? [])
+    for (const position of before.endpoints[row]?.positions.values() ?? []) joined.getOrInsert(position, [])
     const configured = configuration.endpoints[row]
     if (configured === undefined) continue
     const endpoint = watchOne(configured, list, targets)
     endpoints[row] = endpoint
-    for (const position of endpoint.positions.values())
-      joined.set(position, [...(joined.get(position) ?? []), endpoint])
+    for (const position of endpoint.positions.values()) joined.getOrInsert(position, []).push(endpoint)
   }
   if (joined.size === 0) return { ...before, configuration, table, endpoints }
   const usersOf = before.usersOf.slice(0, targets.length)
@@ -122,12 +120,18 @@ function renewTargets(
     .filter(([id, position]) => position >= before.common.ids.length && !brought.has(id))
     .filter(([, position]) => before.usersOf[position]!.every(({ index }) => rows.has(index)))
     .map(([id]) => id)
-  const added = [...brought.keys()].filter((id) => !positionsIn(before.list).has(id))
+  const added = brought
+    .keys()
+    .filter((id) => !positionsIn(before.list).has(id))
+    .toArray()
   // The id of a target does not cover the names that it asks for.
-  const renamed = [...brought.values()].filter(({ id, check }) => {
-    const position = positionsIn(before.list).get(id) ?? -1
-    return position >= before.common.ids.length && hostsOf(before.targets[position]!.check) !== hostsOf(check)
-  })
+  const renamed = brought
+    .values()
+    .filter(({ id, check }) => {
+      const position = positionsIn(before.list).get(id) ?? -1
+      return position >= before.common.ids.length && hostsOf(before.targets[position]!.check) !== hostsOf(check)
+    })
+    .toArray()
   const list = renewList(before.list, added, gone)
   if (list === before.list && renamed.length === 0) return before
   const positions = changedPositions(before.list.ids, list.ids)

@@ -210,8 +210,7 @@ function findResponders(
     const { endpoint, servedBy } = configuration.endpoints[index]!
     const family = familyOf(endpoint)
     const found = servedBy.flatMap((service) => {
-      if (!known[family].has(service)) known[family].set(service, find(service, family))
-      return known[family].get(service)!
+      return known[family].getOrInsertComputed(service, () => find(service, family))
     })
     return found.find(({ isUp }) => isUp) ?? found[0]
   }
@@ -234,8 +233,7 @@ function findOutranked(
     const { endpoint, servedBy } = configuration.endpoints[row]!
     const family = familyOf(endpoint)
     return servedBy.some((service) => {
-      if (!known[family].has(service)) known[family].set(service, find(service, family))
-      return known[family].get(service)
+      return known[family].getOrInsertComputed(service, () => find(service, family))
     })
   }
 }

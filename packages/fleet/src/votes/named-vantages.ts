@@ -92,7 +92,10 @@ export class NamedVantages {
     return COUNTED.of(this, [this.#unreached, ...voters.map(({ states }) => states)], () => {
       const against = voters.map((one, i) => ({ ...one, states: withState(one.states, awaited[i]!, TargetState.down) }))
       const atWorst = countVotes(against, own).global
-      const undecided = [...atWorst.keys()].filter((i) => isUpState(votes.global[i]!) && !isUpState(atWorst[i]!))
+      const undecided = atWorst
+        .keys()
+        .filter((i) => isUpState(votes.global[i]!) && !isUpState(atWorst[i]!))
+        .toArray()
       const withheld = undecided.filter((i) => !verdictsOn(i).includes(TargetState.up))
       return { ...votes, global: withState(votes.global, withheld, TargetState.none), undecided: new Set(undecided) }
     })

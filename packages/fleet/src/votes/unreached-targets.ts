@@ -86,7 +86,7 @@ export class UnreachedTargets {
     for (const { vantage } of heard) this.#heardAt.set(vantage, now)
     for (const [vantage, at] of this.#heardAt) if (now - at > KEPT_MS) this.#heardAt.delete(vantage)
     this.#targets = this.#findTargets(index, heard, detailsOf)
-    const isUsed = this.#endpoints.size > 0 || [...this.#targets.values()].some(isUnreached)
+    const isUsed = this.#endpoints.size > 0 || this.#targets.values().some(isUnreached)
     const read = this.#targets.size + (isUsed ? index.endpoints.length : 0)
     if (read > FEW) this.#restsUntil = now + read * REST_MS
     if (!isUsed) return
@@ -95,7 +95,8 @@ export class UnreachedTargets {
       ...this.#findEndpoints(index, heard),
     ])
     const isSame =
-      endpoints.size === this.#endpoints.size && [...endpoints].every(([id, one]) => this.#endpoints.get(id) === one)
+      endpoints.size === this.#endpoints.size &&
+      endpoints.entries().every(([id, one]) => this.#endpoints.get(id) === one)
     if (!isSame) this.#endpoints = endpoints
   }
 

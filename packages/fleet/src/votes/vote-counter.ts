@@ -301,7 +301,10 @@ function weighFailure(detail: TargetDetail | undefined): number {
 
 /** The number of probed targets, and of those without any result. Targets that push are left out. */
 export function countTargets({ targets }: EndpointIndex, states: Uint8Array, details: DetailLookup): TargetCounts {
-  const probed = [...targets.keys()].filter((i) => targets[i]!.check.type !== 'push')
+  const probed = targets
+    .keys()
+    .filter((i) => targets[i]!.check.type !== 'push')
+    .toArray()
   const unseen = probed.filter((i) => states[i] === TargetState.none && details(i) === undefined)
   return { probed: probed.length, unseen: unseen.length }
 }

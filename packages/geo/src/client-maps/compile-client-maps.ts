@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { BinaryTrie, buildPrefixTrie, buildSurroundings } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
 import { formatNumber } from '@windrose/text'
@@ -77,7 +77,7 @@ export function compileClientMaps(
   return districts.tables().map((table, i) => {
     // Another build may number the classes of the same spec differently.
     const made = JSON.stringify([placeMap.hash, mapSpecKey(specs[i]!, now), classes[i]])
-    const key = createHash('sha256').update(made).digest('base64url').slice(0, 16)
+    const key = hash('sha256', made, 'base64url').slice(0, 16)
     return { key, world, surroundings, classOf: table, classes: classes[i]! }
   })
 }

@@ -46,8 +46,7 @@ export function ruleLayer(rules: readonly MapRule[], now: number): ClassLayer {
     const phase = phaseOf(rule, now)
     if (phase === 'is over') return []
     const key = `${rule.view ?? 0} ${rule.sites.join()} ${phase}`
-    if (!firstWith.has(key)) firstWith.set(key, index)
-    return [{ prefix: rule.prefix, leaf: firstWith.get(key)! + 1 }]
+    return [{ prefix: rule.prefix, leaf: firstWith.getOrInsert(key, index) + 1 }]
   })
   const combineIn: ClassLayer['combineIn'] = (classifier) => {
     if (classifier.spec.rules !== rules) return undefined

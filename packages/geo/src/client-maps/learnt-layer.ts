@@ -14,7 +14,10 @@ import { type ClassLayer, layPrefixes, onceForEachPair } from './layers.ts'
 export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: SiteDistances): ClassLayer {
   const { groups } = learntMap
   const { places, networks } = map
-  const prefixes = [...groups.keys()].filter((group) => asnOf(group) === undefined)
+  const prefixes = groups
+    .keys()
+    .filter((group) => asnOf(group) === undefined)
+    .toArray()
   const { trie, ...ofPrefixes } = layPrefixes(
     prefixes.map((text, i) => ({ prefix: readPrefix(text)!.prefix, leaf: i + 1 })),
   )
@@ -36,8 +39,7 @@ export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: Site
     ]
     const learnt = names.flatMap((name) => groups.get(name) ?? [])
     if (learnt.length === 0 || !places.hasPoint(place)) return 0
-    if (!kmOf.has(place)) kmOf.set(place, distances.from(places.coordinates(place)))
-    const km = kmOf.get(place)!
+    const km = kmOf.getOrInsertComputed(place, () => distances.from(places.coordinates(place)))
     const corrections = sumCorrections(learnt)
     // If no site overtakes another among all of them, none does in any map.
     const hasEffect = orderByRoundTrip(sortByDistance(columns, km), km, distances.sites, corrections)
@@ -62,8 +64,7 @@ export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: Site
       const { km, corrections } = corrected[above - 1]!
       const order = classifier.order.nearest(km, corrections)
       const ofOrder = known.get(order) ?? known.set(order, new Map()).get(order)!
-      if (!ofOrder.has(below)) ofOrder.set(below, classifier.number({ ...classifier.at(below), ...order }))
-      return ofOrder.get(below)!
+      return ofOrder.getOrInsertComputed(below, () => classifier.number({ ...classifier.at(below), ...order }))
     }
   }
   return { trie: layer, ipv4: rootOf('ipv4'), ipv6: rootOf('ipv6'), hidesBelow: false, combineIn }

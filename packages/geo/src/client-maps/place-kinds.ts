@@ -35,8 +35,10 @@ export class PlaceKinds {
     for (const spec of specs) {
       const { views = GLOBAL_VIEW, isAlongCables = false } = spec
       const key = JSON.stringify([views, isAlongCables])
-      if (!ways.has(key)) ways.set(key, viewOrders.push(new ViewOrder(views, isAlongCables)) - 1)
-      this.#ways.set(spec, ways.get(key)!)
+      this.#ways.set(
+        spec,
+        ways.getOrInsertComputed(key, () => viewOrders.push(new ViewOrder(views, isAlongCables)) - 1),
+      )
     }
     const columns = [...distances.sites.keys()]
     const numbers = new Map<string, number>()

@@ -63,8 +63,7 @@ function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; rea
       for (const { of, area } of rules) {
         if (of.kind !== 'prefix') continue
         const text = formatPrefix(of.prefix)
-        if (!all.has(text)) all.set(text, { prefix: of.prefix, namings: [] })
-        all.get(text)!.namings.push([spec, table, area])
+        all.getOrInsert(text, { prefix: of.prefix, namings: [] }).namings.push([spec, table, area])
       }
     }
   }

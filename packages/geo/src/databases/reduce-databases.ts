@@ -96,7 +96,7 @@ function coarsen(trie: BinaryTrie, cells: Cells, reference: number, depth: numbe
     const shares = new Map<number, number>()
     measure(trie, reference, 1, shares)
     const main = mainCell(shares, cells)
-    if (depth === IPV6_BITS.territory || [...shares.keys()].every((cell) => cells.standsFor(main, cell))) return main
+    if (depth === IPV6_BITS.territory || shares.keys().every((cell) => cells.standsFor(main, cell))) return main
   }
   const zero = coarsen(trie, cells, trie.half(reference, 0), depth + 1)
   return trie.join(zero, coarsen(trie, cells, trie.half(reference, 1), depth + 1))
@@ -108,7 +108,7 @@ function mainCell(shares: ReadonlyMap<number, number>, cells: Cells): number {
   for (const partOf of [(cell: number) => cells.at(cell).country, (cell: number) => cells.at(cell).state, String]) {
     const sums = new Map<string, number>()
     for (const cell of left) sums.set(partOf(cell), (sums.get(partOf(cell)) ?? 0) + shares.get(cell)!)
-    const [largest] = [...sums].reduce((best, one) => (one[1] > best[1] ? one : best))
+    const [largest] = sums.entries().reduce((best, one) => (one[1] > best[1] ? one : best))
     left = left.filter((cell) => partOf(cell) === largest)
   }
   return left[0]!
@@ -142,8 +142,9 @@ class Cells {
     const row = Math.floor(latitude / CELL_DEGREES)
     const narrowing = Math.cos(((row + 0.5) * CELL_DEGREES * Math.PI) / 180)
     const key = `${country} ${state} ${row} ${Math.floor((longitude * narrowing) / CELL_DEGREES)}`
-    const number = this.#numbers.get(key) ?? this.#list.push({ country, state, latitude: 0, longitude: 0, count: 0 })
-    this.#numbers.set(key, number)
+    const number = this.#numbers.getOrInsertComputed(key, () =>
+      this.#list.push({ country, state, latitude: 0, longitude: 0, count: 0 }),
+    )
     const cell = this.at(number)
     cell.latitude += latitude
     cell.longitude += longitude

@@ -21,7 +21,11 @@ const HUBS = REGIONS.flatMap((hubs, region) =>
     at: unitVector({ latitude, longitude }),
   })),
 )
-const HUBS_OF = REGIONS.map((_, region) => [...HUBS.keys()].filter((hub) => HUBS[hub]!.region === region))
+const HUBS_OF = REGIONS.map((_, region) =>
+  HUBS.keys()
+    .filter((hub) => HUBS[hub]!.region === region)
+    .toArray(),
+)
 
 export function accessOf(at: UnitVector): Access {
   let region = 0
@@ -49,7 +53,7 @@ export class CableRoutes {
     for (const { hub, km } of this.#to.gates) this.#km[hub] = km
     const open = new Set(HUBS.keys())
     while (open.size > 0) {
-      const hub = [...open].reduce((a, b) => (this.#km[b]! < this.#km[a]! ? b : a))
+      const hub = open.values().reduce((a, b) => (this.#km[b]! < this.#km[a]! ? b : a))
       open.delete(hub)
       const isTransit = isIsland(hub) && !isIsland(this.#next[hub]! < 0 ? hub : this.#next[hub]!)
       for (const other of open) {

@@ -29,8 +29,7 @@ export class Distances {
 function routesTo(point: UnitVector): CableRoutes {
   const key = point.join()
   if (known.size > KNOWN_MAX) known.clear()
-  const routes = known.get(key) ?? new CableRoutes(point)
-  known.set(key, routes)
+  const routes = known.getOrInsertComputed(key, () => new CableRoutes(point))
   return routes
 }
 

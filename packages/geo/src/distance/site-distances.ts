@@ -40,7 +40,10 @@ export class SiteDistances {
     this.#columns = new Map(listed.map(({ site, isAlongCables }, column) => [keyOf(site, isAlongCables), column]))
     this.#factors = listed.map(({ site }) => biasFactor(site.bias))
     this.#measures = [false, true].flatMap((isAlongCables) => {
-      const columns = [...listed.keys()].filter((column) => listed[column]!.isAlongCables === isAlongCables)
+      const columns = listed
+        .keys()
+        .filter((column) => listed[column]!.isAlongCables === isAlongCables)
+        .toArray()
       const keys = columns.map((column) => keyOf({ ...listed[column]!.site, bias: 0 }, isAlongCables))
       const sites = new Map(keys.map((key, i) => [key, listed[columns[i]!]!.site]))
       const distinct = [...sites.keys()]

@@ -45,7 +45,13 @@ export class SiteOrder {
     this.#distances = distances
     this.#columns = sites.map((site) => distances.columnOf(site, spec.isAlongCables))
     this.#groupsOf = new Map(
-      sites.map(({ index }, i) => [this.#columns[i]!, [...groups.keys()].filter((g) => groups[g]!.includes(index))]),
+      sites.map(({ index }, i) => [
+        this.#columns[i]!,
+        groups
+          .keys()
+          .filter((g) => groups[g]!.includes(index))
+          .toArray(),
+      ]),
     )
     this.#counts = groups.map(() => 0)
   }

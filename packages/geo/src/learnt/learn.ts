@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Address, formatAddress, maskAddress } from '@windrose/ip'
 import { Distances } from '../distance/distances.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
@@ -132,7 +132,7 @@ function withoutLastMiles(networks: readonly Votes[], bySite: readonly (readonly
 
 /** Always the same fifth, whatever the order of the samples. */
 function isKeptBack(network: string): boolean {
-  return createHash('sha256').update(network).digest().readUInt32BE() % 5 === 0
+  return hash('sha256', network, 'buffer').readUInt32BE() % 5 === 0
 }
 
 export const NETWORKS_MAX = 1_000_000

@@ -47,9 +47,9 @@ export function groupRows(rows: readonly LearntRow[], sites: readonly string[]):
   const groups = new Map<string, Map<number, { ms: number; votes: number }>>()
   for (const { group, site, ms, votes } of rows) {
     const index = indexes.get(site)
-    if (index !== undefined) groups.set(group, (groups.get(group) ?? new Map()).set(index, { ms, votes }))
+    if (index !== undefined) groups.getOrInsertComputed(group, () => new Map()).set(index, { ms, votes })
   }
-  return new Map([...groups].filter(([, corrections]) => corrections.size > 1))
+  return new Map(groups.entries().filter(([, corrections]) => corrections.size > 1))
 }
 
 export function formatLearnt(rows: readonly LearntRow[], madeAt: number): string {

@@ -39,8 +39,7 @@ export function composeGazetteer(databases: readonly Database[], subdivisions: r
       if (part > 0) parts.set(partKey, part)
       const add = (sums: Map<string, Sum>, key: string, name: string): void => {
         if (name === '') return
-        const sum = sums.get(key) ?? { country, name, part, latitude: 0, longitude: 0, count: 0 }
-        sums.set(key, sum)
+        const sum = sums.getOrInsert(key, { country, name, part, latitude: 0, longitude: 0, count: 0 })
         if (sum.part !== part) sum.part = 0
         sum.latitude += latitude * count
         sum.longitude += longitude * count

@@ -46,8 +46,7 @@ export function findName(country: string, region: string, city: string): FoundNa
   // A geofeed has many networks in few places.
   const key = `${country}\n${region}\n${city}`
   if (found.size > FOUND_MAX) found.clear()
-  const name = found.get(key) ?? searchName(country, region, city)
-  found.set(key, name)
+  const name = found.getOrInsertComputed(key, () => searchName(country, region, city))
   return name
 }
 

@@ -18,8 +18,8 @@ export interface KnownNames {
 
 /** Reads all records once instead of walking the addresses, which is much faster than compiling a map. */
 export function knownNames(databases: readonly Database[], named: NamedAreas): KnownNames {
-  const cities = new Map([...named.cities.keys()].map((country) => [country, new Map<string, string>()]))
-  const subdivisions = new Map([...named.subdivisions.keys()].map((country) => [country, new Map<string, string>()]))
+  const cities = new Map(named.cities.keys().map((country) => [country, new Map<string, string>()]))
+  const subdivisions = new Map(named.subdivisions.keys().map((country) => [country, new Map<string, string>()]))
   const asns = new Set<number>()
   for (const database of databases) {
     const { tree, schema } = database

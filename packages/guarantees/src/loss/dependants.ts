@@ -47,9 +47,9 @@ const EVERYBODY = [UNPLACED]
 /** One class of clients for each view and set of areas. The others differ only in their order of the sites. */
 export function kindsOf(service: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
   const classes = classesOf(service, maps)
-  if (!KINDS.has(classes))
-    KINDS.set(classes, [...new Map(classes.map((one) => [`${one.rule >= 0} ${one.view} ${one.areas}`, one])).values()])
-  return KINDS.get(classes)!
+  return KINDS.getOrInsertComputed(classes, () => [
+    ...new Map(classes.map((one) => [`${one.rule >= 0} ${one.view} ${one.areas}`, one])).values(),
+  ])
 }
 
 /** Each kind of client, as if a site were its nearest. */

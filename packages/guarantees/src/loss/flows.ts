@@ -43,17 +43,15 @@ export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], he
       users = index.byService.get(service) ?? [],
     } = index.pools.get(service)?.get(site) ?? {}
     const key = users.reduce((text, one) => `${text}/${read(one).key}`, `${unit} ${at} ${spills} ${spillsFreely}`)
-    if (!flows.has(key))
-      flows.set(key, {
-        load: 0,
-        unit,
-        at,
-        spills,
-        spillsFreely,
-        choices: users.map((one) => read(one).choices),
-        users: [],
-      })
-    flows.get(key)!.load += load
+    flows.getOrInsertComputed(key, () => ({
+      load: 0,
+      unit,
+      at,
+      spills,
+      spillsFreely,
+      choices: users.map((one) => read(one).choices),
+      users: [],
+    })).load += load
     flows.get(key)!.users.push(users)
   }
   return [...flows.values()]

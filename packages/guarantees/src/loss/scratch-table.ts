@@ -11,8 +11,7 @@ export class ScratchTable {
 
   /** The result has only the rows that these clients can get, and is valid until the next call. */
   write({ pools }: Dependants, health: HealthTable, change: CellChange): HealthTable {
-    const scratch = this.#tables.get(health) ?? copyHealth(health)
-    this.#tables.set(health, scratch)
+    const scratch = this.#tables.getOrInsertComputed(health, () => copyHealth(health))
     // A last resort may be a usual pool as well, and then counts as that.
     for (const reached of pools.toSorted((a, b) => Number(b.isLastResort) - Number(a.isLastResort))) {
       for (const { index } of reached.pool.endpoints)

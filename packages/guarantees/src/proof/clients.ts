@@ -70,11 +70,11 @@ export class Clients {
     })
     const placeMap = mapPlaces(databases, nameAreas(guarantees.flatMap(({ clients = [] }) => clients)))
     const lists = new Map(guarantees.map(({ clients }) => [keyOf(clients), clients ?? []]))
-    const areaMaps = compileClientMaps(placeMap, [...lists.values()].map(specOf))
+    const areaMaps = compileClientMaps(placeMap, lists.values().map(specOf).toArray())
     if ('problem' in areaMaps) throw new Error(areaMaps.problem)
     this.#places = placeMap.places
     this.#maps = maps
-    this.#areas = new Map([...lists.keys()].map((key, i) => [key, { map: areaMaps[i]!, groups: new Map() }]))
+    this.#areas = new Map(lists.keys().map((key, i) => [key, { map: areaMaps[i]!, groups: new Map() }]))
     this.#parts = listParts(placeMap, areaMaps[0]?.world, maps[0]?.world)
   }
 

@@ -82,12 +82,10 @@ function listKinds(trial: Trial, weighed: Asked['weighed']): readonly Kind[] {
   const reaches = new Map<string, readonly number[]>()
   for (const one of weighed) {
     const fences = `${one.group.client.rule >= 0} ${one.group.client.areas}`
-    const sites = reaches.get(fences) ?? reachOf(trial, one.group, [])
-    reaches.set(fences, sites)
+    const sites = reaches.getOrInsertComputed(fences, () => reachOf(trial, one.group, []))
     // An area may get no answer at all.
     if (sites.length === 0 && trial.ask(one.group.client, [])[0]?.sites.length === 0) continue
-    if (!kinds.has(sites.join())) kinds.set(sites.join(), { sites, weighed: [] })
-    kinds.get(sites.join())!.weighed.push(one)
+    kinds.getOrInsert(sites.join(), { sites, weighed: [] }).weighed.push(one)
   }
   if (kinds.size > KINDS_MAX) throw new TooLarge()
   return [...kinds.values()]
@@ -151,8 +149,10 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
   const follow = (route: Route, down: readonly number[]): Route => {
     const site = down.find((one) => route.consulted.includes(one) && !route.down.includes(one))
     if (site === undefined) return route
-    if (!route.next.has(site)) route.next.set(site, routeOf(route.of, withSite(route.down, site)))
-    return follow(route.next.get(site)!, down)
+    return follow(
+      route.next.getOrInsertComputed(site, () => routeOf(route.of, withSite(route.down, site))),
+      down,
+    )
   }
   const addLoad = (loads: Float64Array, { of, shares }: Route, sign: number): void => {
     for (const [site, share] of shares) loads[site]! += sign * share * of.share

@@ -46,12 +46,10 @@ export function proveSurvival(service: Service, groups: readonly Group[], state:
 
 /** These clients, split by the fences of a service. */
 export function dependantsOf(service: Service, groups: readonly Group[]): readonly Dependants[] {
-  if (!classes.has(groups))
-    classes.set(
-      groups,
-      groups.map(({ client }) => client),
-    )
-  return listDependants(service, classes.get(groups)!)
+  return listDependants(
+    service,
+    classes.getOrInsertComputed(groups, () => groups.map(({ client }) => client)),
+  )
 }
 
 /** The same list for the same groups, so that it is split by areas only once. */

@@ -159,8 +159,7 @@ function judgeService(
   const shape =
     shapeOf(tried, (row) => packHealth(healthOf(ground.health, row))) +
     endpoints.map(({ index }) => Number(isChecked(index))).join('')
-  const finding = byShape.get(shape) ?? proveService(task, tried)
-  byShape.set(shape, finding)
+  const finding = byShape.getOrInsertComputed(shape, () => proveService(task, tried))
   const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding
   const sites = [...new Set(dependants.flatMap(({ pools }) => pools.map(({ pool }) => pool.site)))]
   const names = (some: readonly number[]): string[] => some.map((site) => ground.sites[site]!.name)

@@ -75,9 +75,9 @@ export class Trial {
     this.#families = (['ipv4', 'ipv6'] as const).filter((family) => kinds.has(family) || kinds.has('name'))
     const isUneven =
       pools.some(({ minHealthy }) => minHealthy !== undefined) ||
-      [...this.#rowsAt.values()].some((rows) =>
-        rows.some((row) => !isSameState(healthOf(health, row), healthOf(health, rows[0]!))),
-      )
+      this.#rowsAt
+        .values()
+        .some((rows) => rows.some((row) => !isSameState(healthOf(health, row), healthOf(health, rows[0]!))))
     this.#consultsAll = treeOf(service).some(
       ({ missingFamily, pools: own }) =>
         missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),

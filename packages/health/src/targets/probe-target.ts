@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Endpoint } from '@windrose/steering'
 import type { Check, HttpRequestCheck } from '../checks/check.ts'
 
@@ -42,10 +42,7 @@ export function makeProbeTarget(
 ): ProbeTarget {
   const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
   const text = 'connectTo' in via ? formatDefinition(check, via) : definitionText(check)
-  const id = createHash('sha256')
-    .update(`["${family}",${JSON.stringify(address)},${text}]`)
-    .digest('hex')
-    .slice(0, 32)
+  const id = hash('sha256', `["${family}",${JSON.stringify(address)},${text}]`, 'hex').slice(0, 32)
   return { id, address, family, check, ...via }
 }
 
@@ -54,8 +51,7 @@ const TEXTS = new WeakMap<Check, string>()
 
 /** What the id of a target covers of its check. */
 export function definitionText(check: Check): string {
-  if (!TEXTS.has(check)) TEXTS.set(check, formatDefinition(check, {}))
-  return TEXTS.get(check)!
+  return TEXTS.getOrInsertComputed(check, () => formatDefinition(check, {}))
 }
 
 function formatDefinition(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 
 /**
  * The targets that a server wants to have probed, in an order that all servers share: verdicts and details refer to positions in
@@ -18,13 +18,12 @@ export interface TargetIds {
 
 export function listTargets(ids: Iterable<string>): TargetList {
   const sorted = [...new Set(ids)].sort()
-  return { hash: createHash('sha256').update(sorted.join()).digest('hex').slice(0, 16), ids: sorted }
+  return { hash: hash('sha256', sorted.join(), 'hex').slice(0, 16), ids: sorted }
 }
 
 /** The position of each id. It is valid until the list is renewed: ask again instead of keeping it. */
 export function positionsIn(list: TargetIds): ReadonlyMap<string, number> {
-  const known = POSITIONS.get(list) ?? new Map(list.ids.map((id, position) => [id, position]))
-  POSITIONS.set(list, known)
+  const known = POSITIONS.getOrInsertComputed(list, () => new Map(list.ids.map((id, position) => [id, position])))
   return known
 }
 

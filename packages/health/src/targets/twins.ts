@@ -8,8 +8,7 @@ import { definitionText, type ProbeTarget } from './probe-target.ts'
 
 /** A text that is equal for the checks of twins. */
 export function probeText(check: Check): string {
-  if (!PROBES.has(check)) PROBES.set(check, definitionText({ ...check, ...NO_TIMING }))
-  return PROBES.get(check)!
+  return PROBES.getOrInsertComputed(check, () => definitionText({ ...check, ...NO_TIMING }))
 }
 
 /** What `probeText` leaves out, with the name of the check. It is much cheaper than that text. */

@@ -32,7 +32,7 @@ export class ChallengeHistory {
 
   async #record(made: ReadonlyMap<string, Challenge>, week: TimeRange): Promise<void> {
     if (made === this.#recorded) return
-    const added = new Map([...made].filter(([id]) => !this.#recorded.has(id)))
+    const added = new Map(made.entries().filter(([id]) => !this.#recorded.has(id)))
     const isFirst = this.#recorded.size === 0
     this.#recorded = made
     const from = added.values().reduce((first, { createdAt }) => Math.min(first, createdAt), week.from)

@@ -82,7 +82,7 @@ const OCTETS_MAX = 32 * 1024 * 1024
 const LARGEST = 64 * 1024 * 1024
 
 function sizeOf(contents: FileContents): number {
-  return [...contents.values()].reduce((sum, { length }) => sum + length, 0)
+  return contents.values().reduce((sum, { length }) => sum + length, 0)
 }
 
 function pack(contents: FileContents): Buffer {

@@ -59,7 +59,10 @@ export class OverrideHistory {
       cleared.set(clearing.id, clearing)
     const known = mergeSets({ made, cleared }, this.#overrides.set)
     // This server was away while these were cleared, and has only learnt their ids.
-    const folded = [...made.keys()].filter((id) => !known.cleared.has(id) && isCleared(known, id))
+    const folded = made
+      .keys()
+      .filter((id) => !known.cleared.has(id) && isCleared(known, id))
+      .toArray()
     return mergeSets(known, { made, cleared: new Map(folded.map((id) => [id, { id, by: '', at: 0 }])) })
   }
 

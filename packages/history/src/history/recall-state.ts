@@ -16,8 +16,8 @@ export async function recallState(
 ): Promise<PastState> {
   const present = presentState(served.current, fleet, at)
   const { made, cleared } = await history.overrides()
-  const clearedThen = new Map([...cleared].filter(([, clearing]) => clearing.at <= at))
-  const madeThen = new Map([...made].filter(([, override]) => override.createdAt <= at))
+  const clearedThen = new Map(cleared.entries().filter(([, clearing]) => clearing.at <= at))
+  const madeThen = new Map(made.entries().filter(([, override]) => override.createdAt <= at))
   const overrides = await history.renamedAt(listInForce({ made: madeThen, cleared: clearedThen }, at), at)
   const { added, isPresent, isComplete } = await history.lists.endpointsAt(at)
   const then = await history.servedAt(at)

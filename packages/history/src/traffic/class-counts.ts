@@ -73,7 +73,10 @@ export class ClassCounts {
   }
 
   get all(): SharedClasses[] {
-    return [...this.#services.keys()].map((service) => this.of(service)!)
+    return this.#services
+      .keys()
+      .map((service) => this.of(service)!)
+      .toArray()
   }
 }
 
@@ -81,8 +84,7 @@ const indexes = new WeakMap<readonly SharedClasses[], ReadonlyMap<string, Shared
 
 /** Finds the counts of a service among those of another server. */
 export function classesOf(all: readonly SharedClasses[], service: string): SharedClasses | undefined {
-  const index = indexes.get(all) ?? new Map(all.map((one) => [one.service, one]))
-  indexes.set(all, index)
+  const index = indexes.getOrInsertComputed(all, () => new Map(all.map((one) => [one.service, one])))
   return index.get(service)
 }
 

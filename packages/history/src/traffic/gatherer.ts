@@ -32,7 +32,7 @@ export class Gatherer {
     const tally = this.#tally
     this.#tally = new Tally()
     const questions = counting.questions()
-    const queries = [...questions.rcodes.values()].reduce((sum, count) => sum + count, 0)
+    const queries = questions.rcodes.values().reduce((sum, count) => sum + count, 0)
     if (this.#countNew(tally, 'queries', new Map([[ALL, queries]])) === 0) return tally
     for (const list of ['services', 'zones', 'types', 'rcodes'] as const) this.#countNew(tally, list, questions[list])
     // By pool, because the sum of a site falls when a reload removes one of its pools. A site's name has no space.

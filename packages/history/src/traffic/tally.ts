@@ -36,7 +36,7 @@ export class Tally {
 
   /** At most this many keys of each list, the most frequent first. */
   top(max: number): SharedTally {
-    return Object.fromEntries([...this.#lists].map(([list, counts]) => [list, topOf(counts, max)]))
+    return Object.fromEntries(this.#lists.entries().map(([list, counts]) => [list, topOf(counts, max)]))
   }
 
   get isEmpty(): boolean {

@@ -101,9 +101,10 @@ export class Traffic {
    */
   byClass(service: string): QueriesByClass | undefined {
     const now = this.#server.host.clock.wallMs()
-    const others = [...this.#othersAt(now).values()].map(
-      ({ at, classes }) => [classesOf(classes, service), fading(now - at)] as const,
-    )
+    const others = this.#othersAt(now)
+      .values()
+      .map(({ at, classes }) => [classesOf(classes, service), fading(now - at)] as const)
+      .toArray()
     const parts = [[this.#classes.of(service), 1] as const, ...others]
     // Callers ask for thousands of services in a row, and most have no queries.
     if (parts.every(([counts]) => counts === undefined)) return undefined

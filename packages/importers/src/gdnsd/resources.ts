@@ -34,7 +34,7 @@ export class Resources {
       const isMeta = plugin === 'metafo' || plugin === 'geoip'
       for (const key of ['maps', 'undefined_datacenters_ok']) settings.take(key)
       const resources = isMeta ? settings.hash('resources') : settings.rest
-      const inherited = new Map([...settings.rest].filter(([key]) => isMeta || INHERITED.has(key)))
+      const inherited = new Map(settings.rest.entries().filter(([key]) => isMeta || INHERITED.has(key)))
       for (const [name, entry] of resources) {
         if (isMeta || !INHERITED.has(name)) this.#definitions.set(`${plugin}!${name}`, { plugin, entry, inherited })
       }
@@ -43,7 +43,7 @@ export class Resources {
 
   /** Resources that nothing has used yet, by `plugin!resource`. */
   get unused(): ReadonlyMap<string, { readonly entry: VscfEntry }> {
-    return new Map([...this.#definitions].filter(([key]) => !this.#used.has(key)))
+    return new Map(this.#definitions.entries().filter(([key]) => !this.#used.has(key)))
   }
 
   /** The position and comments of a resource in the source. */
@@ -192,7 +192,10 @@ export class Resources {
       }
       return { draw: 'all', endpoints: endpoints.map(({ weight: _, ...endpoint }) => endpoint), panic }
     }
-    const groups = [...settings.rest.values()].filter(({ value }) => value instanceof Map)
+    const groups = settings.rest
+      .values()
+      .filter(({ value }) => value instanceof Map)
+      .toArray()
     if (groups.length === 0) {
       const endpoints = read(settings.rest.values())
       const isName = endpoints.some(({ as }) => as !== undefined)

@@ -35,8 +35,7 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
     for (const zone of all.filter((one) => isInside || one.files.some((file) => paths.has(resolve(file.path))))) {
       // Its mistakes count now: a file that it includes may be missing.
       files.use(path, () => undefined)
-      const first = zones.get(zone.name) ?? zone
-      zones.set(zone.name, first)
+      const first = zones.getOrInsert(zone.name, zone)
       for (const file of zone.files) used.add(resolve(file.path))
       if (sourcesKey(first) === sourcesKey(zone)) continue
       const what = `this configuration has other sources for it than ${first.entry!.position.file}, which was used`
@@ -74,7 +73,10 @@ function sourcesKey({ files }: OctodnsZone): string {
 /** The configurations in a folder, in the two above it, and in `config` beside it or in it. */
 function configurationsNear(files: YamlFiles, folder: string): string[] {
   const near = ['.', 'config', '..', '../config', '../..'].map((step) => join(folder, step))
-  const folders = [...Map.groupBy(near, (path) => resolve(path)).values()].map(([first]) => first!)
+  const folders = Map.groupBy(near, (path) => resolve(path))
+    .values()
+    .map(([first]) => first!)
+    .toArray()
   // These files are no input, and their problems are no findings. Most are not worth parsing.
   return folders
     .flatMap((one) => yamlFilesIn(new Draft(), one))

@@ -63,7 +63,7 @@ export function planOf(draft: Draft, written: OctodnsRecord, as: ServedAs): Plan
   const lastSite = freeName(LAST, (name) => pools.has(name))
   const by = areasOf(draft, record, dynamic, { pools: [...pools.keys()], lastSite })
   const last = endpointsOf(draft, record, valuesOf(view), [])
-  const isInAll = [...by.values()].every(({ sites }) => {
+  const isInAll = by.values().every(({ sites }) => {
     const served = new Set(sites.flatMap((site) => pools.get(site)?.plan.endpoints.map(({ target }) => target) ?? []))
     return last.every(({ target }) => served.has(target))
   })

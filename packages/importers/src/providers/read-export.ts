@@ -35,7 +35,7 @@ export function readExport(
   let generated = 0
   scanMasterFile({ ...source, countGenerated: (count) => (generated += count) }, () => undefined)
   if (generated > GENERATED_MAX) {
-    const [line] = [...remarks].find(([, { written }]) => /^\$GENERATE/i.test(written))!
+    const [line] = remarks.entries().find(([, { written }]) => /^\$GENERATE/i.test(written))!
     const hint = 'add these lines to the new zone file yourself, where they may make 1048576'
     return refuse(line, `$GENERATE makes more than ${GENERATED_MAX} records`, hint)
   }

@@ -79,7 +79,7 @@ function route(
   if (has('GeoLocation') || has('CidrRoutingConfig')) {
     const areas = new Map<string, string[]>()
     for (const [site, { set }] of parts) {
-      for (const area of areasOf(draft, blocks, set)) areas.set(area, [...(areas.get(area) ?? []), site])
+      for (const area of areasOf(draft, blocks, set)) areas.getOrInsert(area, []).push(site)
     }
     return { by: withFallbacks(draft, areas, first[1].set, [...sites.keys()]), sites }
   }
@@ -218,7 +218,7 @@ function withChecks(plan: Plan, rules: readonly YamlValue[]): Plan {
   }
   return {
     ...plan,
-    sites: new Map([...plan.sites].map(([site, part]) => [site, { ...part, plan: withChecks(part.plan, rules) }])),
+    sites: new Map(plan.sites.entries().map(([site, part]) => [site, { ...part, plan: withChecks(part.plan, rules) }])),
   }
 }
 

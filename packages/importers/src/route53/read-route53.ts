@@ -88,7 +88,7 @@ function readBlocks(draft: Draft, root: SourceValue | undefined): Map<string, st
     const prefix = readPrefix(text)?.prefix
     if (prefix === undefined)
       draft.leaveOut(view.position, `CidrBlock ${text}: not a prefix`, 'correct it in the source')
-    else blocks.set(location, [...(blocks.get(location) ?? []), formatPrefix(prefix)])
+    else blocks.getOrInsert(location, []).push(formatPrefix(prefix))
   }
   return blocks
 }

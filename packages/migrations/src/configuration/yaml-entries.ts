@@ -118,7 +118,7 @@ export class YamlEntries {
   }
 
   #entriesOf(nodes: ReadonlySet<unknown>): Entry[] {
-    const maps = new Set([...nodes].filter(isMap))
+    const maps = new Set(nodes.values().filter(isMap))
     const entries: Entry[] = []
     for (const map of maps) {
       for (const pair of map.items) {

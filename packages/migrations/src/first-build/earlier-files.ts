@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { join } from 'node:path'
 import { TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
@@ -70,7 +70,7 @@ function readContent(
   }
   const start = name === HEALTH_FILE ? text.indexOf('\n') + 1 : 0
   const body = text.slice(start).trimEnd()
-  const digest = createHash('sha256').update(body).digest('hex')
+  const digest = hash('sha256', body, 'hex')
   if (name === HEALTH_FILE && text.slice(0, start).trim() !== digest) return { problem: 'its checksum is wrong' }
   const content = readJson(body)
   return isFields(content) && content['format'] === 1 ? { content, digest } : { problem: 'expected JSON with format 1' }

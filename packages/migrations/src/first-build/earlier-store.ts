@@ -48,7 +48,7 @@ async function readBase({ call }: Visit, base: string): Promise<EarlierStore | u
   const stream = (await call('xrevrange', `${base}:audit`, '+', '-', 'COUNT', AUDIT_ENTRIES)) as StreamEntry[]
   if (hash.length + stream.length === 0) return undefined
   const taken = new Set((await call('smembers', `${base}:migrated`)) as string[])
-  const stored = sortOut([...pairsOf(hash).values()].map(readJson))
+  const stored = sortOut(pairsOf(hash).values().map(readJson).toArray())
   const standing = new Set(stored.overrides.map(({ id }) => id))
   const overrides = stored.overrides.filter(({ id }) => !taken.has(id))
   return {

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { decodeText, isUtf16 } from '@windrose/system'
 import { parse } from 'yaml'
 
@@ -48,7 +48,5 @@ export function fieldsIn<Fields extends object>(folder: FolderFiles, path: strin
 /** The digest by which 0.6.0 and 0.7.0 know a text file. It does not depend on line ends or the encoding. */
 export function digestOfText(octets: Uint8Array): string {
   const isText = isUtf16(octets) || (isUtf8(octets) && !octets.includes(0))
-  return createHash('sha256')
-    .update(isText ? decodeText(octets) : octets)
-    .digest('hex')
+  return hash('sha256', isText ? decodeText(octets) : octets, 'hex')
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { digestOfText } from './folder-upgrade.ts'
 
 /* What earlier packages and an earlier `windrose setup` have left in /etc/windrose. */
@@ -20,6 +20,6 @@ const EXAMPLES = [
  * CRLF. `contents` are those that the file may have had.
  */
 export function upgradeSetupDigest(recorded: string | undefined, contents: readonly Uint8Array[]): string | undefined {
-  const same = contents.find((octets) => createHash('sha256').update(octets).digest('hex') === recorded)
+  const same = contents.find((octets) => hash('sha256', octets, 'hex') === recorded)
   return same === undefined ? recorded : digestOfText(same)
 }

@@ -105,7 +105,10 @@ function backUp(
   backup: string,
   write: typeof replaceFileSync,
 ): boolean {
-  const present = [...files.keys()].filter((path) => folder.read(path) !== undefined)
+  const present = files
+    .keys()
+    .filter((path) => folder.read(path) !== undefined)
+    .toArray()
   for (const path of present) put(join(folder.dir, backup, path), folder.read(path)!, write, 0o600)
   return present.length > 0
 }

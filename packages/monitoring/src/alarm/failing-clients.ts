@@ -72,7 +72,7 @@ export class FailingClients {
   }
 
   hasServed(service: string): boolean {
-    return [...this.#served.values()].some((names) => names.has(service))
+    return this.#served.values().some((names) => names.has(service))
   }
 
   wasServed(service: string, group: ClientGroup): boolean {
@@ -97,7 +97,7 @@ export class FailingClients {
     this.#hasUnsaved = false
     const timers = [...this.#timers].map(([key, timer]) => [key, savedMs(timer)] as const)
     return {
-      served: Object.fromEntries([...this.#served].map(([key, names]) => [key, [...names]])),
+      served: Object.fromEntries(this.#served.entries().map(([key, names]) => [key, [...names]])),
       timers: Object.fromEntries(timers.filter(([, ms]) => ms > 0)),
     }
   }

@@ -104,7 +104,7 @@ export class ProbeResults {
     const at = (reports: readonly Report[] = []): Result =>
       combine(reports.map((one) => this.ofReport(one, position, read)))
     const own = viewer === undefined ? 'unknown' : at(this.#byVantage.get(viewer))
-    return own === 'unknown' ? combine([...this.#byVantage.values()].map(at)) : own
+    return own === 'unknown' ? combine(this.#byVantage.values().map(at).toArray()) : own
   }
 
   /** A vantage that a check names counts from its first probe (C9). */

@@ -80,7 +80,7 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
     }
   }
   const isStable = unsound.size + failing.size === 0
-  const arePassive = failing.size > 0 && [...failing].every((endpoint) => results.isPassive(endpoint.index))
+  const arePassive = failing.size > 0 && failing.values().every((endpoint) => results.isPassive(endpoint.index))
   const failingShare = failed / Math.max(1, total)
   return { groups, failingShare, failing: [...failing], ...(arePassive && { arePassive }), isStable }
 }

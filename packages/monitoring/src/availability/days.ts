@@ -62,8 +62,12 @@ export class Days {
     const to = slot - day + SLOT_MS
     if (day !== this.#counted) this.moves++
     this.#counted = day
-    const open = this.#open.get(day) ?? { rows: new Map(), openedAt: to, isLoaded: false, isSaved: false }
-    this.#open.set(day, open)
+    const open = this.#open.getOrInsertComputed(day, () => ({
+      rows: new Map(),
+      openedAt: to,
+      isLoaded: false,
+      isSaved: false,
+    }))
     if (this.#open.size > OPEN_DAYS_MAX) this.#open.delete(this.#open.keys().next().value!)
     addRow(open.rows, { service, team, blocks: [{ from, to, tally }] })
     open.isSaved = false

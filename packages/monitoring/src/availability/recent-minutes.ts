@@ -9,8 +9,7 @@ export class RecentMinutes {
 
   add(service: string, totals: Totals, at: number): void {
     const minute = minuteOf(at)
-    const ring = this.#rings.get(service) ?? { minute, times: new Float32Array(2 * MINUTES) }
-    this.#rings.set(service, ring)
+    const ring = this.#rings.getOrInsertComputed(service, () => ({ minute, times: new Float32Array(2 * MINUTES) }))
     if (minute < ring.minute || minute >= ring.minute + MINUTES) ring.times.fill(0)
     else for (let next = ring.minute + 1; next <= minute; next++) ring.times.fill(0, slotOf(next), slotOf(next) + 2)
     ring.minute = minute

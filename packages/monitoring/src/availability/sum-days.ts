@@ -29,13 +29,17 @@ export async function sumServices(
   clock: Pick<Clock, 'monotonicMs' | 'sleep'>,
   { from, to, signal, present, isWanted, team, aliases }: Question,
 ): Promise<Pick<AvailabilityBody, 'services' | 'notes'>> {
-  const sums = new Map([...present].filter(isWanted).map((service) => [service, newTally()]))
+  const sums = new Map(
+    present
+      .values()
+      .filter(isWanted)
+      .map((service) => [service, newTally()]),
+  )
   const slice = new TimeSlice(clock, signal)
   const { notes } = await days.read({ from, to: to - 1, signal }, isWanted, async (rows, day) => {
     for (const row of rows) {
       if (team !== undefined && row.team !== team) continue
-      const sum = sums.get(row.service) ?? newTally()
-      sums.set(row.service, sum)
+      const sum = sums.getOrInsertComputed(row.service, () => newTally())
       addTally(sum, row.tally)
       if (sum.losses.length > LOSSES_MAX) sum.losses = settleLosses(sum.losses, [], day + DAY_MS)
       if (slice.isOver) await slice.next()

@@ -46,8 +46,9 @@ function listProblems(
   for (const { position, reason } of warnings.values()) {
     for (const { index, id } of endpointsOf[position]!) {
       const { service } = configuration.endpoints[index]!
-      if (!byService.has(service)) byService.set(service, { example: `${id}: ${reason}`, endpoints: new Set() })
-      byService.get(service)!.endpoints.add(index)
+      byService
+        .getOrInsertComputed(service, () => ({ example: `${id}: ${reason}`, endpoints: new Set() }))
+        .endpoints.add(index)
     }
   }
   return [...byService].map(([service, { example, endpoints }]) => {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { KeptToken } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import type { FoundNote } from '@windrose/fleet'
@@ -55,11 +55,11 @@ function outlineTokens(kept: readonly KeptToken[]): Outlines {
 
 /** The order of the texts does not count. */
 function digestOf(texts: readonly string[]): string {
-  return createHash('sha256').update(texts.toSorted().join()).digest('hex').slice(0, 16)
+  return hash('sha256', texts.toSorted().join(), 'hex').slice(0, 16)
 }
 
 function compareTokens(servers: ReadonlyMap<string, Outlines>, nowMs: number): readonly FoundNote[] {
-  if (new Set([...servers.values()].map(({ digest }) => digest)).size <= 1) return []
+  if (new Set(servers.values().map(({ digest }) => digest)).size <= 1) return []
   const valid = [...servers.values()].flatMap(({ tokens }) => tokens.filter(({ endsAt = Infinity }) => endsAt > nowMs))
   return [...servers.keys()].sort().flatMap((machine) => {
     const has = new Set(servers.get(machine)!.tokens.map(({ id }) => id))

@@ -67,9 +67,7 @@ function serialOf(answers: readonly Rr[], apex: Name): number | undefined {
 }
 
 function keysIn(answers: readonly Rr[]): readonly string[] {
-  return answers
-    .flatMap(({ rtype, rdata }) => (rtype === Rtype.DNSKEY ? [Buffer.from(rdata).toString('hex')] : []))
-    .sort()
+  return answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.DNSKEY ? [rdata.toHex()] : [])).sort()
 }
 
 const ANSWER_MS = 3000

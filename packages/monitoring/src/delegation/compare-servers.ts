@@ -11,7 +11,7 @@ export function compareServers(
   const zone = formatName(apex)
   const answering = states.filter(({ udp }) => udp === undefined)
   const keys = recordsAt(zones, apex, Rtype.DNSKEY)
-    .map(({ rdata }) => Buffer.from(rdata).toString('hex'))
+    .map(({ rdata }) => rdata.toHex())
     .sort()
   return [
     ...states.flatMap((state) => checkAlone(state, zone)),

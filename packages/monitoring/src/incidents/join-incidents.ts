@@ -18,7 +18,7 @@ export function joinIncidents(earlier: Incident, later: Incident): Incident {
     services: [...services.values()],
     full: [...earlier.full.filter(({ until = later.downAt }) => until < later.downAt), ...later.full],
     upAt: later.upAt,
-    isRemoved: later.isRemoved && [...services.values()].every(({ endedAs }) => endedAs === 'removed'),
+    isRemoved: later.isRemoved && services.values().every(({ endedAs }) => endedAs === 'removed'),
   }
 }
 

@@ -6,8 +6,7 @@ import { groupOverlapping } from './overlapping.ts'
 /** An incident as a receiver or a team sees it that is limited to some services: it ends when these have recovered. */
 export function limitTo(isChosen: ServiceChoice, incident: Incident): Incident | undefined {
   const known = LIMITED.getOrInsertComputed(incident, () => new WeakMap())
-  if (!known.has(isChosen)) known.set(isChosen, limit(isChosen, incident))
-  return known.get(isChosen)
+  return known.getOrInsertComputed(isChosen, () => limit(isChosen, incident))
 }
 
 const LIMITED = new WeakMap<Incident, WeakMap<ServiceChoice, Incident | undefined>>()

@@ -25,7 +25,10 @@ export class BrokenPaths {
 
   /** An agent without a disk forgets at its restart that it has reached an address, so the servers must remember. */
   get saved(): readonly Path[] {
-    return [...this.#broken.values()].map(({ vantage, id }) => ({ vantage, id }))
+    return this.#broken
+      .values()
+      .map(({ vantage, id }) => ({ vantage, id }))
+      .toArray()
   }
 
   async find(fleet: Fleet, slice: TimeSlice): Promise<readonly EndpointFault[]> {

@@ -49,7 +49,7 @@ export class UnreliablePaths {
     const hearsAll = voting === known
     // A path that loses packets also loses the votes of the other side for a while.
     const isUnheard = ({ vantage }: Path): boolean => !hearsAll && !voters.some((one) => one.vantage === vantage)
-    const next = new Map([...this.#paths].filter(([, path]) => isUnheard(path)))
+    const next = new Map(this.#paths.entries().filter(([, path]) => isUnheard(path)))
     const ties = new Ties(fleet, voters)
     for (const voter of voters) {
       const { vantage, key = '', sampled } = voter

@@ -84,9 +84,8 @@ export function groupZones({ served }: Server): readonly ZoneGroup[] {
     const names = hostsIn(recordsAt(zones, owner, Rtype.NS), owner)
       .map((name) => formatName(name).toLowerCase())
       .sort()
-    const group = groups.get(names.join()) ?? { zones: [], names }
+    const group = groups.getOrInsert(names.join(), { zones: [], names })
     group.zones.push(apex)
-    groups.set(names.join(), group)
   }
   return [...groups.values()]
 }

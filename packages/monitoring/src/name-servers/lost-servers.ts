@@ -39,7 +39,10 @@ export class LostServers {
   /** Remembers which vantages get answers. */
   update(all: readonly AddressResults[]): void {
     const present = all.map(({ address, results }) => {
-      const passing = [...results.keys()].filter((vantage) => results.get(vantage))
+      const passing = results
+        .keys()
+        .filter((vantage) => results.get(vantage))
+        .toArray()
       return [address, [...new Set([...(this.#reachedBy[address] ?? []), ...passing])]] as const
     })
     // After a restart, the address of a host outside the zones is missing until a resolver answers.

@@ -73,7 +73,7 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
   }
 
   function isAlone(all: readonly AddressResults[]): boolean {
-    return all.every(({ results }) => [...results.keys()].every((vantage) => vantage === self.vantage))
+    return all.every(({ results }) => results.keys().every((vantage) => vantage === self.vantage))
   }
 
   /** One bad path between two servers gives the same results as two closed firewalls. */
@@ -91,7 +91,10 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
 
   /** A vantage that has never reached an address may just lack the path: it may be behind NAT, or have port 53 blocked. */
   function keepWitnesses(one: AddressResults): AddressResults {
-    return { ...one, results: new Map([...one.results].filter(([vantage]) => lost.wasReached(one.address, vantage))) }
+    return {
+      ...one,
+      results: new Map(one.results.entries().filter(([vantage]) => lost.wasReached(one.address, vantage))),
+    }
   }
 
   function report(): void {

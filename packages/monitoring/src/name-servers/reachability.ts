@@ -72,11 +72,11 @@ function vote(
   if (voters.length === 0) return undefined
   const failing = voters.filter((vantage) => !results.get(vantage))
   // Its own answer is no sign of a repair when the other vantages go silent.
-  if (failing.length === 0 && !voters.some(isAway) && [...reachedBy].some(isAway)) return wasReachable
+  if (failing.length === 0 && !voters.some(isAway) && reachedBy.values().some(isAway)) return wasReachable
   if (failing.length === 1) {
     const hasLostIt = reachedBy.has(failing[0]!)
     // Behind NAT, a server may never reach its own address. That is no news when the other vantages go silent.
-    if (voters.length === 1 && !hasLostIt && [...reachedBy].some(isAway)) return undefined
+    if (voters.length === 1 && !hasLostIt && reachedBy.values().some(isAway)) return undefined
     // The one that still gets answers may be the name server itself.
     if (voters.length === 2 && hasLostIt && homes.length === 0) return false
   }

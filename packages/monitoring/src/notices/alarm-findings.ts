@@ -46,7 +46,7 @@ export class AlarmFindings {
 
   #noteNamed(alarms: readonly Alarm[], unreliable: readonly Finding[]): void {
     const present = new Set([...alarms, ...unreliable].map(({ service }) => service))
-    const named = new Map([...this.#named].filter(([service]) => present.has(service)))
+    const named = new Map(this.#named.entries().filter(([service]) => present.has(service)))
     for (const { service, pools = [] } of alarms) if (!named.get(service)?.length) named.set(service, pools)
     this.#named = named
   }

@@ -37,7 +37,7 @@ export class AlertWatch {
     this.#evidence = new Map(open.map((one) => [one.id, this.#evidence.get(one.id) ?? findEvidence(this.#fleet, one)]))
     const latest = new Map<string, Alert>()
     for (const incident of incidents) {
-      if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
+      latest.getOrInsert(incident.site, { kind: 'site_down', subject: incident.site, incident })
     }
     return latest
   }

@@ -110,13 +110,14 @@ function withHeading(
 /** Lists each pool and each set of clients once. */
 function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
   const sorted = HARM_KINDS.flatMap((kind) => harms.filter((one) => one.kind === kind))
-  return [...Map.groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`).values()].map(
-    (same) => ({
+  return Map.groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`)
+    .values()
+    .map((same) => ({
       ...same[0]!,
       isNew: same.some(({ isNew }) => isNew),
       isFlapping: same.some(({ isFlapping }) => isFlapping),
-    }),
-  )
+    }))
+    .toArray()
 }
 
 function formatDoubt(seenFrom: readonly string[]): string {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { minOf } from '@windrose/system'
 import type { HurtService, Incident } from '../incidents/incident.ts'
 import { isOngoing, type Period } from '../incidents/periods.ts'
@@ -47,7 +47,7 @@ export function hasNoAddress(harms: readonly Harm[]): boolean {
 
 /** Saved notices have these keys, so they must not change. */
 export function harmKey(subject: string, kind: Harm['kind'], group = ''): string {
-  return createHash('sha256').update(`${subject} ${kind} ${group}`).digest('base64url').slice(0, 8)
+  return hash('sha256', `${subject} ${kind} ${group}`, 'base64url').slice(0, 8)
 }
 
 /**

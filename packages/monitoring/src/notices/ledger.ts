@@ -81,7 +81,7 @@ export class Ledger extends Value<SentNotices> {
   /** The topics that are unresolved, by receiver. */
   get openTopics(): ReadonlyMap<string, readonly string[]> {
     const byReceiver = Map.groupBy(this.#open.keys(), receiverIn)
-    return new Map([...byReceiver].map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
+    return new Map(byReceiver.entries().map(([receiver, keys]) => [receiver, keys.map(topicIn)]))
   }
 
   get #open(): ReadonlyMap<string, readonly Entry[]> {

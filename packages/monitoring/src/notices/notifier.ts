@@ -127,7 +127,7 @@ export class Notifier {
   *#channels(present: (target: NotifyTarget) => Iterable<string>, isAboutSites: boolean): Generator<Channel> {
     this.sent.hear()
     const receivers = new Map(this.#configuration.notify.map((target) => [nameOf(target), target]))
-    this.#topics = new Map([...receivers.keys()].map((receiver) => [receiver, this.#topics.get(receiver) ?? new Map()]))
+    this.#topics = new Map(receivers.keys().map((receiver) => [receiver, this.#topics.get(receiver) ?? new Map()]))
     const { openTopics } = this.sent
     let sender: Sender | undefined
     for (const [receiver, target] of receivers) {
@@ -159,7 +159,7 @@ export class Notifier {
     const isTold = (key: string): boolean => topic.isOpen(sent) && topic.harms.isKnown(key)
     const own = findings.filter((one) => receivesFinding(target, about.kind, one, this.#configuration))
     const chosen = new Set(own.filter((one) => isTold(one.key) || (one.isDue && !isCovered(one))))
-    const keys = new Set([...chosen].map(({ key }) => key))
+    const keys = new Set(chosen.values().map(({ key }) => key))
     // Another page has these clients, so they are no news. But the end of this one would say that they are served.
     const parts = own.flatMap((one) => {
       const key = one.partOf
@@ -322,8 +322,8 @@ export class Notifier {
 /** The topics of a receiver whose mail is on its way, and those whose news such a mail may name. */
 function listMailed(target: NotifyTarget, topics: ReadonlyMap<string, Topic> = new Map()): readonly string[] {
   if (!formatOf(target).isMail) return []
-  const mailed = new Set([...topics.values()].filter(({ isSending, hasStalled }) => isSending && !hasStalled))
-  const isShared = [...mailed].some(({ isSharing }) => isSharing)
+  const mailed = new Set(topics.values().filter(({ isSending, hasStalled }) => isSending && !hasStalled))
+  const isShared = mailed.values().some(({ isSharing }) => isSharing)
   const mayBeNamed = ({ alert, harms }: Topic): boolean =>
     isShared && harms.news.length > 0 && sharesPages(target, alert!.kind)
   return [...topics].flatMap(([name, topic]) => (mailed.has(topic) || mayBeNamed(topic) ? name : []))

@@ -56,7 +56,7 @@ export function findOver(
   if (lasting.size === 0) return []
   // A harm without an alert is about to get one. Until then it may be in any: the sides of a split give one number to different harms.
   const told = keysIn(open)
-  if ([...lasting].some((key) => !told.has(key) && !shared?.has(key))) return []
+  if (lasting.values().some((key) => !told.has(key) && !shared?.has(key))) return []
   const unconfirmed = attempts.filter((update) => !open.some((one) => one.update === update))
   return [
     ...open.filter((one) => !keysOf(one).some((key) => lasting.has(key))),

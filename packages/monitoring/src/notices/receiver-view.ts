@@ -66,9 +66,10 @@ export function followFindings(
   at: number,
 ): Alert | undefined {
   const open = before?.incident.upAt === undefined ? before?.incident : undefined
-  const findings = [...Map.groupBy(found, ({ key }) => key).values()].map((same) =>
-    same.length === 1 ? same[0]! : { ...same[0]!, services: same.map(({ service }) => service) },
-  )
+  const findings = Map.groupBy(found, ({ key }) => key)
+    .values()
+    .map((same) => (same.length === 1 ? same[0]! : { ...same[0]!, services: same.map(({ service }) => service) }))
+    .toArray()
   const [first] = findings
   if (first === undefined) {
     const over = (before?.findings ?? []).map((one) => ({ ...one, isOver: true }))

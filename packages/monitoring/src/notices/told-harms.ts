@@ -38,7 +38,7 @@ export class ToldHarms {
 
   /** Whether the receiver was told that something flaps, and that has not calmed down yet. */
   get hasFlapping(): boolean {
-    return [...this.#byKey.values()].some(({ times }) => times >= FLAPPING_TIMES)
+    return this.#byKey.values().some(({ times }) => times >= FLAPPING_TIMES)
   }
 
   /** The keys of the harms that are present, or that flap. */
@@ -141,18 +141,16 @@ export class ToldHarms {
   }
 
   #of(key: string, now: LivedTime): Told {
-    if (!this.#byKey.has(key))
-      this.#byKey.set(key, {
-        isKnown: false,
-        times: 0,
-        toldAt: now,
-        isPresent: false,
-        presentAt: now,
-        presentSince: now,
-        openAt: now,
-        waitedMs: 0,
-      })
-    return this.#byKey.get(key)!
+    return this.#byKey.getOrInsert(key, {
+      isKnown: false,
+      times: 0,
+      toldAt: now,
+      isPresent: false,
+      presentAt: now,
+      presentSince: now,
+      openAt: now,
+      waitedMs: 0,
+    })
   }
 }
 

@@ -32,8 +32,7 @@ export class AnswerRates {
       const more = answers - known(service, site, i)
       if (more <= 0) continue
       const pool = `${service}/${site}`
-      const rates = this.#rates.get(pool) ?? new Float32Array(KEPT)
-      this.#rates.set(pool, rates)
+      const rates = this.#rates.getOrInsertComputed(pool, () => new Float32Array(KEPT))
       rates[place] = more / seconds
     }
     this.#pools = pools

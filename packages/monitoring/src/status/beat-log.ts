@@ -33,8 +33,7 @@ export class BeatLog {
       const { vantage, name, counted } = voter
       const states = this.#statesOf(voter)
       const key = `${vantage}/${name}`
-      const failed = this.#failed.get(key) ?? new Set()
-      this.#failed.set(key, failed)
+      const failed = this.#failed.getOrInsertComputed(key, () => new Set())
       for (const id of counted?.failed ?? []) failed.add(id)
       const before = last?.ids === ids ? last.states.get(key) : undefined
       if (before !== undefined && Buffer.compare(before, states) === 0) continue

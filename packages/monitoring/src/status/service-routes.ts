@@ -107,17 +107,17 @@ function countPools(
   )
   for (const { endpoint, service, site } of endpoints) {
     const cell = healthOf(health, endpoint.index)
-    const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
-    pools[service]!.set(site, pool)
+    const pool = pools[service]!.getOrInsert(site, { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 })
     pool.endpoints++
     if (isHealthy(cell)) pool.up++
     if (cell.state === 'down') pool.down++
     if (cell.state === 'passive') pool.passive = (pool.passive ?? 0) + 1
   }
   return pools.map((own, i) =>
-    [...own.values()].map((pool) =>
-      avoided.has(`${services[i]!.name}/${pool.site}`) ? { ...pool, isAvoided: true as const } : pool,
-    ),
+    own
+      .values()
+      .map((pool) => (avoided.has(`${services[i]!.name}/${pool.site}`) ? { ...pool, isAvoided: true as const } : pool))
+      .toArray(),
   )
 }
 
@@ -141,16 +141,19 @@ function describeService(
   const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
   const byId = new Map(fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
   const report = createReporter(fleet)
-  const endpoints = [...shown.values()].map((endpoint) => {
-    const own = byId.get(endpoint.id)!
-    const seen = report(own)
-      .seen()
-      .map(({ verdict, latencyMs = null, ...sight }) => {
-        const probes = beatLog.of(sight.vantage, sight.name, own)
-        return { ...sight, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
-      })
-    return { ...endpoint, seen }
-  })
+  const endpoints = shown
+    .values()
+    .map((endpoint) => {
+      const own = byId.get(endpoint.id)!
+      const seen = report(own)
+        .seen()
+        .map(({ verdict, latencyMs = null, ...sight }) => {
+          const probes = beatLog.of(sight.vantage, sight.name, own)
+          return { ...sight, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
+        })
+      return { ...endpoint, seen }
+    })
+    .toArray()
   return {
     service: name,
     ...namesOf(server)[index]!,
@@ -172,8 +175,11 @@ function checksOf(
 ): ServiceBody['checks'] {
   const positions = [...endpoints].flatMap((endpoint) => [...endpoint.positions.values()])
   const checks = new Map(positions.map((position) => [targets[position]!.check.name, targets[position]!.check]))
-  return [...checks.values()].map(({ name, type, intervalMs, fall, rise }) => ({
-    ...{ name, type, fall, rise },
-    intervalSeconds: intervalMs / 1000,
-  }))
+  return checks
+    .values()
+    .map(({ name, type, intervalMs, fall, rise }) => ({
+      ...{ name, type, fall, rise },
+      intervalSeconds: intervalMs / 1000,
+    }))
+    .toArray()
 }

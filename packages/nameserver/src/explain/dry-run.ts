@@ -135,8 +135,10 @@ function listDraws({ variants }: Decision): readonly { readonly draw: number; re
   for (const variant of variants) {
     const key = variant.turn?.circle ?? variant
     // The middle of the variant's range of draws.
-    if (!draws.has(key)) draws.set(key, { draw: Math.floor((sum + variant.share / 2) * DRAW_RANGE), share: 0 })
-    draws.get(key)!.share += variant.share
+    draws.getOrInsertComputed(key, () => ({
+      draw: Math.floor((sum + variant.share / 2) * DRAW_RANGE),
+      share: 0,
+    })).share += variant.share
     sum += variant.share
   }
   return [...draws.values()]

@@ -66,15 +66,12 @@ export function composeBodies(zones: ZoneSet, kept?: KeptBodies): BlockList {
   // The zones of a hoster all name the same few hosts.
   const described = new Map<string, string>()
   const describe = (host: string): string => {
-    if (!described.has(host))
-      described.set(
-        host,
-        describeHost(
-          zones,
-          Uint8Array.from(host, (one) => one.charCodeAt(0)),
-        ),
-      )
-    return described.get(host)!
+    return described.getOrInsertComputed(host, () =>
+      describeHost(
+        zones,
+        Uint8Array.from(host, (one) => one.charCodeAt(0)),
+      ),
+    )
   }
   const images = [...openZones(zones)].map((image, zone) => {
     const key = `bodies ${keys[zone] ?? zone}`

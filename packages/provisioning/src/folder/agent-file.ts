@@ -48,7 +48,10 @@ export function readAgentFile(text: string): { readonly options: string; readonl
 
 /** The values of an option, such as `store`. */
 export function valuesOf(options: string, name: string): string[] {
-  return [...options.matchAll(patternOf(name))].map(([, value]) => value!)
+  return options
+    .matchAll(patternOf(name))
+    .map(([, value]) => value!)
+    .toArray()
 }
 
 export function withoutOption(options: string, name: string): string {

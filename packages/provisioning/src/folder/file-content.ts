@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { decodeText, isUtf16 } from '@windrose/system'
 
 /* Git and editors on Windows give the files of a folder CRLF and a byte order mark. */
@@ -10,7 +10,7 @@ export function digestOf(content: Uint8Array): string {
 }
 
 export function hashOctets(content: Uint8Array): string {
-  return createHash('sha256').update(content).digest('hex')
+  return hash('sha256', content, 'hex')
 }
 
 /** What to install at a path below /etc. Redis, systemd, OpenSSL and the kernel need plain text; all other files stay as they are. */

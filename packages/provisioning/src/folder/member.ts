@@ -1,4 +1,4 @@
-import { createHash, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
+import { generateKeyPairSync, hash, type KeyObject, randomBytes } from 'node:crypto'
 import type { EntryWriter } from '@windrose/system'
 import { type FleetKeys, formatFleetKeys } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
@@ -45,7 +45,7 @@ export function randomSecret(): string {
 
 /** As Redis wants it in a rule. */
 export function hashPassword(password: string): string {
-  return createHash('sha256').update(password).digest('hex')
+  return hash('sha256', password, 'hex')
 }
 
 export interface DesignedServer {

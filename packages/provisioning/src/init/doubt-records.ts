@@ -15,7 +15,7 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
   const owners = Map.groupBy(records, ownerOf)
   const answersOf = (group: readonly ExportedRecord[]): number =>
     new Set(group.filter(isAddress).map((one) => isAlias(one) && targetOf(one))).size
-  const answers = new Map([...owners].map(([owner, group]) => [owner, answersOf(group)]))
+  const answers = new Map(owners.entries().map(([owner, group]) => [owner, answersOf(group)]))
   // A wildcard of the apex matches every slip too, so it proves nothing.
   const answersAt = (host: string): boolean =>
     owners.has(host) ||
@@ -54,7 +54,10 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
 
 /** The names above a host name, nearest first. */
 export function parentsOf(host: string): string[] {
-  return [...host.matchAll(/\./g)].map(({ index }) => host.slice(index + 1))
+  return host
+    .matchAll(/\./g)
+    .map(({ index }) => host.slice(index + 1))
+    .toArray()
 }
 
 /** Whether the record decides which addresses its name has. */

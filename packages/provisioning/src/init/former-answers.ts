@@ -95,7 +95,10 @@ export function isWwwTheApex(former: FormerAnswers, zone: string): boolean {
   if (apex.path.some((host) => www.path.includes(host))) return true
   const apexValues = groupValues(apex)
   const wwwValues = groupValues(www)
-  const shared = [...apexValues.keys()].filter((rtype) => wwwValues.has(rtype))
+  const shared = apexValues
+    .keys()
+    .filter((rtype) => wwwValues.has(rtype))
+    .toArray()
   return shared.length > 0 && shared.every((rtype) => apexValues.get(rtype) === wwwValues.get(rtype))
 }
 
@@ -104,5 +107,5 @@ function groupValues({ records = [] }: FormerAnswer): Map<number, string> {
   const groups = Map.groupBy(records, (record) => (isPointer(record) ? Rtype.CNAME : record.rtype))
   const formatValues = (group: readonly ExportedRecord[]): string =>
     [...new Set(group.map((record) => targetOf(record) ?? record.rdata.toHex()))].sort().join(' ')
-  return new Map([...groups].map(([rtype, group]) => [rtype, formatValues(group)]))
+  return new Map(groups.entries().map(([rtype, group]) => [rtype, formatValues(group)]))
 }

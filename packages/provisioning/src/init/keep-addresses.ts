@@ -24,7 +24,7 @@ export interface KeptAddresses {
 export function keepAddresses(records: readonly ExportedRecord[], moving: MovingZone): KeptAddresses {
   const servers = new Set(records.filter(namesServer).map(targetOf))
   const pinned = new Set(records.filter((record) => meansMachine(moving, record, servers)))
-  const pinnedNames = [...new Set([...pinned].map(ownerOf))]
+  const pinnedNames = [...new Set(pinned.values().map(ownerOf))]
   const work: Work = {
     ...moving,
     targets: new Set(records.map(targetOf)),

@@ -44,7 +44,10 @@ export async function gather(
   const { name, sight } = named[0]!
   if (sight.status === undefined) throw new CommandFailure(`no server runs on ${name}: name a running one first`)
   const revision = await fetchRevision(sight.shell)
-  const listed = [...sight.keys.keys()].map((writer) => readWriterKey(writer)!)
+  const listed = sight.keys
+    .keys()
+    .map((writer) => readWriterKey(writer)!)
+    .toArray()
   const leftOut = listed.filter((one) => one.kind === 'agent' && writerKey(one) !== writerKey(agentAt(one.vantage)))
   const members = listed.filter((one) => !leftOut.includes(one))
   if (members.length > INIT_LIMITS.servers + INIT_LIMITS.agents)

@@ -14,12 +14,8 @@ import { lastLines, Mark, quote, type Reply, SSH_LIMITS, SshSession } from './ss
 
 /** Runs `work` with connections that last until it ends. */
 export async function withLogins<T>(work: (logins: Logins) => Promise<T>): Promise<T> {
-  const logins = new Logins()
-  try {
-    return await work(logins)
-  } finally {
-    logins.close()
-  }
+  using logins = new Logins()
+  return await work(logins)
 }
 
 /** One connection to each machine, through the user's own `ssh`. Firewalls limit logins, and a key may need a touch for each. */
@@ -64,7 +60,7 @@ export class Logins {
     throw new CommandFailure(reason + advice, ExitCode.unreachable)
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     for (const shell of this.#shells.values()) shell.close()
   }
 

@@ -69,12 +69,8 @@ export class SshSession {
   /** Sends something, and waits for the next mark. */
   async exchange(sent: string | Uint8Array, mark: Mark, minutes: number = SSH_LIMITS.minutes): Promise<Reply> {
     this.#child.stdin.write(sent)
-    const timer = setTimeout(() => this.close(`no reply within ${minutes} min`), minutes * 60_000)
-    try {
-      return await this.#readUntil(mark)
-    } finally {
-      clearTimeout(timer)
-    }
+    using _timer = setTimeout(() => this.close(`no reply within ${minutes} min`), minutes * 60_000)
+    return await this.#readUntil(mark)
   }
 
   /** A script that has begun runs to its end. */

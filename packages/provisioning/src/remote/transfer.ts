@@ -30,7 +30,7 @@ export function textIn(files: Files, path: string): string {
 
 /** The hash of each file, by its path. */
 export function digestsOf(files: Files): Record<string, string> {
-  return Object.fromEntries([...files].map(([path, { content }]) => [path, digestOf(content)]))
+  return Object.fromEntries(files.entries().map(([path, { content }]) => [path, digestOf(content)]))
 }
 
 export function loadFiles(files: readonly FolderFile[]): Map<string, CarriedFile> {

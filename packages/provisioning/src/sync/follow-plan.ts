@@ -24,7 +24,7 @@ export async function followPlan(
   const isSpare = (member: FolderMember): boolean => plan.findings.unwell.includes(member) && !needed.includes(member)
   const mustStop = (task: Task): boolean =>
     !(task.kind === 'tokens' || (task.kind === 'tell' && task.telling.change.joins === undefined)) &&
-    [...failures.keys()].some((one) => !isSpare(one) || !FOR_JOINING.includes(task.kind))
+    failures.keys().some((one) => !isSpare(one) || !FOR_JOINING.includes(task.kind))
   for (const step of plan.steps) {
     const { task } = step
     if (task !== undefined) {

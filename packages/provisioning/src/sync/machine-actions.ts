@@ -22,12 +22,14 @@ export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<vo
   const filed = loadFiles(readMachineFolder(machine.folder).files)
   const shared = await fetchShared(machine, filed, plan)
   // A server joins with the DNSSEC keys that are in use. It gets others as all servers do, by a reload.
-  const own = new Map([...filed].filter(([path]) => plan.model === undefined || !isZoneKey(path) || shared.has(path)))
+  const own = new Map(
+    filed.entries().filter(([path]) => plan.model === undefined || !isZoneKey(path) || shared.has(path)),
+  )
   const installed = new Map([...own, ...shared])
-  const files = new Map([...installed].map(([path, file]) => [sourceOf('', path), file]))
+  const files = new Map(installed.entries().map(([path, file]) => [sourceOf('', path), file]))
   const digests = digestsOf(own)
   const inherited = new Map(
-    [...installed].filter(([path]) => isZoneKey(path) || isSetting(sourceOfCopy(machine, path) ?? '')),
+    installed.entries().filter(([path]) => isZoneKey(path) || isSetting(sourceOfCopy(machine, path) ?? '')),
   )
   writeProgress(machine.folder, { agreed: { ...digests, ...digestsOf(inherited) }, phase: machine.phase ?? 'founding' })
   // With this record, a later `setup` of the folder takes the shared files for edits of the machine, and keeps them.

@@ -105,7 +105,7 @@ export class Membership {
   }
 
   #trustsRemoved({ sight: { keys } }: SeenMachine): boolean {
-    return [...this.#removed].some((identity) => {
+    return this.#removed.values().some((identity) => {
       const member = readWriterKey(identity.split(' ')[0]!)
       return member !== undefined && identitiesOf(member, keys).includes(identity)
     })
@@ -135,7 +135,7 @@ export class Membership {
   }
 
   #isLeaving(identity: string): boolean {
-    return this.#removed.has(identity) || [...this.#leaving.values()].some((some) => some.includes(identity))
+    return this.#removed.has(identity) || this.#leaving.values().some((some) => some.includes(identity))
   }
 
   #staying(member: Member, { sight }: SeenMachine): readonly string[] {
@@ -144,7 +144,10 @@ export class Membership {
 
   /** Two servers of one name share a host name and a Redis user, even at different vantages. */
   #stayingByName(name: string, lister: SeenMachine): readonly string[] {
-    const listed = [...lister.sight.keys.keys()].map((writer) => readWriterKey(writer)!)
+    const listed = lister.sight.keys
+      .keys()
+      .map((writer) => readWriterKey(writer)!)
+      .toArray()
     return listed.filter((one) => machineOf(one) === name).flatMap((one) => this.#staying(one, lister))
   }
 

@@ -45,7 +45,7 @@ export function isInForce(dir: string, { texts }: Revision): boolean {
   const { main, others } = layOutRevision(packed)
   const own = new Map([...others, [FLEET_FILE, main]])
   const bodyOf = (text = ''): string => linesOf(text.replace(/^(#.*\r?\n)+/, ''))
-  return own.size === texts.size && [...own].every(([name, text]) => bodyOf(text) === bodyOf(texts.get(name)))
+  return own.size === texts.size && own.entries().every(([name, text]) => bodyOf(text) === bodyOf(texts.get(name)))
 }
 
 function linesOf(text: string): string {
@@ -85,7 +85,7 @@ export function editRevision(
     })
   // The records of a namesake are removed and added again, which may only move them.
   const changed = new Map(
-    [...edited].filter(([file, text]) => text !== texts.get(file) && linesOf(text) !== linesOf(texts.get(file)!)),
+    edited.entries().filter(([file, text]) => text !== texts.get(file) && linesOf(text) !== linesOf(texts.get(file)!)),
   )
   const remnants = moves
     .filter((move) => rankOf(move) === 2 && move.member.kind === 'server')
@@ -147,7 +147,7 @@ async function publish(shell: Shell, top: string, { edit, isInFolder, reason }: 
   const revision = await fetchRevision(shell)
   const changed = edit(revision)
   if (changed.size === 0) return
-  const files = new Map([...changed].map(([path, text]) => [`edited/${path}`, { content: octetsOfText(text) }]))
+  const files = new Map(changed.entries().map(([path, text]) => [`edited/${path}`, { content: octetsOfText(text) }]))
   const script = `pulled=$(windrose config pull "$dir/pulled" --json)
 echo "$pulled" | grep -qF ${quote(`"head": ${JSON.stringify(revision.body.head)}`)} || { echo "another apply came in between"; exit 1; }
 cp -rT "$dir/edited" "$dir/pulled"

@@ -26,7 +26,7 @@ export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   const targets = new Map<string, ProbeTarget>()
   for (const { parts } of servers) {
     const { targets: wanted, list } = readPublished(parts.get('checks')?.body)
-    if (!lists.has(list.hash)) lists.set(list.hash, list)
+    lists.getOrInsert(list.hash, list)
     for (const target of wanted) {
       if (!isProbeTarget(target)) continue
       const known = targets.get(target.id)

@@ -38,7 +38,11 @@ export class SourceTargets {
     let isRedefined = false
     for (const id of this.#readChanged(servers)) {
       const known = this.#targets.get(id)
-      const wanted = [...this.#readers.values()].map((reader) => reader.get(id)).filter(isProbeTarget)
+      const wanted = this.#readers
+        .values()
+        .map((reader) => reader.get(id))
+        .filter(isProbeTarget)
+        .toArray()
       const target = wanted.find(hasNames) ?? wanted[0]
       if (target === undefined) {
         if (this.#targets.delete(id)) dropped.push(known!)

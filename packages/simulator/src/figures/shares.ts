@@ -22,7 +22,10 @@ async function* estimateFigures(seed: number, maxMs: number): AsyncGenerator<str
   const scenes = Array.from({ length: 40 }, () => drawTrouble(draw, ['errors']))
   const results = (await playScenes(seed, scenes, forMs)).map(({ users, estimates }) => {
     const truth = users.failedShare(FAILS_AT, FAILS_AT + forMs)
-    const errors = [...estimates.all.values()].map(({ share }) => 100 * Math.abs(share - truth))
+    const errors = estimates.all
+      .values()
+      .map(({ share }) => 100 * Math.abs(share - truth))
+      .toArray()
     return { truth, error: Math.max(...errors) }
   })
   yield `the estimate of the worst server against the true share, over ${forMs / 60_000} min:`

@@ -75,7 +75,7 @@ export class Files {
 
   /** A copy of the files below a folder, as a backup has them. */
   copy(folder: string): Backup {
-    return new Map([...this.#files].filter(([path]) => path.startsWith(`${folder}/`)))
+    return new Map(this.#files.entries().filter(([path]) => path.startsWith(`${folder}/`)))
   }
 
   /** Replaces all files below a folder. */

@@ -39,7 +39,10 @@ export class SimulatedStore {
   }
 
   keys(): readonly string[] {
-    return [...(this.#frozen ?? this.#values).keys()].filter((key) => this.get(key) !== undefined)
+    return (this.#frozen ?? this.#values)
+      .keys()
+      .filter((key) => this.get(key) !== undefined)
+      .toArray()
   }
 
   /** The size of all its values. */
@@ -194,6 +197,9 @@ export function urlOf({ name }: Member): string {
 
 function writableKeys({ role, site: vantage, name }: Member): RegExp {
   const rules = role === 'agent' ? agentAcl('', { vantage, name }, WRITTEN_BY_AGENTS) : serverAcl('')
-  const patterns = [...rules.matchAll(/ ~windrose:\{\}:(\S+)/g)].map(([, pattern]) => pattern!.replace('*', '.*'))
+  const patterns = rules
+    .matchAll(/ ~windrose:\{\}:(\S+)/g)
+    .map(([, pattern]) => pattern!.replace('*', '.*'))
+    .toArray()
   return new RegExp(`^(${patterns.join('|')})$`)
 }

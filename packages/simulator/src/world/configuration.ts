@@ -1,4 +1,4 @@
-import { createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
+import { createPrivateKey, createPublicKey, hash, type KeyObject } from 'node:crypto'
 import { resolve } from 'node:path'
 import type { Grant } from '@windrose/config'
 import { formatFleetKeys, hashToken, writerKey } from '@windrose/system'
@@ -153,7 +153,7 @@ function withLayoutKeys({ hasDownAfter, keepsConnections }: Layout, check: objec
 
 /** The same key in each history. */
 function keyOf({ name }: Member): KeyObject {
-  const key = Buffer.concat([PRIVATE_DER, createHash('sha256').update(name).digest()])
+  const key = Buffer.concat([PRIVATE_DER, hash('sha256', name, 'buffer')])
   return createPrivateKey({ key, format: 'der', type: 'pkcs8' })
 }
 

@@ -78,9 +78,9 @@ const queries = new Map<string, Uint8Array>()
 
 function queryFor(label: string, qtype: number): Uint8Array {
   const key = `${label} ${qtype}`
-  const known =
-    queries.get(key) ?? composeMessage(queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype, id: 1 }))
-  queries.set(key, known)
+  const known = queries.getOrInsertComputed(key, () =>
+    composeMessage(queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype, id: 1 })),
+  )
   return known
 }
 

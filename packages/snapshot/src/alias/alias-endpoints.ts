@@ -98,7 +98,7 @@ export class AliasEndpoints {
           mark,
         })
     }
-    this.#served = new Map([...this.#last.values()].map(({ alias, addresses }) => [alias.endpoint.id, addresses]))
+    this.#served = new Map(this.#last.values().map(({ alias, addresses }) => [alias.endpoint.id, addresses]))
     return this.#last
   }
 
@@ -107,6 +107,6 @@ export class AliasEndpoints {
     if (empty.size === 0) return empty
     const usable = this.configuration.endpoints.filter((one) => one.endpoint.weight > 0 && !empty.has(one))
     const services = new Set(usable.map(({ service }) => service))
-    return new Set([...empty].filter(({ service }) => services.has(service)))
+    return new Set(empty.values().filter(({ service }) => services.has(service)))
   }
 }

@@ -89,8 +89,7 @@ export class Geographies {
   places(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs'] = []): Places | CompileRefusal {
     const learnt = mapSpecs.find((spec) => spec.learnt !== undefined)?.learnt
     const key = keyOf(files, `${[...new Set(areasOf(mapSpecs).map(matcherKey))].sort()} ${learnt?.hash}`)
-    const places = this.#places.get(key) ?? openPlaces(files, mapSpecs)
-    this.#places.set(key, places)
+    const places = this.#places.getOrInsertComputed(key, () => openPlaces(files, mapSpecs))
     return places
   }
 }

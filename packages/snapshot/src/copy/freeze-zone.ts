@@ -62,9 +62,12 @@ function recordsOf(owner: Name, service: Service, mayBeCname: boolean, runTime: 
     return [{ ...record, rtype: Rtype.CNAME, rdata: heaviest.target }]
   }
   const addresses = new Map([...written, ...runTime(addressesKey(service))].map((one) => [`${one}`, one]))
-  return [...addresses.values()].map((rdata) => ({
-    ...record,
-    rtype: rdata.length === 4 ? Rtype.A : Rtype.AAAA,
-    rdata,
-  }))
+  return addresses
+    .values()
+    .map((rdata) => ({
+      ...record,
+      rtype: rdata.length === 4 ? Rtype.A : Rtype.AAAA,
+      rdata,
+    }))
+    .toArray()
 }

@@ -115,7 +115,10 @@ function withFirstTier(service: Service): Service {
   const pools = service.pools.map(({ nested, ...pool }) =>
     nested === undefined ? pool : { ...pool, nested: { ...nested, service: withoutStandbys(nested.service) } },
   )
-  let chosen = [...pools.keys()].filter((i) => usualEndpoints({ ...service, pools: [pools[i]!] }).length > 0)
+  let chosen = pools
+    .keys()
+    .filter((i) => usualEndpoints({ ...service, pools: [pools[i]!] }).length > 0)
+    .toArray()
   let steps = [...service.steps]
   for (let step = steps.shift(); step?.kind === 'failover' || step?.kind === 'geo'; step = steps.shift()) {
     const { tiers } = step.kind === 'geo' ? step.areas[0]! : step

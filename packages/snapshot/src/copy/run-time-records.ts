@@ -43,7 +43,7 @@ export function usualEndpoints({ pools }: Service): readonly Endpoint[] {
 
 /** Whether a copy would be different with these records. */
 export function isOutdated({ used }: { readonly used: UsedRecords }, records: RunTimeRecords): boolean {
-  return [...used].some(([key, text]) => textOf(records.get(key)) !== text)
+  return used.entries().some(([key, text]) => textOf(records.get(key)) !== text)
 }
 
 export function textOf(rdatas: readonly Uint8Array[] = []): string {

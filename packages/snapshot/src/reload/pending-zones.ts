@@ -83,8 +83,11 @@ export class PendingZones {
    */
   refuse(texts: FileContents, { refusal, problems }: CompileRefusal, served: FileContents, at: number): void {
     const faulty = new Set(problems.filter(({ severity }) => severity === 'error').map(({ position }) => position.file))
-    const isKnown = [...texts.keys()].some((file) => faulty.has(file))
-    const refused = [...texts.keys()].filter((file) => !isKnown || faulty.has(file))
+    const isKnown = texts.keys().some((file) => faulty.has(file))
+    const refused = texts
+      .keys()
+      .filter((file) => !isKnown || faulty.has(file))
+      .toArray()
     for (const hasOld of [true, false]) {
       const files = refused.filter((file) => served.has(file) === hasOld)
       if (files.length === 0) continue

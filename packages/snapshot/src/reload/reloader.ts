@@ -327,7 +327,7 @@ function findMachineChanges(before: Configuration, after: Configuration): readon
 
 /** Whether a file that both have differs. The revision is no file. */
 function hasChanged(before: FileContents, after: FileContents): boolean {
-  return [...after].some(
-    ([path, octets]) => !path.includes('*') && Buffer.compare(before.get(path) ?? octets, octets) !== 0,
-  )
+  return after
+    .entries()
+    .some(([path, octets]) => !path.includes('*') && Buffer.compare(before.get(path) ?? octets, octets) !== 0)
 }

@@ -54,7 +54,10 @@ export async function changeChallenges(
  */
 export function findChallengeLimit({ fleet, host }: Server, author: string, count: number): string | undefined {
   const since = host.clock.wallMs() - DAY_MS
-  const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > since)
+  const known = fleet.challenges.set.made
+    .values()
+    .filter(({ expiresAt }) => expiresAt > since)
+    .toArray()
   const formatLimit = (whose: string, max: number): string =>
     `${whose} set ${max} records that ended less than a day ago: try again later`
   if (known.filter((one) => holderOf(one.author) === holderOf(author)).length + count > PER_AUTHOR_MAX)

@@ -77,7 +77,7 @@ export class SourceFailures {
       // A good list has come since, or there is no list that could be old.
       if (isReplaced || (registry.endpointsOf(key).length === 0 && now - at > FAILURE_MS)) this.#failures.delete(key)
     }
-    return new Map([...this.#failures].filter(([, { since, afterMs }]) => now - since >= afterMs))
+    return new Map(this.#failures.entries().filter(([, { since, afterMs }]) => now - since >= afterMs))
   }
 }
 

@@ -112,7 +112,7 @@ export class SourceWriter {
     if ('problem' in read) return read
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
-    const unforced = new Map([...lists].filter(([service]) => !isForced(listing, service)))
+    const unforced = new Map(lists.entries().filter(([service]) => !isForced(listing, service)))
     const after = new Map([...lists, ...this.#withHeld(listing, unforced, timeMs)])
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next)
@@ -141,10 +141,13 @@ export class SourceWriter {
   /** A grace period would bring the machines that another team has left behind into the answers. */
   #forcedOf({ site, source, lists, forced = new Set() }: Listing): ReadonlySet<string> {
     const { configuration } = this.#server.served.current.compiled
-    const leftBehind = [...lists.keys()].filter((service) => {
-      const known = this.registry.get(listKey({ service, site, source }))
-      return known !== undefined && isLeftBehind(configuration, known)
-    })
+    const leftBehind = lists
+      .keys()
+      .filter((service) => {
+        const known = this.registry.get(listKey({ service, site, source }))
+        return known !== undefined && isLeftBehind(configuration, known)
+      })
+      .toArray()
     return new Set([...forced, ...leftBehind])
   }
 
@@ -236,7 +239,7 @@ export class SourceWriter {
     }))
     const times = { graceMs, wallMs, offsetMs: registry.clock.offsetMs }
     const marked = markHeld(replacements, times, registry.viewHealth(), isWhole)
-    return new Map([...lists.keys()].map((service, i) => [service, marked[i]!]))
+    return new Map(lists.keys().map((service, i) => [service, marked[i]!]))
   }
 
   /** Returns an error message if these versions exceed the author's quota. A listing that adds no endpoints or names is always taken. */

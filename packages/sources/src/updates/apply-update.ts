@@ -42,8 +42,7 @@ export async function applyUpdate(update: Update, records: KeyRecords, inZone: Z
       return name
     }
     changes.push(change)
-    const list = lists.get(name) ?? records.read(name)
-    lists.set(name, list)
+    const list = lists.getOrInsertComputed(name, () => records.read(name))
     if (kind === 'delete') list.delete(records.textOf(change))
     else if (kind === 'delete_rrset') for (const text of rrsetOf(list, rtype)) list.delete(text)
     else {
@@ -101,7 +100,7 @@ function unmet(rcode: number, finding: string): UpdateRefusal {
 
 /** The same for records whose data differs only in the case of names. */
 function dataOf({ rtype, rdata }: Rr): string {
-  return Buffer.from(canonicalRdata(rtype, rdata)).toString('hex')
+  return canonicalRdata(rtype, rdata).toHex()
 }
 
 function rrsetOf(list: RecordList, rtype: number): readonly string[] {

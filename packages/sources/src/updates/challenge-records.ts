@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Server } from '@windrose/core'
 import { foldName, formatName, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
@@ -51,13 +51,15 @@ export class ChallengeRecords implements KeyRecords {
     const createdAt = host.clock.wallMs()
     const made = [...lists].flatMap(([name, list]) => {
       const known = this.read(name)
-      return [...list.keys()]
+      return list
+        .keys()
         .filter((value) => !known.has(value))
         .map((value) => {
           // Every server derives the same id, so a replay cannot bring back a record that was removed.
-          const id = createHash('sha256').update(`${mac} ${name} ${value}`).digest('hex').slice(0, 16)
+          const id = hash('sha256', `${mac} ${name} ${value}`, 'hex').slice(0, 16)
           return { id, name, value, author, createdAt, expiresAt: createdAt + LIFETIME_MS }
         })
+        .toArray()
     })
     const cleared = [...lists].flatMap(([name, list]) => this.#own(name).filter(({ value }) => !list.has(value)))
     const isLater = (one: Challenge): boolean => one.createdAt > signedBy && !this.#replays.isOwnChallenge(one.id)

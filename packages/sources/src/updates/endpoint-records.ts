@@ -141,7 +141,7 @@ export class EndpointRecords implements KeyRecords {
       names.set(key, withNames(names.get(key) ?? [], [hostNameOf(owner)]))
     }
     return new Map(
-      [...lists].map(([service, list]) => {
+      lists.entries().map(([service, list]) => {
         const known = new Map(this.#listed(service).map((one) => [one.address, one]))
         const endpoints = [...list].map(([address, rtype]): GivenEndpoint => {
           const before = known.get(address)
@@ -164,8 +164,7 @@ export class EndpointRecords implements KeyRecords {
     const gaining = new Set(changes.flatMap(({ kind, owner }) => (kind === 'add' ? hostNameOf(owner) : [])))
     for (const change of changes) {
       const service = this.listOf(change.owner) as string
-      const edit = edits.get(service) ?? { named: [], replaced: [], cleared: [] }
-      edits.set(service, edit)
+      const edit = edits.getOrInsert(service, { named: [], replaced: [], cleared: [] })
       if (change.kind === 'delete' && gaining.has(hostNameOf(change.owner))) edit.replaced.push(this.textOf(change))
       if (change.kind !== 'delete_rrset') edit.named.push(this.textOf(change))
       else

@@ -68,8 +68,7 @@ export class ReplayGuard {
   }
 
   #timesOf(list: ListVersion): { own: number; other: number } {
-    const times = this.#lists.get(list.key) ?? { own: 0, other: 0 }
-    this.#lists.set(list.key, times)
+    const times = this.#lists.getOrInsert(list.key, { own: 0, other: 0 })
     return times
   }
 }

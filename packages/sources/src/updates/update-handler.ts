@@ -38,7 +38,7 @@ export class UpdateHandler {
     const keyName = formatName(key.name).slice(0, -1)
     const signature = {
       keyName,
-      mac: Buffer.from(tsig.mac).toString('hex'),
+      mac: tsig.mac.toHex(),
       signedBy: (tsig.timers.readUIntBE(0, 6) + 1) * 1000,
     }
     const report = (outcome: UpdateOutcome): UpdateOutcome => {

@@ -37,7 +37,7 @@ export class FollowedZones {
 
   /** The transferred zone with this apex, in lower case with a final dot. */
   find(apex: string): SecondaryZone | undefined {
-    return [...this.#zones.values()].find(({ transfer }) => formatName(transfer.apex).toLowerCase() === apex)?.secondary
+    return this.#zones.values().find(({ transfer }) => formatName(transfer.apex).toLowerCase() === apex)?.secondary
   }
 
   #refreshNotified(): void {
@@ -98,9 +98,11 @@ export class FollowedZones {
 
   #findExpired(): void {
     const { expiredZones } = this.#server.loader
-    const expired = [...this.#zones.values()]
+    const expired = this.#zones
+      .values()
       .filter(({ secondary }) => secondary.isExpired)
       .map(({ transfer }) => formatName(transfer.apex))
+      .toArray()
     if (expired.join() !== expiredZones.current.join()) expiredZones.set(expired)
   }
 

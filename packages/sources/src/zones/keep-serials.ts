@@ -36,8 +36,9 @@ export function keepSerials(server: Server): void {
       const reports = parts.flatMap(({ server: { key }, body }) =>
         readContents(body, apex, now.seconds).map((one) => ({ ...one, isAlive: living.has(key) })),
       )
-      if (!zones.has(apex)) zones.set(apex, new SerialMemory({ own: content, others: [] }))
-      zones.get(apex)!.observe(content, { reports, isInformed, isClockWrong }, now)
+      zones
+        .getOrInsertComputed(apex, () => new SerialMemory({ own: content, others: [] }))
+        .observe(content, { reports, isInformed, isClockWrong }, now)
     }
     // A zone may return, as after a rollback. The clock then gives a greater serial, once it has passed the last one.
     for (const [apex, zone] of zones) if (!(apex in own) && zone.greatest < now.seconds) zones.delete(apex)

@@ -20,11 +20,10 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const summaries = new Map(configuration.zones.map((summary) => [apexKey(summary.apex), summary]))
   const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(formatName(transfer.apex)), transfer]))
   const copyOf = new Map(copies.map((copy) => [copy.apex, copy]))
-  const problems = new Map<string, ZoneBody['problems']>()
+  const problems = new Map<string, ZoneBody['problems'][number][]>()
   for (const { about, level, message, isSymptom } of fleet.problems.all) {
     if (isSymptom) continue
-    for (const zone of about.zones?.map(apexKey) ?? [])
-      problems.set(zone, [...(problems.get(zone) ?? []), { level, message }])
+    for (const zone of about.zones?.map(apexKey) ?? []) problems.getOrInsert(zone, []).push({ level, message })
   }
   const severity = (zone: string): number =>
     maxOf([0, ...(problems.get(zone) ?? []).map(({ level }) => (level === 'error' ? 2 : 1))])

@@ -82,7 +82,7 @@ export class SecondaryZone {
 
   /** Why a primary was not usable the last time; undefined if it was. */
   failureOf({ address, port }: ServerAddress): string | undefined {
-    return [...this.#failures].find(([one]) => one.address === address && one.port === port)?.[1]
+    return this.#failures.entries().find(([one]) => one.address === address && one.port === port)?.[1]
   }
 
   /** Whether no primary has answered for longer than the SOA's expire time (RFC 1035 3.3.13). */

@@ -39,7 +39,7 @@ function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix
   if (next.every((spread) => spread === undefined)) return mergeBuckets(base)
   const own = numberBuckets(base)
   const tables = new Map([...new Set(next)].map((spread) => [spread, spread && numberBuckets(spread)]))
-  const size = [...tables.values()].reduce((max, table) => Math.max(max, table?.length ?? BUCKETS), own.length)
+  const size = tables.values().reduce((max, table) => Math.max(max, table?.length ?? BUCKETS), own.length)
   const lanes = countLanes(base.variants.length)
   const rows = base.variants.map(({ endpoints }, i) => {
     const table = tables.get(next[i])
@@ -81,8 +81,7 @@ function mergeBuckets(spread: Spread): Spread {
   const positions = new Map<string, number>()
   const numbers = spread.variants.map((variant) => {
     const key = variantKey(variant)
-    if (!positions.has(key)) positions.set(key, positions.size)
-    return positions.get(key)!
+    return positions.getOrInsert(key, positions.size)
   })
   if (positions.size === numbers.length) return spread
   const merged = new Uint32Array(numberBuckets(spread)).map((number) => numbers[number]!)

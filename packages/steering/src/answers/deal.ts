@@ -27,9 +27,8 @@ export function deal<Item extends Shared>(hands: readonly Hand<Item>[]): readonl
   const decks = new Map<readonly Item[], Deck<Item>>()
   for (const { share, lists } of hands) {
     for (const items of lists) {
-      const deck = decks.get(items) ?? { items, total: 0, top: 0, used: 0 }
+      const deck = decks.getOrInsert(items, { items, total: 0, top: 0, used: 0 })
       deck.total += share
-      decks.set(items, deck)
     }
   }
   const dealt: Dealt<Item>[] = []

@@ -38,8 +38,7 @@ class Merged {
   /** Returns the position of the variant. */
   add(variant: Variant, share: number): number {
     const key = variantKey(variant)
-    const position = this.#positions.get(key) ?? this.variants.push({ ...variant, share: 0 }) - 1
-    this.#positions.set(key, position)
+    const position = this.#positions.getOrInsertComputed(key, () => this.variants.push({ ...variant, share: 0 }) - 1)
     this.variants[position]!.share += share
     return position
   }

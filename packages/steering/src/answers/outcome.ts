@@ -55,7 +55,7 @@ function splitAnswer(endpoints: readonly Endpoint[], groupOf: (endpoint: Endpoin
   if (groups.every((group) => group === groups[0])) return new Map([[groups[0] ?? NOBODY, 1]])
   const counts = new Map<number, number>()
   for (const group of groups.sort((a, b) => a - b)) counts.set(group, (counts.get(group) ?? 0) + 1)
-  return new Map([...counts].map(([group, count]) => [group, count / groups.length]))
+  return new Map(counts.entries().map(([group, count]) => [group, count / groups.length]))
 }
 
 /** Clients that are in one group before a change and in another one after it. Clients that stay are moves to their own group. */
@@ -91,11 +91,7 @@ function moveBuckets(
   for (let bucket = 0; bucket < size; bucket++) {
     const from = before[bucket >> shiftTo(before, size)]!
     const to = after[bucket >> shiftTo(after, size)]!
-    let row = counts.get(from)
-    if (row === undefined) {
-      row = new Map()
-      counts.set(from, row)
-    }
+    const row = counts.getOrInsertComputed(from, () => new Map())
     row.set(to, (row.get(to) ?? 0) + 1)
   }
   const moves = new Map<string, Move>()

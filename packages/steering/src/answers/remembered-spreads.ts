@@ -52,8 +52,7 @@ export function rememberedBuckets(
   answers: number,
   candidates: readonly Endpoint[],
 ): Spread {
-  const remembered = bucketSpreads.get(service) ?? new Map<string, Spread>()
-  bucketSpreads.set(service, remembered)
+  const remembered = bucketSpreads.getOrInsertComputed(service, () => new Map<string, Spread>())
   const key = `${answers} of ${contestKey(endpoints)} among ${candidates.map(({ index }) => index).join()}`
   const known = remembered.get(key)
   // Moved to the end, so that the first entry is the least recently used.

@@ -31,8 +31,7 @@ export function openContest(service: string, endpoints: readonly Endpoint[]): Co
   const byOctets = new Map<string, number>()
   const contenders = endpoints.map((endpoint): Contender => {
     const octets = targetKey(endpoint)
-    const target = byOctets.get(octets) ?? targets.push(endpoint) - 1
-    byOctets.set(octets, target)
+    const target = byOctets.getOrInsertComputed(octets, () => targets.push(endpoint) - 1)
     const seed = tieBreakHash(service, endpoint.id) | 0
     const second = tieBreakHash(`rendezvous of ${service}`, endpoint.id) | 0
     return { target, scale: 1 / endpoint.weight, seed, second }

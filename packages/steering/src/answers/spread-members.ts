@@ -136,8 +136,7 @@ function unfoldAliases(spread: Spread, serving: readonly Endpoint[]): Spread {
   for (const endpoint of serving) {
     const alias = endpoint.addressOf?.index
     if (alias === undefined) continue
-    if (!addresses.has(alias)) addresses.set(alias, [])
-    addresses.get(alias)!.push(endpoint)
+    addresses.getOrInsert(alias, []).push(endpoint)
   }
   const unfold = (endpoint: Endpoint): readonly Endpoint[] => addresses.get(endpoint.index) ?? [endpoint]
   const variants = spread.variants.map((variant) => ({ ...variant, endpoints: variant.endpoints.flatMap(unfold) }))

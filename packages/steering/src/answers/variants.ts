@@ -62,8 +62,7 @@ function rememberedSets(weights: readonly number[], size: number): readonly Samp
   if (!isSmall || weights.some((weight) => weight !== weights[0])) return turnSets(weights, size)
   const key = `${weights.length} ${weights[0]} ${size}`
   if (evenSets.size >= REMEMBERED_MAX) evenSets.clear()
-  const sets = evenSets.get(key) ?? turnSets(weights, size)
-  evenSets.set(key, sets)
+  const sets = evenSets.getOrInsertComputed(key, () => turnSets(weights, size))
   return sets
 }
 

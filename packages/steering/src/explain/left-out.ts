@@ -167,8 +167,7 @@ class Reasons {
 
   /** Each endpoint of a pool asks the same lists, and a pool may have thousands. */
   #isIn(list: readonly Endpoint[], endpoint: Endpoint): boolean {
-    if (!this.#sets.has(list)) this.#sets.set(list, new Set(list))
-    return this.#sets.get(list)!.has(endpoint)
+    return this.#sets.getOrInsertComputed(list, () => new Set(list)).has(endpoint)
   }
 
   #health({ index }: Endpoint): Reason {

@@ -39,8 +39,7 @@ function formatSources(endpoints: readonly Endpoint[]): readonly string[] {
   for (const endpoint of endpoints) {
     const { source } = endpoint
     if (source === undefined) continue
-    if (!bySource.has(source)) bySource.set(source, [])
-    bySource.get(source)!.push(endpoint)
+    bySource.getOrInsert(source, []).push(endpoint)
   }
   const texts = [...bySource].slice(0, SOURCES_SHOWN).map(([source, own]) => `${listLabels(own)} from source ${source}`)
   return bySource.size > texts.length ? [...texts, `others from ${bySource.size - texts.length} more sources`] : texts
@@ -83,8 +82,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
       const isKept = cellVerdict(cell) !== Verdict.up && up.has(endpoint)
       const remark = isKept ? `kept ${whyKept(cell)}: ${describeCell(cell)}` : remarkOn(cell)
       if (remark === '') continue
-      if (!groups.has(remark)) groups.set(remark, [])
-      groups.get(remark)!.push(endpoint)
+      groups.getOrInsert(remark, []).push(endpoint)
     }
     const remarks = [...groups].map(([remark, endpoints]) => `${listLabels(endpoints)} ${remark}`)
     if (onStandby.length > 0) remarks.push(`${listLabels(onStandby)} on standby`)

@@ -26,9 +26,12 @@ function joinNeighbours(ordered: readonly Tier[], neighbours: readonly (readonly
   for (const alone of ordered) {
     const state = alone[0]!
     const group = neighbours.find((sites) => sites.includes(state.pool.site)) ?? state
-    tiers.set(group, [...(tiers.get(group) ?? []), state])
+    tiers.getOrInsert(group, []).push(state)
   }
-  return [...tiers.values()].map((tier) => tier.sort((a, b) => a.position - b.position))
+  return tiers
+    .values()
+    .map((tier) => tier.sort((a, b) => a.position - b.position))
+    .toArray()
 }
 
 /** One tier for each pool, in the order of the class; pools at sites that it lacks follow in the configuration's order. */

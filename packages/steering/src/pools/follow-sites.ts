@@ -98,7 +98,10 @@ class Pools {
   /** The parts of the answer: one for each pool that has IPv6. */
   answer(counts: Counts): readonly Spread[] {
     const rule = this.#rule
-    const [first, ...others] = [...counts.keys()].filter((pool) => this.#sources.has(pool))
+    const [first, ...others] = counts
+      .keys()
+      .filter((pool) => this.#sources.has(pool))
+      .toArray()
     if (first === undefined) return [NO_ADDRESS]
     const long = this.#isAll && others.length > 0 ? this.#longAnswers(first, others) : undefined
     if (long !== undefined) return [long]
@@ -117,7 +120,7 @@ class Pools {
 
   /** The first pool that has IPv6. */
   leader(counts: Counts): number | undefined {
-    return [...counts.keys()].find((pool) => this.#sources.has(pool))
+    return counts.keys().find((pool) => this.#sources.has(pool))
   }
 
   /**
@@ -181,8 +184,7 @@ class Pools {
   }
 
   #once(key: string, make: () => Spread): Spread {
-    if (!this.#spreads.has(key)) this.#spreads.set(key, make())
-    return this.#spreads.get(key)!
+    return this.#spreads.getOrInsertComputed(key, () => make())
   }
 }
 

@@ -65,7 +65,7 @@ export function spillOver(rule: SpreadRule, main: Spread, { tiers, preferred, se
     const home = homes[numbers![bucket]!]!
     return positions.get(home)![pickPart(ways.get(home)!.to, (mixHash(bucket ^ SPILL_SEED) >>> 0) / 2 ** 32)]!
   }
-  const isRefused = [...ways.values()].some((way) => way.isRefused)
+  const isRefused = ways.values().some((way) => way.isRefused)
   return {
     spread: numbers === undefined ? mixByDraw(parts) : mixByClient(parts, partOf, numbers.length),
     taken,

@@ -57,8 +57,10 @@ export function listPlanned<T extends Instruction>(known: GrowingSet<T>, timeMs:
 }
 
 function listStanding<T extends Instruction>(known: GrowingSet<T>, timeMs: number): readonly T[] {
-  return [...known.made.values()]
+  return known.made
+    .values()
     .filter((one) => !isCleared(known, one.id) && !isExpired(one, timeMs))
+    .toArray()
     .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1))
 }
 
@@ -109,11 +111,16 @@ export function tidySet<T extends Instruction>(known: GrowingSet<T>, timeMs: num
  */
 export function foldCleared<T extends Instruction>(known: GrowingSet<T>, timeMs: number): GrowingSet<T> {
   const { gone: before = [] } = known
-  const folded = [...known.cleared.values()]
+  const folded = known.cleared
+    .values()
     .filter(({ id }) => numberOfId(id) !== undefined)
+    .toArray()
     .sort((a, b) => b.at - a.at || (a.id < b.id ? -1 : 1))
     .filter(({ at }, i) => i >= TEXTS_KEPT || at === 0 || at + TEXTS_MS <= timeMs)
-  const returned = [...known.made.keys()].filter((id) => !known.cleared.has(id) && hasId(before, id))
+  const returned = known.made
+    .keys()
+    .filter((id) => !known.cleared.has(id) && hasId(before, id))
+    .toArray()
   const expired = new Set(
     before
       .filter(({ until }) => until + DAY_MS <= timeMs)

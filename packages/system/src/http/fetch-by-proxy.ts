@@ -45,12 +45,11 @@ export async function fetchByProxy(url: URL, init: FetchOptions, proxies: Proxie
     // With HTTP/2, the retry of a request that has timed out would use the same dead connection.
     const allowH2 = false
     // Many proxies allow tunnels only to port 443.
-    const agent =
-      agents.get(key) ??
-      (proxy === undefined
+    const agent = agents.getOrInsertComputed(key, () =>
+      proxy === undefined
         ? new undici.Agent({ allowH2, connect: tls })
-        : new undici.ProxyAgent({ ...readProxy(proxy), allowH2, proxyTunnel: false, requestTls: { ...tls, allowH2 } }))
-    agents.set(key, agent)
+        : new undici.ProxyAgent({ ...readProxy(proxy), allowH2, proxyTunnel: false, requestTls: { ...tls, allowH2 } }),
+    )
     return agent
   }
   const { redirect, headers, ...request } = init

@@ -69,8 +69,10 @@ function listParts(classes: AreaExplanationBody['classes'], family: 'ipv4' | 'ip
     if (last === undefined || shares[family] === 0) return []
     return { share: shares[family], sites: sitesOf(last).toSorted(), example: explanation.question.client! }
   })
-  return [...Map.groupBy(parts, ({ sites }) => sites.join()).values()]
+  return Map.groupBy(parts, ({ sites }) => sites.join())
+    .values()
     .map((alike) => ({ ...alike[0]!, share: alike.reduce((total, { share }) => total + share, 0) }))
+    .toArray()
     .sort((a, b) => b.share - a.share)
 }
 

@@ -23,9 +23,12 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
   const byDistrict: GrowingGroup[] = []
   const groupOf = (district: number): GrowingGroup => {
     const key = maps.map(({ classOf }) => classOf[district]).join()
-    if (!groups.has(key))
-      groups.set(key, { units: { ipv4: 0, ipv6: 0 }, longest: { 4: undefined, 6: undefined }, first: [], networks: 0 })
-    return groups.get(key)!
+    return groups.getOrInsert(key, {
+      units: { ipv4: 0, ipv6: 0 },
+      longest: { 4: undefined, 6: undefined },
+      first: [],
+      networks: 0,
+    })
   }
   const world = maps[0]?.world
   for (const family of [4, 6] as const) {
@@ -45,11 +48,13 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
       }
     })
   }
-  return [...groups.values()]
+  return groups
+    .values()
     .map(({ units, longest, first }) => {
       const range = (longest[4] ?? longest[6])!
       return { units, example: networkOf(range), ranges: [range, ...first] }
     })
+    .toArray()
     .sort((a, b) => b.units.ipv4 - a.units.ipv4 || b.units.ipv6 - a.units.ipv6)
 }
 

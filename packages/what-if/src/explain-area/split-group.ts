@@ -31,10 +31,13 @@ export function splitGroup(
     covered += share
   }
   const { units } = group
-  return [...found.values()].map(({ share, explanation }) => ({
-    units: { ipv4: (units.ipv4 * share) / covered, ipv6: (units.ipv6 * share) / covered },
-    explanation,
-  }))
+  return found
+    .values()
+    .map(({ share, explanation }) => ({
+      units: { ipv4: (units.ipv4 * share) / covered, ipv6: (units.ipv6 * share) / covered },
+      explanation,
+    }))
+    .toArray()
 }
 
 /** Which way a network takes at one name, and the share of its class that takes that way too. */

@@ -68,7 +68,10 @@ function aliasesOf({ configuration, snapshot }: Side): ReturnType<typeof aliasNa
 }
 
 function servicesWithSources({ configuration }: Side): readonly string[] {
-  return [...configuration.declaredSources.values()].map(({ service }) => service)
+  return configuration.declaredSources
+    .values()
+    .map(({ service }) => service)
+    .toArray()
 }
 
 /** The resolvers whose client subnets locate the clients of a service. All other clients are located by their resolver. */

@@ -21,7 +21,10 @@ export function planRemovals(
 ): { readonly zonesGone: readonly string[]; readonly namesGone: readonly string[] } {
   const were = byApex(before)
   const are = byApex(after)
-  const zonesGone = [...were.keys()].filter((apex) => !are.has(apex))
+  const zonesGone = were
+    .keys()
+    .filter((apex) => !are.has(apex))
+    .toArray()
   const hasNewZone = are.size > were.size - zonesGone.length
   const namesGone: string[] = []
   for (const [apex, image] of were) {

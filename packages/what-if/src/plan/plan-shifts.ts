@@ -50,7 +50,7 @@ function splitReader({ snapshot, configuration }: Side, service: Service, family
       sites.set(site, shares.set(address, (shares.get(address) ?? 0) + share))
     }
     for (const shares of sites.values()) {
-      const sum = [...shares.values()].reduce((total, share) => total + share, 0)
+      const sum = shares.values().reduce((total, share) => total + share, 0)
       for (const [address, share] of shares) shares.set(address, Math.round((share / sum) * STEPS) / STEPS)
     }
     return sites
@@ -58,8 +58,10 @@ function splitReader({ snapshot, configuration }: Side, service: Service, family
   return (clientClass) => {
     if (!byClass.has(clientClass)) {
       const { variants } = decideFor(snapshot, { service: service.index, isIpv6: family === 'ipv6', clientClass })
-      if (!byVariants.has(variants)) byVariants.set(variants, split(variants))
-      byClass.set(clientClass, byVariants.get(variants)!)
+      byClass.set(
+        clientClass,
+        byVariants.getOrInsertComputed(variants, () => split(variants)),
+      )
     }
     return byClass.get(clientClass)!
   }
@@ -74,7 +76,7 @@ function shiftsOf(classes: readonly (readonly [before: Splits, after: Splits])[]
   const compared = new Map<Splits, Set<Splits>>()
   for (const [before, after] of classes) {
     if (compared.get(before)?.has(after)) continue
-    compared.set(before, (compared.get(before) ?? new Set<Splits>()).add(after))
+    compared.getOrInsertComputed(before, () => new Set<Splits>()).add(after)
     for (const [site, was] of before) {
       const is = after.get(site)
       if (is === undefined) continue
@@ -84,7 +86,10 @@ function shiftsOf(classes: readonly (readonly [before: Splits, after: Splits])[]
       largest.set(site, { ...(shift.moved > known.moved ? shift : known), isForAll })
     }
   }
-  return [...largest.values()].filter(({ moved }) => moved > 0)
+  return largest
+    .values()
+    .filter(({ moved }) => moved > 0)
+    .toArray()
 }
 
 function shiftBetween(site: string, was: ReadonlyMap<string, number>, is: ReadonlyMap<string, number>): Shift {

@@ -41,7 +41,10 @@ export async function replay(
     names.get(key)?.add(query, changed, from, to)
   }
   for await (const queries of log.stream(pieces)) for (const query of queries) add(query)
-  const printed = [...names.values()].map((tally) => tally.print())
+  const printed = names
+    .values()
+    .map((tally) => tally.print())
+    .toArray()
   return {
     ...total,
     aspects,
@@ -111,11 +114,13 @@ class NameTally {
     if (aspects.length === 0) return
     this.#changed += query.count
     const key = aspects.map((aspect) => `${aspect} ${keyOf(aspect, from)} ${keyOf(aspect, to)}`).join('\n')
-    let change = this.#changes.get(key)
-    if (change === undefined) {
-      change = { aspects, queries: 0, from: pick(aspects, from), to: pick(aspects, to), examples: [] }
-      this.#changes.set(key, change)
-    }
+    const change = this.#changes.getOrInsertComputed(key, () => ({
+      aspects,
+      queries: 0,
+      from: pick(aspects, from),
+      to: pick(aspects, to),
+      examples: [],
+    }))
     change.queries += query.count
     if (change.examples.length < EXAMPLES_MAX) change.examples.push(exampleOf(query))
   }

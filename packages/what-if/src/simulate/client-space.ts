@@ -29,8 +29,7 @@ export function clientSpace(map: PlaceMap, networks: AllNetworks | undefined): C
   regions[0] = UNPLACED
   for (let place = 1; place < places.size; place++) {
     const code = places.regions[places.region(place)]!.country || NO_COUNTRY
-    const number = numbers.get(code) ?? countries.push(code) - 1
-    numbers.set(code, number)
+    const number = numbers.getOrInsertComputed(code, () => countries.push(code) - 1)
     regions[place] = number
   }
   // One more than the number of places.
@@ -80,16 +79,18 @@ function placeCells({ places }: PlaceMap, countryOf: Int32Array): PlaceCells {
     const row = Math.floor((latitude + 90) / CELL_DEGREES)
     const narrowing = Math.sin(((row + 0.5) * CELL_DEGREES * Math.PI) / 180)
     const key = (country * 360 + row) * 360 + Math.floor(((longitude + 180) * narrowing) / CELL_DEGREES)
-    const sum = sums.get(key) ?? { index: sums.size, country, north: 0, east: 0, count: 0 }
-    sums.set(key, sum)
+    const sum = sums.getOrInsert(key, { index: sums.size, country, north: 0, east: 0, count: 0 })
     sum.north += latitude
     sum.east += longitude
     sum.count++
     ofPlace[place] = sum.index
   }
-  const list = [...sums.values()].map(({ country, north, east, count }) => {
-    const mean = (sum: number): number => Math.round((100 * sum) / count) / 100
-    return { country, latitude: mean(north), longitude: mean(east) }
-  })
+  const list = sums
+    .values()
+    .map(({ country, north, east, count }) => {
+      const mean = (sum: number): number => Math.round((100 * sum) / count) / 100
+      return { country, latitude: mean(north), longitude: mean(east) }
+    })
+    .toArray()
   return { list, ofPlace }
 }

@@ -143,11 +143,7 @@ class ClassPairs {
   number(before: number, after: number): number {
     const key = before * CLASSES + after
     if (key === this.#lastKey) return this.#last
-    let number = this.#numbers.get(key)
-    if (number === undefined) {
-      number = this.list.push({ before, after }) - 1
-      this.#numbers.set(key, number)
-    }
+    const number = this.#numbers.getOrInsertComputed(key, () => this.list.push({ before, after }) - 1)
     this.#lastKey = key
     this.#last = number
     return number

@@ -32,8 +32,7 @@ export function measureDemand(log: RecordedQueries, sides: ComparedSides, sites:
       others += query.count
       continue
     }
-    const sums = services.get(found.service) ?? new MoveSums()
-    services.set(found.service, sums)
+    const sums = services.getOrInsertComputed(found.service, () => new MoveSums())
     sums.add(found.moves, query.count)
     all.add(found.moves, query.count)
   }

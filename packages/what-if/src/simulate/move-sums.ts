@@ -63,8 +63,7 @@ export class MoveSums {
     for (const [moves, units] of this.#units) {
       for (const { from, to, share } of moves) {
         if (from === to) continue
-        const way = ways.get(from * SITES + to) ?? { from, to, sum: 0 }
-        ways.set(from * SITES + to, way)
+        const way = ways.getOrInsert(from * SITES + to, { from, to, sum: 0 })
         way.sum += units * share
       }
     }

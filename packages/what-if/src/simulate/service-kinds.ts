@@ -68,8 +68,7 @@ export class Shapes {
   }
 
   #number(text: string): number {
-    if (!this.#numbers.has(text)) this.#numbers.set(text, this.#numbers.size)
-    return this.#numbers.get(text)!
+    return this.#numbers.getOrInsert(text, this.#numbers.size)
   }
 }
 

@@ -109,8 +109,9 @@ class ClassOutcomes {
     const decision = decideFor(side.snapshot, { service: service.index, isIpv6: this.#family === 'ipv6', clientClass })
     // An alias whose name lacks this family is answered without an address.
     const groupOf = (one: Endpoint): number => (one.resolved?.[this.#family] === false ? NOBODY : siteOf(one))
-    const numbered = this.#byVariants.get(decision.variants) ?? this.#number(outcomeOf(decision, groupOf))
-    this.#byVariants.set(decision.variants, numbered)
+    const numbered = this.#byVariants.getOrInsertComputed(decision.variants, () =>
+      this.#number(outcomeOf(decision, groupOf)),
+    )
     return numbered
   }
 
@@ -118,8 +119,7 @@ class ClassOutcomes {
     const { shares, buckets } = outcome
     const splits = [shares, ...(buckets?.splits ?? [])].map((split) => [...split].join(' '))
     const key = `${splits.join(';')} ${buckets?.table.join() ?? ''}`
-    const numbered = this.#distinct.get(key) ?? { number: this.#distinct.size, outcome }
-    this.#distinct.set(key, numbered)
+    const numbered = this.#distinct.getOrInsert(key, { number: this.#distinct.size, outcome })
     return numbered
   }
 }

@@ -33,11 +33,10 @@ export interface RecentQueries {
  * the queries of a class among its people.
  */
 export function weighClients(countries: readonly CountryClasses[], queries?: RecentQueries): WeighedClients {
-  const people = populations.get(countries) ?? byPopulation(countries)
-  populations.set(countries, people)
+  const people = populations.getOrInsertComputed(countries, () => byPopulation(countries))
   if (queries === undefined || !queries.counts.some((count) => count > 0)) return people
   const { counts, elsewhere } = queries
-  const left = new Map([...counts.entries()].filter(([, count]) => count > 0))
+  const left = new Map(counts.entries().filter(([, count]) => count > 0))
   /** Shares out the queries of the classes in these lists. Each class is shared out once. */
   const shareAmong = (lists: readonly (readonly ClassCount[])[]): ClassCount[][] => {
     const sums = new Map<number, number>()

@@ -138,8 +138,7 @@ export function newTargets(before: Configuration, after: Configuration): readonl
     const earlier = known.get(target.id)
     if (earlier !== undefined && !losesName(earlier, target)) continue
     known.set(target.id, target)
-    const group = groups.get(target.check.name) ?? []
-    groups.set(target.check.name, group)
+    const group = groups.getOrInsert(target.check.name, [])
     group.push(target)
   }
   return [...groups.values()]

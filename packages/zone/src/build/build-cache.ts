@@ -35,7 +35,15 @@ export class BuildCache {
 
   get kept(): KeptBuilds {
     const facts = [...this.#kept].map(([key, build]) => [key, { ...build, image: undefined }])
-    return { images: listBlocks([...this.#kept.values()].map(({ image }) => image)), facts: JSON.stringify(facts) }
+    return {
+      images: listBlocks(
+        this.#kept
+          .values()
+          .map(({ image }) => image)
+          .toArray(),
+      ),
+      facts: JSON.stringify(facts),
+    }
   }
 
   /** The earlier build with this key. The kind in the key decides its type. */

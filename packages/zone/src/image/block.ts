@@ -45,8 +45,10 @@ export function listBlocks(blocks: readonly Block[]): BlockList {
   const buffers = new Map<ArrayBufferLike, number>()
   const table = new Int32Array(new SharedArrayBuffer(4 * ENTRY_WORDS * blocks.length))
   for (const [i, { words, octets }] of blocks.entries()) {
-    if (!buffers.has(words.buffer)) buffers.set(words.buffer, buffers.size)
-    table.set([buffers.get(words.buffer)!, words.byteOffset, words.length, octets.length], i * ENTRY_WORDS)
+    table.set(
+      [buffers.getOrInsert(words.buffer, buffers.size), words.byteOffset, words.length, octets.length],
+      i * ENTRY_WORDS,
+    )
   }
   return { buffers: [...buffers.keys()], table }
 }

@@ -89,8 +89,7 @@ export class Zones {
 
 /** The access that this thread uses for a set. */
 export function openZones(set: ZoneSet): Zones {
-  const zones = OPENED.get(set) ?? new Zones(set)
-  OPENED.set(set, zones)
+  const zones = OPENED.getOrInsertComputed(set, () => new Zones(set))
   return zones
 }
 

@@ -32,9 +32,8 @@ export class HandshakeGate {
       attempt.onEnd(onDone)
       begin(onDone)
     }
-    const line = this.#waiting.get(owner) ?? new FairQueue()
+    const line = this.#waiting.getOrInsertComputed(owner, () => new FairQueue())
     line.add(start, site)
-    this.#waiting.set(owner, line)
     attempt.onEnd(() => {
       line.delete(start)
       if (this.#waiting.get(owner)?.size === 0) this.#waiting.delete(owner)

@@ -62,9 +62,13 @@ function addThreads(libc: Libc, supervisor: ThreadSupervisor, options: UdpOption
       const [first] = owners.keys()
       if (first !== undefined) warnOfSmallBuffer(receiveBuffer(libc, first), onEvent)
     },
-    fds: () => [...owners.keys()].map(({ fd }) => fd),
+    fds: () =>
+      owners
+        .keys()
+        .map(({ fd }) => fd)
+        .toArray(),
     kernelDrops: (thread) =>
-      [...owners].reduce((sum, [socket, owner]) => (owner === thread ? sum + kernelDrops(libc, socket) : sum), 0),
+      owners.entries().reduce((sum, [socket, owner]) => (owner === thread ? sum + kernelDrops(libc, socket) : sum), 0),
     send: routedSender(libc),
     close: () => {
       for (const { fd } of owners.keys()) libc.close(fd)

@@ -20,7 +20,10 @@ interface WarmUpParts {
  * first thousands of answers take up to a hundred times as long as later ones.
  */
 export function warmUp({ arena, loop, sockets, zones, goesOn }: WarmUpParts): void {
-  const ordinary = [...sockets.keys()].filter((index) => sockets[index]!.proxies === undefined)
+  const ordinary = sockets
+    .keys()
+    .filter((index) => sockets[index]!.proxies === undefined)
+    .toArray()
   if (ordinary.length === 0) return
   const families = [...new Map(ordinary.map((index) => [sockets[index]!.family, index]))]
   const draw = seededDraw()

@@ -1,6 +1,7 @@
 import { constants } from 'node:os'
 import { getSystemErrorName } from 'node:util'
 import type { Libc } from '@windrose/system'
+import { ownDescriptor } from '@windrose/system'
 import { SocketError } from '../../sockets/udp-socket.ts'
 import { createMap, linkProgram, loadProgram, MapType } from './bpf.ts'
 import { Detour, DetourReason } from './detours.ts'
@@ -101,12 +102,8 @@ export function renumber(attachment: XdpAttachment, own: (fd: number) => number)
 }
 
 function attachFilter(libc: Libc, code: Uint8Array, index: number): number {
-  const program = loadProgram(libc, code)
-  try {
-    return linkProgram(libc, program, index)
-  } finally {
-    libc.close(program)
-  }
+  using program = ownDescriptor(loadProgram(libc, code), libc.close)
+  return linkProgram(libc, program.fd, index)
 }
 
 function prepareRings(libc: Libc, socket: XdpSocket): void {

@@ -26,9 +26,7 @@ export function filterKeys(
     [...new Set(sources.map((one) => keyOf(one)))].slice(0, KEYS_MAX).map((key) => [key, wordOf(0)]),
   )
   const limit = entries.size + KEYS_MAX
-  const macs = new Set(
-    [...stack.values()].flatMap(({ link: { mac } }) => (mac?.length === 6 ? Buffer.from(mac).toString('hex') : [])),
-  )
+  const macs = new Set([...stack.values()].flatMap(({ link: { mac } }) => (mac?.length === 6 ? mac.toHex() : [])))
   for (const mac of macs) {
     for (const [number, group] of groups.entries()) {
       for (const address of group.addresses) {

@@ -67,7 +67,12 @@ export class InterfaceThreads {
 
   /** Call `follow` before and after it. */
   async start(supervisor: ThreadSupervisor): Promise<void> {
-    await Promise.all([...this.#queues.keys()].map((thread) => thread.start(supervisor.snapshots.latest)))
+    await Promise.all(
+      this.#queues
+        .keys()
+        .map((thread) => thread.start(supervisor.snapshots.latest))
+        .toArray(),
+    )
     // The query that ends a thread would be among those to warm up with.
     for (const own of this.#queues.values()) own.warmUp = false
   }

@@ -18,7 +18,9 @@ export function findObstacle(
   if (stacked !== undefined) return stacked
   const least = headersBefore(6) + QUERY_MAX
   if (found.mtu < least) return `its MTU is ${found.mtu}; raise it to ${least} or more`
-  const tagging = [...stackOn(card, links).values()].find(({ tags }) => tags !== 0)
+  const tagging = stackOn(card, links)
+    .values()
+    .find(({ tags }) => tags !== 0)
   if (found.stripsTags && tagging !== undefined) {
     return `its card removes the VLAN tags that responses need for ${tagging.link.name}; run "ethtool -K ${card.name} rxvlan off"`
   }

@@ -31,7 +31,7 @@ export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget 
   const { health } = index.table
   const checked = { ...copyHealth(health), changesAt: health.changesAt.slice() }
   verdicts.writeChecked(index, scope.nearby, checked)
-  const records = new Map([...scope.nearby].map((row) => [row, verdicts.records.rows[row]!]))
+  const records = new Map(scope.nearby.values().map((row) => [row, verdicts.records.rows[row]!]))
   return { ...scope, index, records, checked, reliability: new Reliability(fleet) }
 }
 
@@ -59,7 +59,7 @@ function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Sc
   const matched = configuration.endpoints.filter(({ endpoint }) => matches(parseEndpointId(endpoint.id)))
   const concerned = new Set(matched.flatMap(({ servedBy }) => servedBy))
   const nearby = new Set<number>()
-  const nearbyOf = new Map([...concerned].map((service): [number, number[]] => [service, []]))
+  const nearbyOf = new Map(concerned.values().map((service): [number, number[]] => [service, []]))
   for (const { endpoint, servedBy } of configuration.endpoints) {
     for (const service of servedBy.filter((one) => concerned.has(one))) {
       nearby.add(endpoint.index)

@@ -41,11 +41,17 @@ export class Levels<T> {
       level.entries.clear()
       level.octets = 0
     }
-    const changed = [...this.#levels.entries()].filter(([, { isChanged }]) => isChanged)
+    const changed = this.#levels
+      .entries()
+      .filter(([, { isChanged }]) => isChanged)
+      .toArray()
     for (const [i, level] of changed) {
       level.isChanged = false
       level.hasOutdated = false
-      const values = [...level.entries.values()].map(({ value }) => value)
+      const values = level.entries
+        .values()
+        .map(({ value }) => value)
+        .toArray()
       // An urgent part is written at once. The others must be in that write.
       this.#publish(i, values, isUrgent && i === changed.at(-1)![0])
     }

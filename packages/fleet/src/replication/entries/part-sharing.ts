@@ -52,8 +52,7 @@ export class SharedParts {
     const partAt = (entry: PeerEntry | undefined): PeerPart | undefined =>
       entry?.kind === 'server' ? entry.parts.get(name) : undefined
     const bodyOf = (part: PeerPart): Body => {
-      if (!bodies.has(part)) bodies.set(part, read(part.body))
-      return bodies.get(part)!
+      return bodies.getOrInsertComputed(part, () => read(part.body))
     }
     if (onRecalled !== undefined) {
       if (this.#hasBeaten) throw new Error(`part ${name} cannot be recalled: share it before the first beat`)

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Configuration, teamOfService } from '@windrose/config'
 import { changedPositions, goneFrom, type ProbeTarget, SEVERAL_TEAMS } from '@windrose/health'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
@@ -42,8 +42,8 @@ function placeTarget({ targets, usersOf, common, configuration }: EndpointIndex,
   if (target.check.keepConnectionMs === undefined) return placed
   const pools = new Set(members.map((user) => `${services[user.service]!.name}/${sites[user.site]?.name}`))
   // Thousands of pools can share a target. If two hashes collide, their pools only share their turns.
-  const hash = createHash('sha256').update(`${target.family} ${[...pools].sort()}`)
-  return { pool: hash.digest('base64url').slice(0, 6), ...placed }
+  const digest = hash('sha256', `${target.family} ${[...pools].sort()}`, 'base64url')
+  return { pool: digest.slice(0, 6), ...placed }
 }
 
 function ownerOf(configuration: EndpointIndex['configuration'], users: Configuration['endpoints']): string | undefined {

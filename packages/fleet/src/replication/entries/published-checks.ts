@@ -7,13 +7,15 @@ export function printPublished(list: TargetList, targets: readonly ProbeTarget[]
   const positions = new Map<string, number>()
   const short = targets.map((target) => {
     const text = JSON.stringify(wrapCheck(target.check))
-    if (!positions.has(text)) positions.set(text, positions.size)
-    return { ...target, check: positions.get(text)! }
+    return { ...target, check: positions.getOrInsert(text, positions.size) }
   })
   const part = {
     list: list.hash,
     targets: short,
-    checks: [...positions.keys()].map((text): unknown => JSON.parse(text)),
+    checks: positions
+      .keys()
+      .map((text): unknown => JSON.parse(text))
+      .toArray(),
   }
   if (Buffer.byteLength(JSON.stringify(part)) <= AGENT_PARTS.checks.maxOctets) return part
   // Without pools, agents still renew their connections by site. Without owners, all probes wait in one line.

@@ -36,8 +36,10 @@ export function isProtected(drain: Override, clearing: Clearing | undefined, tim
 
 /** The room that a drain takes in the part that servers exchange, with its clearing. */
 export function alertOctets(drain: Override): number {
-  const octets = OCTETS.get(drain) ?? Buffer.byteLength(JSON.stringify(drain) + drain.id + drain.author) + 60
-  OCTETS.set(drain, octets)
+  const octets = OCTETS.getOrInsertComputed(
+    drain,
+    () => Buffer.byteLength(JSON.stringify(drain) + drain.id + drain.author) + 60,
+  )
   return octets
 }
 
@@ -70,8 +72,10 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
       }
     }
   }
-  const ended = [...made.values()]
+  const ended = made
+    .values()
     .filter((drain) => isAlertDrain(drain) && !isProtected(drain, cleared.get(drain.id), timeMs))
+    .toArray()
     .sort((a, b) => b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1))
   for (const drain of findOverflow(ended, ENDED_OCTETS, ({ author }) => author, alertOctets)) forget(drain)
   return { ...known, made, cleared }
@@ -80,8 +84,10 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
 /** Keeps the last end of each alert until it expires, and of very many the latest ones. */
 export function tidyAlertEnds(set: GrowingSet<AlertEnd>, timeMs: number): GrowingSet<AlertEnd> {
   const keys = new Set<string>()
-  const latest = [...set.made.values()]
+  const latest = set.made
+    .values()
     .filter((one) => !isExpired(one, timeMs))
+    .toArray()
     .sort((a, b) => b.end - a.end || (a.id < b.id ? -1 : 1))
     .filter(({ key }) => !keys.has(key) && keys.add(key))
   const overflow = findOverflow(latest, ALERT_ENDS_MAX, ({ author }) => author)

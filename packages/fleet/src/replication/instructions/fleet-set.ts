@@ -137,7 +137,10 @@ export class FleetSet<T extends Instruction> {
 
   get saved(): SavedSet<T> {
     const { gone = [] } = this.#set
-    const all = [...this.#set.made.values()].map((one) => this.#countdowns.unshifted(one))
+    const all = this.#set.made
+      .values()
+      .map((one) => this.#countdowns.unshifted(one))
+      .toArray()
     const partial = all.filter(isPartial)
     const planned = this.#planned.filter((one) => !isPartial(one))
     const made = all.filter((one) => !isPartial(one) && !planned.includes(one))

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Check, ProbeTarget } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { unwrapCheck, wrapCheck } from '../entries/published-checks.ts'
@@ -25,7 +25,10 @@ export class TargetPublisher {
     const ids = new Set(targets.map(({ id }) => id))
     this.change(
       targets,
-      [...this.#checkOf.keys()].filter((id) => !ids.has(id)),
+      this.#checkOf
+        .keys()
+        .filter((id) => !ids.has(id))
+        .toArray(),
     )
   }
 
@@ -114,7 +117,5 @@ const CHECK = '#'
 const KEYS = new WeakMap<Check, string>()
 
 function keyOf(check: Check): string {
-  const key = KEYS.get(check) ?? CHECK + createHash('sha256').update(JSON.stringify(check)).digest('hex').slice(0, 16)
-  KEYS.set(check, key)
-  return key
+  return KEYS.getOrInsertComputed(check, () => CHECK + hash('sha256', JSON.stringify(check), 'hex').slice(0, 16))
 }

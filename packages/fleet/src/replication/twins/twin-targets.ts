@@ -87,8 +87,7 @@ function pairChecks(own: readonly Check[], others: readonly (readonly Check[])[]
 }
 
 function keyOf(check: Check): string {
-  if (!KEYS.has(check)) KEYS.set(check, JSON.stringify([check.name, definitionText(check)]))
-  return KEYS.get(check)!
+  return KEYS.getOrInsertComputed(check, () => JSON.stringify([check.name, definitionText(check)]))
 }
 
 /** Each service may have a copy of a check, with the names that lead to it. */
@@ -116,7 +115,7 @@ function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
 function hasSameTimings(some: readonly Check[], others: readonly Check[]): boolean {
   const a = new Set(some.map(timingText))
   const b = new Set(others.map(timingText))
-  return a.size === b.size && [...a].every((text) => b.has(text))
+  return a.size === b.size && a.values().every((text) => b.has(text))
 }
 
 /** The checks of others are only compared and hashed, so they need not be valid. */

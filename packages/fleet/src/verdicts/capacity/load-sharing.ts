@@ -246,8 +246,7 @@ function loadReports(target: string, peers: LoadPeers): readonly LoadReport[] {
 
 /** The targets that report the load of a site: those of the configuration, and those that sources have added. */
 export function loadTargetsOf({ configuration }: EndpointIndex, site: number): readonly LoadTarget[] {
-  const bySite = TARGETS.get(configuration) ?? findLoadTargets(configuration)
-  TARGETS.set(configuration, bySite)
+  const bySite = TARGETS.getOrInsertComputed(configuration, () => findLoadTargets(configuration))
   return bySite[site]!
 }
 

@@ -29,8 +29,7 @@ export function figureOfSite(
   const families = new Map<string, { readonly figures: number[]; silent: number }>()
   const problems: string[] = []
   for (const { id, family } of targets) {
-    const known = families.get(family) ?? { figures: [], silent: 0 }
-    families.set(family, known)
+    const known = families.getOrInsert(family, { figures: [], silent: 0 })
     const reports = reportsOf(id)
     const figures = reports.flatMap(({ load }) => (load !== undefined && 'figure' in load ? [load.figure] : []))
     if (figures.length > 0) known.figures.push(median(figures))

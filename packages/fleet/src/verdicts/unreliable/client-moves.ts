@@ -66,8 +66,7 @@ export class ClientMoves {
         endpoints.map(({ index }) => packHealth(healthOf(table.health, index))),
       )
       const known = ANSWERS.of(service, [maps, cells.join()], () => new Map())
-      if (!known.has(question)) known.set(question, this.#decide(service, home[0]!, changed.flat(), cell))
-      return known.get(question)!
+      return known.getOrInsertComputed(question, () => this.#decide(service, home[0]!, changed.flat(), cell))
     })
   }
 

@@ -199,7 +199,14 @@ function add(sums: Map<string, number>, vantage: string, points: number): void {
 }
 
 function isMostlyFull(sums: ReadonlyMap<string, number>, { byVantage }: Reading): boolean {
-  return 2 * [...byVantage.keys()].filter((vantage) => (sums.get(vantage) ?? 0) >= FULL).length > byVantage.size
+  return (
+    2 *
+      byVantage
+        .keys()
+        .filter((vantage) => (sums.get(vantage) ?? 0) >= FULL)
+        .toArray().length >
+    byVantage.size
+  )
 }
 
 /** The share of failures below which a score decays. Each probe counts this much in favour of staying. */

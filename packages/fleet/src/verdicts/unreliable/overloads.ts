@@ -47,7 +47,10 @@ export class Overloads {
 
   /** Those in which pools share now. */
   get all(): readonly Overload[] {
-    return [...this.#overloads.values()].filter(({ pools }) => pools.length > 0)
+    return this.#overloads
+      .values()
+      .filter(({ pools }) => pools.length > 0)
+      .toArray()
   }
 
   /** The keys of the pools that share. */

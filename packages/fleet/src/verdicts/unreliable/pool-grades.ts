@@ -45,7 +45,7 @@ export class PoolGrades {
   /** The pools that have these keys. */
   find(keys: ReadonlySet<string>): ReadonlyMap<string, Members> {
     if (keys.size === 0) return new Map()
-    const names = new Set([...keys].map(serviceOfId))
+    const names = new Set(keys.values().map(serviceOfId))
     const found = new Map<string, Endpoint[]>()
     for (const { pools } of this.#index.configuration.services.filter(({ name }) => names.has(name))) {
       for (const endpoint of pools.flatMap(({ endpoints }) => endpoints)) {

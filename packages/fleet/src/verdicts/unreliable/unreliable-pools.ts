@@ -152,11 +152,11 @@ export class UnreliablePools {
     const { index, records, grades, now } = look
     const pools = grades.find(keys)
     this.#endUnanswered(pools)
-    const before = new Map([...pools].map(([key, members]) => [key, this.#effectOn(members)]))
+    const before = new Map(pools.entries().map(([key, members]) => [key, this.#effectOn(members)]))
     for (const [key, move] of this.#heard)
       if (pools.get(this.#poolKeyOf(key))?.some(look.avoids) && this.#isNews(key, move)) records.setMove(key, move)
     const outliers = new Outliers(look, this.#outliers)
-    const judged = new Map([...pools.values()].map((members) => [members, outliers.compareMachines(members)]))
+    const judged = new Map(pools.values().map((members) => [members, outliers.compareMachines(members)]))
     for (const [members, some] of judged) followEpisode(members, some, look)
     this.#overloads.step(pools, look)
     for (const members of grades.find(this.#fallen).values())

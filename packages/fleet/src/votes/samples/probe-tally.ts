@@ -51,7 +51,11 @@ export class ProbeTally {
 
   /** The credit of the best majority of the vantages. One bad link does not lower it. */
   get credit(): number {
-    const credits = [...this.#vantages.values()].map(({ credit }) => credit).sort((a, b) => b - a)
+    const credits = this.#vantages
+      .values()
+      .map(({ credit }) => credit)
+      .toArray()
+      .sort((a, b) => b - a)
     return credits.slice(0, Math.floor(credits.length / 2) + 1).reduce((sum, credit) => sum + credit, 0)
   }
 

@@ -67,7 +67,7 @@ export class RecentSamples {
       byVantage.set(vantage, { count, failures, share: mean((one) => one.share) })
       if (mean(({ failedAt }) => Number(failedAt !== LONG_AGO)) >= FAILING_WEIGHT) failing++
     }
-    const share = [...byVantage.values()].reduce((sum, one) => sum + one.share / byVantage.size, 0)
+    const share = byVantage.values().reduce((sum, one) => sum + one.share / byVantage.size, 0)
     return { byVantage, share, isFailing: 2 * failing > byVantage.size, isEmpty: endpoints.length === 0 }
   }
 

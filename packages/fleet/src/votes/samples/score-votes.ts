@@ -122,9 +122,10 @@ export class ScoreVotes {
     if (this.#index.targets[position]!.check.type === 'push') return CLEAN
     const known = this.#counted.get(position)
     if (known !== undefined) return known
-    this.#byVantage ??= [...Map.groupBy(this.#reports, ({ vantage }) => vantage).values()].map((all) =>
-      all.map((report) => readerOf(report, this.#index.list.ids, this.#verdicts === 'early')),
-    )
+    this.#byVantage ??= Map.groupBy(this.#reports, ({ vantage }) => vantage)
+      .values()
+      .map((all) => all.map((report) => readerOf(report, this.#index.list.ids, this.#verdicts === 'early')))
+      .toArray()
     const vantages = this.#byVantage.map((readers) => readers.flatMap((read) => read(position)))
     const vote = majorityOf(vantages.filter((votes) => votes.length > 0).map(majorityOf))
     this.#counted.set(position, vote)
@@ -150,8 +151,7 @@ export function listVerdicts({ unreliable, early = {} }: ScoreReport): readonly 
 
 function isAmong(ids: readonly string[] | undefined, id: string): boolean {
   if (ids === undefined) return false
-  if (!SETS.has(ids)) SETS.set(ids, new Set(ids))
-  return SETS.get(ids)!.has(id)
+  return SETS.getOrInsertComputed(ids, () => new Set(ids)).has(id)
 }
 
 /** A list may have thousands of ids, and hundreds of pools ask. */

@@ -19,7 +19,7 @@ export function recordsByArea(question: GeoipQuestion, formats: readonly string[
   if (![...texts, ...domain.mapping.formats].some((text) => text.includes('%co'))) return short
   // Only the database decides what %co is. The names in the file show which one it was.
   const long = tryClients(question, formats, true)
-  const [ofShort, ofLong] = [short, long].map((areas) => new Set([...areas.values()].map(contentKey)))
+  const [ofShort, ofLong] = [short, long].map((areas) => new Set(areas.values().map(contentKey)))
   if (ofLong!.size > ofShort!.size) return long
   if (ofLong!.size === ofShort!.size && [...ofLong!].some((key) => !ofShort!.has(key))) {
     const what = '%co is taken as the country code of two letters, as with an MMDB file'
@@ -53,7 +53,10 @@ function smallAreas(
       .filter((format) => findOpen(format) !== undefined)
       .flatMap((format) => names().flatMap((one) => matchFormat(format.replace(/\.$/, ''), one) ?? []))
   const owners = (): string[] =>
-    [...domain.names.values()].map(({ owner }) => formatName(owner).slice(0, -1).replaceAll('\\032', ' '))
+    domain.names
+      .values()
+      .map(({ owner }) => formatName(owner).slice(0, -1).replaceAll('\\032', ' '))
+      .toArray()
   const isMapped = formats.some((format) => format.includes('%mp'))
   const found = [
     ...matches(formats, owners),

@@ -53,7 +53,7 @@ export function readDomain(draft: Draft, view: SourceValue, root: SourceValue): 
   add('services', (service) => ({ service }))
   for (const { owner, origin } of [...names.values()]) {
     for (let name = parentName(owner); name !== undefined && name.length > apex.length; name = parentName(name)) {
-      if (!names.has(nameKey(name))) names.set(nameKey(name), { owner: name, origin, records: [] })
+      names.getOrInsert(nameKey(name), { owner: name, origin, records: [] })
     }
   }
   const setting = (key: string): SourceValue | undefined => view.at(key) ?? root.at(key)

@@ -89,11 +89,11 @@ function addName(zone: SteeredZone, question: GeoipQuestion): void {
     return
   }
   const plansOf = (areas: RecordsByArea): Map<string, Plan | undefined> =>
-    new Map([...areas].map(([area, records]) => [area, planOfRecords(question, records)]))
+    new Map(areas.entries().map(([area, records]) => [area, planOfRecords(question, records)]))
   const plans = plansOf(networks.get('default')!)
   for (const [area, areas] of networks) if (area !== 'default') plans.set(area, planByArea(question, plansOf(areas)))
   // Code that is left out, or only included by other records, gives no plan.
-  if ([...plans.values()].every((plan) => plan === undefined)) return
+  if (plans.values().every((plan) => plan === undefined)) return
   answerWith(zone, { owner, plan: planByArea(question, plans), ttls, origin })
 }
 

@@ -27,7 +27,7 @@ export class LuaTable {
 
   /** The values whose keys are texts. */
   get fields(): Map<string, LuaValue> {
-    return new Map([...this.entries].filter((entry): entry is [string, LuaValue] => typeof entry[0] === 'string'))
+    return new Map(this.entries.entries().filter((entry): entry is [string, LuaValue] => typeof entry[0] === 'string'))
   }
 }
 

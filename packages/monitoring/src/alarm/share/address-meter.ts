@@ -58,7 +58,7 @@ export class AddressMeter {
 
   #addVantages(target: string, { failed }: TargetCount, elapsedMs: number, leadMaxMs: number): number {
     if (!this.#vantages.has(target)) this.#vantages.set(target, new RunningRank())
-    const amounts = new Map([...failed].map(([vantage, share]) => [vantage, Math.round(share * elapsedMs)]))
+    const amounts = new Map(failed.entries().map(([vantage, share]) => [vantage, Math.round(share * elapsedMs)]))
     return this.#vantages.get(target)!.add(amounts, median, leadMaxMs)
   }
 }

@@ -83,6 +83,6 @@ export class ServiceAddresses {
       weights.set(site, (weights.get(site) ?? 0) + weight)
       failed.set(site, (failed.get(site) ?? 0) + weight * (failing.get(id)?.failed ?? 0))
     }
-    return new Map([...weights].map(([site, weight]) => [site, (failed.get(site) ?? 0) / weight]))
+    return new Map(weights.entries().map(([site, weight]) => [site, (failed.get(site) ?? 0) / weight]))
   }
 }

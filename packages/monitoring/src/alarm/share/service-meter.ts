@@ -153,7 +153,7 @@ function sumBySite(
   own: ReadonlyMap<string, number>,
   { doubtful }: ServiceAddresses,
 ): Pick<ServiceShare, 'share' | 'lastResort' | 'sites'> {
-  const sites = new Map<string, SiteShare>([...own].map(([site, share]) => [site, { own: share, caused: 0 }]))
+  const sites = new Map<string, SiteShare>(own.entries().map(([site, share]) => [site, { own: share, caused: 0 }]))
   let share = 0
   for (const [id, part] of lost) {
     if (id === LAST_RESORT) continue

@@ -45,13 +45,16 @@ export class Shares {
 
   constructor(options: SharesOptions) {
     this.#options = options
-    this.meters = new Map([...options.recalled].map(([name, timers]) => [name, new ServiceMeter(timers)]))
+    this.meters = new Map(options.recalled.entries().map(([name, timers]) => [name, new ServiceMeter(timers)]))
     this.#due = new Set(this.meters.keys())
   }
 
   /** By name: the share of about the last minute. */
   get recent(): readonly (readonly [service: string, share: number])[] {
-    return [...this.#services.keys()].map((name) => [name, this.meters.get(name)?.recentAt(this.#steppedAt) ?? 0])
+    return this.#services
+      .keys()
+      .map((name) => [name, this.meters.get(name)?.recentAt(this.#steppedAt) ?? 0] as const)
+      .toArray()
   }
 
   /** Call it at every beat, with the services that have a new reading or have gone. After much work, it rests for some seconds. */

@@ -59,7 +59,7 @@ export class DayExchange {
       const hasReceived = await this.#receive(others)
       if (hasReceived || this.#recorder.slot !== this.#index.until) await this.#index.refresh(lifecycle.stopping)
       if (lifecycle.stopping.aborted) return
-      this.#wanted.update(this.#index, new Map([...others].map(([key, { has }]) => [key, has])))
+      this.#wanted.update(this.#index, new Map(others.entries().map(([key, { has }]) => [key, has])))
       this.#request()
       await this.#respond(others)
       this.#publish()

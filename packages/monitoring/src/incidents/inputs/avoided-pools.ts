@@ -131,9 +131,10 @@ function ownPoolAt({ pools }: Service, site: string): Service['pools'][number] |
 function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
   const { health } = fleet.endpointIndex.table
   const troubles = new Map<string, Trouble>()
-  const ill = [...service.pools.entries()].filter(([, pool]) =>
-    pool.endpoints.some(({ index }) => isIll(healthOf(health, index))),
-  )
+  const ill = service.pools
+    .entries()
+    .filter(([, pool]) => pool.endpoints.some(({ index }) => isIll(healthOf(health, index))))
+    .toArray()
   if (ill.length === 0) return troubles
   const byChecks = poolHealth(service, unforced())
   if (!byChecks.some(isTroubled)) return troubles

@@ -52,7 +52,7 @@ export class IncidentInputsReader {
 
   /** Whether the answers of some service may have changed since the last `poll`. */
   get hasNews(): boolean {
-    return [...this.#read.values()].some((known) => !this.#isCurrent(known))
+    return this.#read.values().some((known) => !this.#isCurrent(known))
   }
 
   poll(): Omit<IncidentInputs, 'moves'> {

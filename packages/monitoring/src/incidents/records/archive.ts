@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { join } from 'node:path'
 import { isDamage, type Server } from '@windrose/core'
 import { upgradeIncident } from '@windrose/migrations'
@@ -167,7 +167,7 @@ export function keep(record: IncidentRecord): KeptRecord {
   )
   return {
     key: keyOf(server, id),
-    version: createHash('sha256').update(json).digest('base64url').slice(0, VERSION_LENGTH),
+    version: hash('sha256', json, 'base64url').slice(0, VERSION_LENGTH),
     server,
     savedAt,
     isClockWrong,
@@ -185,7 +185,7 @@ export function keep(record: IncidentRecord): KeptRecord {
 }
 
 function keyOf(server: string, id: string): string {
-  return createHash('sha256').update(`${server} ${id}`).digest('hex').slice(0, 24)
+  return hash('sha256', `${server} ${id}`, 'hex').slice(0, 24)
 }
 
 export function recordOf({ json }: KeptRecord): IncidentRecord {

@@ -168,7 +168,10 @@ export class IncidentRecorder {
   }
 
   get #open(): readonly Draft[] {
-    return [...this.#drafts.values()].filter(({ record }) => record.incident.upAt === undefined)
+    return this.#drafts
+      .values()
+      .filter(({ record }) => record.incident.upAt === undefined)
+      .toArray()
   }
 
   /** If these servers have no record of an incident, they contradict it: see `isContradicted`. */

@@ -49,23 +49,26 @@ export class RecentActions {
     if (rollout?.step === 'catch-up') return false
     if (services !== undefined) return services.some((service) => hurt.has(service))
     const teamOf = teamsIn(this.#fleet.endpointIndex.configuration)
-    return team === undefined || [...hurt].some((service) => teamOf(service) === team)
+    return team === undefined || hurt.values().some((service) => teamOf(service) === team)
   }
 
   /** Those at other sites count too, because they decide where the clients can go. */
   #overridesOf(hurt: ReadonlySet<string>): GrowingSet<Override> {
     const { overrides } = this.#fleet
-    const made = new Map([...overrides.set.made].map(([id, one]) => [id, overrides.show(one)[0]!]))
+    const made = new Map(overrides.set.made.entries().map(([id, one]) => [id, overrides.show(one)[0]!]))
     const set = { ...overrides.set, made }
     // An override that names the service counts even if its endpoint has gone.
-    const others = [...set.made.values()].filter(({ target }) => !('service' in target && hurt.has(target.service)))
+    const others = set.made
+      .values()
+      .filter(({ target }) => !('service' in target && hurt.has(target.service)))
+      .toArray()
     if (others.length === 0) return set
     const { configuration } = this.#fleet.endpointIndex
     const ids = configuration.endpoints.flatMap(({ endpoint, servedBy }) =>
       servedBy.some((service) => hurt.has(configuration.services[service]!.name)) ? endpoint.id : [],
     )
     const unrelated = new Set(findUnmatched(others, ids, teamsIn(configuration)))
-    return { ...set, made: new Map([...set.made].filter(([, override]) => !unrelated.has(override))) }
+    return { ...set, made: new Map(set.made.entries().filter(([, override]) => !unrelated.has(override))) }
   }
 }
 

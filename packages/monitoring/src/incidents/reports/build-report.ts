@@ -29,9 +29,10 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
       isWhole: isWhole(group[i]!),
     }))
   })
-  const services = [...Map.groupBy(accounts, ({ hurt }) => hurt.service).values()].map((own) =>
-    joinService(own, reason),
-  )
+  const services = Map.groupBy(accounts, ({ hurt }) => hurt.service)
+    .values()
+    .map((own) => joinService(own, reason))
+    .toArray()
   const pages = records.flatMap(({ server, pages: own }) => own.map((page) => ({ ...page, server })))
   const upAt = endOf(group)
   return {

@@ -82,7 +82,10 @@ function narrow(all: readonly Bounds[]): Bounds {
 
 /** When the servers took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it. */
 export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
-  const firsts = [...Map.groupBy(seen, ({ server }) => server).values()].map(([first]) => first!)
+  const firsts = Map.groupBy(seen, ({ server }) => server)
+    .values()
+    .map(([first]) => first!)
+    .toArray()
   // Failures in quick succession may be joined, and the site was back in the answers between them.
   const watching = seen.filter(({ began }) => began.earliest !== null)
   const times = (watching.length > 0 ? watching : firsts).flatMap(({ leftAt }) => leftAt ?? [])

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { changesOf, type Format, type Message, type PrintContext, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
 export const PAGERDUTY: Format = {
@@ -21,8 +21,8 @@ function printForPagerDuty(notice: Message, { target, namespace, attempts }: Pri
   const { status, kind, subject, severity, link, incident } = notice
   // Servers without contact give one outage different ids, so a key has none. A key has at most 255 characters.
   const keyOf = (number: number): string => {
-    const hash = createHash('sha256').update(JSON.stringify([scope, kind, subject]))
-    return `windrose-${hash.digest('hex').slice(0, 32)}-${number}`
+    const digest = hash('sha256', JSON.stringify([scope, kind, subject]), 'hex')
+    return `windrose-${digest.slice(0, 32)}-${number}`
   }
   // PagerDuty drops the end of an alert that it does not have.
   const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: keyOf(number) })

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { FoundNote } from '@windrose/fleet'
 import { formatList, printableText } from '@windrose/text'
@@ -28,7 +28,7 @@ export function outlineReceivers(targets: readonly NotifyTarget[]): readonly Out
     const { team, services = ['all services'] } = target
     const owner = team === undefined ? '' : ` of team ${team}`
     const text = `${formatNameOf(target)} receiver for ${[...new Set(services)].sort().join(', ')}${owner}`
-    const id = createHash('sha256').update(text).digest('hex').slice(0, 16)
+    const id = hash('sha256', text, 'hex').slice(0, 16)
     return { id, text: printableText(text, TEXT_LENGTH), ...(team !== undefined && { team }) }
   })
 }

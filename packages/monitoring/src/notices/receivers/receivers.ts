@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import type { Message, OpenAlerts } from '../formats/format.ts'
@@ -53,7 +53,7 @@ export class Receivers {
     const times = { ourTime: clock.timeMs(), theirTime: offset === undefined ? undefined : clock.now() + offset }
     const { kind, subject, status, update, severity, incident } = notice
     const identity = [namespace, nameOf(target), kind, subject, status, update, severity, event ?? incident.id]
-    const messageId = createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 32)
+    const messageId = hash('sha256', JSON.stringify(identity), 'hex').slice(0, 32)
     return formatOf(target).print(notice, { attempts, tickets, messageId, ...times, target, namespace })
   }
 }
@@ -73,7 +73,7 @@ export function nameOf(target: NotifyTarget): string {
       : { format: target.format, url: target.url, urlFile: target.urlFile, routingKey: target.routingKey?.file }
   const to = target.kind === 'url' ? target.envelope?.to : undefined
   const text = JSON.stringify({ kind: target.kind, ...address, to, services: target.services, team: target.team })
-  return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
+  return hash('sha256', text, 'hex').slice(0, NAME_LENGTH)
 }
 
 /** A URL may contain a secret, so print only its host. */

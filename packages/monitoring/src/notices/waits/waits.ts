@@ -59,7 +59,7 @@ export class Waits {
   givesWay(channel: Channel): boolean {
     const weighed = this.#weigh(channel)
     if (weighed === undefined) return false
-    if ([...channel.siblings.values()].some(({ isSharing }) => isSharing)) return true
+    if (channel.siblings.values().some(({ isSharing }) => isSharing)) return true
     if (weighed.held.length > 0 || hasNoAddress(channel.topic.harms.news)) return false
     return (
       this.#findMentions(channel, ({ harms, failures }) =>

@@ -55,9 +55,7 @@ export function changeKeys(file: string, text: string, { member, joins }: Change
   const keys = new Map(parseKeys(file, text))
   const writer = writerKey(member)
   // The two would share a Redis user.
-  const namesake = [...keys.keys()].find(
-    (one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member),
-  )
+  const namesake = keys.keys().find((one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member))
   if (namesake !== undefined && !keys.has(writer))
     throw new CommandFailure(
       `${file} has ${namesake}, and not ${writer}: ${joins === undefined ? 'name that' : 'remove that first'}; nothing has changed`,

@@ -22,8 +22,11 @@ export async function moveFiles(machine: SeenMachine, changes: readonly AddressC
   edits.change(join(folder, OWN_FILE), (text) => keepListening(machine, text, text))
   const { agreed, unclear } = compareFiles(machine)
   // A file that was edited on the machine must not look like one that the folder may replace.
-  writeProgress(folder, { agreed, sent: digestsOf(new Map([...files].filter(([path]) => !unclear.includes(path)))) })
-  const isOfStore = [...files.keys()].some((path) => path.startsWith('redis/'))
+  writeProgress(folder, {
+    agreed,
+    sent: digestsOf(new Map(files.entries().filter(([path]) => !unclear.includes(path)))),
+  })
+  const isOfStore = files.keys().some((path) => path.startsWith('redis/'))
   edits.write()
   await replaceFiles(machine, files, { commands: [...(isOfStore ? [RESTART_STORE] : []), restartCommand(member)] })
 }

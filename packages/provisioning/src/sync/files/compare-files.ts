@@ -33,8 +33,7 @@ const known = new WeakMap<SeenMachine, Comparison>()
  * a colleague's change, the file of an outdated folder would look like an edit.
  */
 export function compareFiles(machine: SeenMachine): Comparison {
-  if (!known.has(machine)) known.set(machine, compare(machine))
-  return known.get(machine)!
+  return known.getOrInsertComputed(machine, () => compare(machine))
 }
 
 function compare(machine: SeenMachine): Comparison {
@@ -70,7 +69,10 @@ function compare(machine: SeenMachine): Comparison {
     EXAMPLE_ZONE,
     isServer(machine.member) || OWN_FILE,
   ])
-  const extra = [...sight.hashes.keys()].filter((path) => !expected.has(path) && !path.split('/').some(isLitter))
+  const extra = sight.hashes
+    .keys()
+    .filter((path) => !expected.has(path) && !path.split('/').some(isLitter))
+    .toArray()
   return { edited, settings, unclear, extra: extra.sort(), agreed }
 }
 

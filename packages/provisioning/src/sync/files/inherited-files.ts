@@ -56,11 +56,13 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
     .flatMap(ownFilesOf)
     .map((path) => `windrose/${path}`)
   const shared = new Map(
-    [...installed].filter(
-      ([path]) =>
-        OF_FLEET.includes(path) ||
-        !(own.includes(path) || path.split('/').some(isLitter) || isOnlyHere(machine, path, files.get(path), plan)),
-    ),
+    installed
+      .entries()
+      .filter(
+        ([path]) =>
+          OF_FLEET.includes(path) ||
+          !(own.includes(path) || path.split('/').some(isLitter) || isOnlyHere(machine, path, files.get(path), plan)),
+      ),
   )
 
   if (!isServer(member)) {

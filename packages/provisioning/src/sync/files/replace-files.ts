@@ -38,7 +38,7 @@ export async function replaceFiles(
 ): Promise<void> {
   const activate = ['true', ...commands].join(' && ')
   const script = `${guard}
-cd /etc; set -- ${[...files.keys()].map(quote).join(' ')}
+cd /etc; set -- ${files.keys().map(quote).toArray().join(' ')}
 old=$(mktemp -d ${INSTALLED}/${SETUP_FOLDER}/replaced-$(date -u +%FT%H%M%S).XXX)
 for path; do
   user=\${path%%/*} mode=$(stat -c %a "$dir/$path")

@@ -1,5 +1,6 @@
 import { access, constants } from 'node:fs/promises'
 import { delimiter, resolve } from 'node:path'
+import { getCACertificates } from 'node:tls'
 import {
   type NotifyTarget,
   type ReceiverFile,
@@ -74,30 +75,15 @@ export class Untrusted extends Error {
 /** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
 export async function withAuthorities<Result>(
   ca: string | undefined,
-  disk: Disk,
   attempt: (ca: string | undefined) => Promise<Result>,
 ): Promise<Result> {
   try {
     return await attempt(ca)
   } catch (error) {
-    const ofMachine = error instanceof Untrusted && ca === undefined ? await loadMachineAuthorities(disk) : undefined
-    if (ofMachine === undefined) throw error
-    return attempt(ofMachine)
+    if (!(error instanceof Untrusted) || ca !== undefined) throw error
+    return attempt(getCACertificates('system').join('\n'))
   }
 }
-
-/** The authorities that this machine trusts, in PEM. Node.js knows only its own list. */
-async function loadMachineAuthorities(disk: Disk): Promise<string | undefined> {
-  const named = process.env['SSL_CERT_FILE']
-  for (const file of named ? [named] : BUNDLES) {
-    const text = await loadText(disk, file).catch(() => undefined)
-    if (text !== undefined) return text
-  }
-  return undefined
-}
-
-/** Debian and Alpine have the first, Red Hat the second, and SUSE the third. */
-const BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/ca-bundle.pem']
 
 /** Why the files or the program of a receiver cannot be used, if so. Never rejects. */
 export async function checkReceiver(target: NotifyTarget, disk: Disk): Promise<string | undefined> {

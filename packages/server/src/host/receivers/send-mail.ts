@@ -35,7 +35,7 @@ export async function sendMail(
   const signal = cancel === undefined ? timeout : AbortSignal.any([cancel, timeout])
   const times = { connectionTimeout: limits.wholeMs, greetingTimeout: limits.greetingMs, socketTimeout: limits.replyMs }
 
-  await withAuthorities(access.ca, disk, async (ca) => {
+  await withAuthorities(access.ca, async (ca) => {
     // With its own socket, windrose resolves the name as for other receivers, and can end the session at any step.
     const connection = await openConnection(host, port, signal, limits.connectMs)
     try {
@@ -72,7 +72,7 @@ export async function sendMail(
 async function openConnection(host: string, port: number, signal: AbortSignal, limitMs: number): Promise<Socket> {
   allowDistantHosts()
   const connection = connect({ host, port, signal })
-  const late = setTimeout(() => connection.destroy(new Error(`no response within ${limitMs / 1000} s`)), limitMs)
+  using _timer = setTimeout(() => connection.destroy(new Error(`no response within ${limitMs / 1000} s`)), limitMs)
   let isResolved = false
   connection.once('connectionAttempt', () => {
     isResolved = true
@@ -85,8 +85,6 @@ async function openConnection(host: string, port: number, signal: AbortSignal, l
     const others = SUBMISSION_PORTS.filter((one) => one !== port).join(' or ')
     const hint = mayBeBlocked ? `. Many providers block mail ports: try smtp:// with port ${others}, or a webhook` : ''
     throw new Error(`cannot connect to port ${port}: ${describeConnectionError(error as Error)}${hint}`)
-  } finally {
-    clearTimeout(late)
   }
 }
 

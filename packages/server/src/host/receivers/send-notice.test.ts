@@ -5,6 +5,7 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import tls from 'node:tls'
 import { nameOf } from '@windrose/monitoring/notices/receivers/receivers'
 import { createAuthority } from '../../../../agent/src/testing/certificates.ts'
 import { sendHeartbeat, sendNotice } from './send-notice.ts'
@@ -155,7 +156,7 @@ test("a company's certificate is trusted by ca_file, or else by the authorities 
   await once(secure.listen(0, '127.0.0.1'), 'listening')
   const target = { kind: 'url', url: `https://127.0.0.1:${secure.address().port}`, format: 'json' }
   const sendWith = (machine: string, file?: string) => {
-    jest.replaceProperty(process, 'env', { SSL_CERT_FILE: machine })
+    jest.spyOn(tls, 'getCACertificates').mockReturnValue([readFileSync(machine, 'utf8')])
     return sendNotice({ ...target, ca: file && { file } }, DOWN)
   }
   try {

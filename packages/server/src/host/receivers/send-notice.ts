@@ -34,7 +34,7 @@ export async function sendNotice(
   const headers = { ...login, ...access.headers, 'content-type': 'application/json' }
   const timeout = AbortSignal.timeout(TIMEOUT_MS)
   const post = (to: URL): Promise<Response> =>
-    request(to, { method: 'POST', headers, body, signal: timeout, redirect: 'manual' }, access.ca, disk)
+    request(to, { method: 'POST', headers, body, signal: timeout, redirect: 'manual' }, access.ca)
   const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)
   let response = mayBeBase && url.pathname === '/' ? undefined : await post(url)
   // A path is either that of a proxy which takes alerts, or the prefix of an Alertmanager, which takes none there.
@@ -56,7 +56,7 @@ export async function sendHeartbeat(target: ReceiverUrl, disk: Disk = realDisk):
   const { url, headers: login } = splitLogin(new URL(access.url))
   const headers = { ...login, ...access.headers }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
-  const get = (to: URL): Promise<Response> => request(to, { headers, signal, redirect: 'manual' }, access.ca, disk)
+  const get = (to: URL): Promise<Response> => request(to, { headers, signal, redirect: 'manual' }, access.ca)
   const { status, text } = await requireSuccess(await get(url), url, access, get)
   const reply = formatReply(text, access)
   if (UNKNOWN_HEARTBEAT.test(text))
@@ -94,8 +94,8 @@ async function requireSuccess(
   return { status: response.status, date: response.headers.get('date'), text }
 }
 
-function request(url: URL, init: FetchOptions, ca: string | undefined, disk: Disk): Promise<Response> {
-  return withAuthorities(ca, disk, (trusted) => requestOnce(url, init, trusted))
+function request(url: URL, init: FetchOptions, ca: string | undefined): Promise<Response> {
+  return withAuthorities(ca, (trusted) => requestOnce(url, init, trusted))
 }
 
 async function requestOnce(url: URL, init: FetchOptions, ca: string | undefined): Promise<Response> {

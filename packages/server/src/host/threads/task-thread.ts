@@ -76,8 +76,7 @@ export class TaskThread {
     const { caller = '', signal } = options
     if (this.#isStopped) return { failure: 'stopped' }
     if (signal?.aborted) return { failure: 'cancelled' }
-    const line = this.#lines.get(caller) ?? new Set()
-    this.#lines.set(caller, line)
+    const line = this.#lines.getOrInsertComputed(caller, () => new Set())
     let cancel = (): void => undefined
     const outcome = await new Promise<Outcome>((resolve, reject) => {
       const job = { ...options, task, resolve, reject }
@@ -94,7 +93,7 @@ export class TaskThread {
 
   /** Whether a new task would have to wait. */
   get isBusy(): boolean {
-    return this.#running !== undefined || [...this.#lines.values()].some(({ size }) => size > 0)
+    return this.#running !== undefined || this.#lines.values().some(({ size }) => size > 0)
   }
 
   /**

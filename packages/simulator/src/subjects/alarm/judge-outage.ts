@@ -45,7 +45,7 @@ export class OutageJudge {
 
   get state(): 'quiet' | 'waiting' | 'paged' {
     if (this.#ruled.has(KEPT)) return 'paged'
-    return [...this.#witnesses.values()].some(({ exception }) => !exception) ? 'waiting' : 'quiet'
+    return this.#witnesses.values().some(({ exception }) => !exception) ? 'waiting' : 'quiet'
   }
 
   forget(server: ServerMachine): void {

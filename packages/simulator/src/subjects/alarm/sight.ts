@@ -74,7 +74,7 @@ export class Sight {
 
   /** Whether any result that a server may have says that an address fails. */
   mayFail(server: ServerMachine, address: string): boolean {
-    return [...this.#probes].some(([machine, probes]) => {
+    return this.#probes.entries().some(([machine, probes]) => {
       const { isLost, staleMs } = this.#contacts.between(server, machine)
       return !isLost && probes.get(address)!.failedAt >= this.#world.timeline.now - staleMs - LATE_MS
     })

@@ -136,8 +136,7 @@ export class Truth {
 
   #findFacts(world: World, server: ServerMachine): ReadonlyMap<string, Fact> {
     const { now } = world.timeline
-    const listedSince = this.#listedSince.get(server.process) ?? new Map<string, number>()
-    this.#listedSince.set(server.process, listedSince)
+    const listedSince = this.#listedSince.getOrInsertComputed(server.process, () => new Map<string, number>())
     const facts = new Map<string, Fact>()
     for (const [pool, owner] of this.#callers.owners) {
       for (const address of pool.addresses) {

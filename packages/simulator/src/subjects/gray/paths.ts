@@ -67,7 +67,7 @@ function judgeTickets(world: World, isLossy: boolean, repairedAt: number, endMs:
 
 /** Several failures in a row are a fall, and a tie is down. That is judged elsewhere. */
 function judgeCalm(world: World, { name, pools }: InitService): void {
-  if (world.timeline.now < WARM_MS || [...world.calledDown.keys()].some((id) => id.startsWith(`${name}/`))) return
+  if (world.timeline.now < WARM_MS || world.calledDown.keys().some((id) => id.startsWith(`${name}/`))) return
   const mover = world.servers.find((one) =>
     ask(world, one, name)?.addresses.some((address) => !pools[0]!.includes(address)),
   )

@@ -77,7 +77,10 @@ class AlertJudge {
     }
     const { now } = world.timeline
     const [, label, what = ''] = /\b(New|Ongoing)[,:](.*)/.exec(text) ?? []
-    const named = [...this.#pools.keys()].filter((service) => what.includes(service))
+    const named = this.#pools
+      .keys()
+      .filter((service) => what.includes(service))
+      .toArray()
     const isNew = known === undefined || (label === 'New' && known.openUntil < now)
     const alert = isNew ? { receiver, services: new Set(named), isFlapping: false, openUntil: 0 } : known
     if (label === 'New') for (const service of named) alert.services.add(service)
@@ -91,7 +94,7 @@ class AlertJudge {
   #judgeEnd(world: World, key: string, { services, openUntil, isFlapping }: Alert): void {
     const { timeline, layout } = world
     const since = timeline.now - endedMs(layout) - LATE_MS
-    if ([...services].some((service) => (this.#failedAt.get(service) ?? 0) > since)) return
+    if (services.values().some((service) => (this.#failedAt.get(service) ?? 0) > since)) return
     if (openUntil < timeline.now) world.rule('A7 own end', KEPT)
     else if (isFlapping) world.rule('A7 own end', 'EA3')
     else world.rule('A7 own end', broken(`${key} is open, although all works again for ${[...services].join(', ')}`))
@@ -100,7 +103,10 @@ class AlertJudge {
   #judgeLasting(world: World, service: string): void {
     const { now } = world.timeline
     if (now - (this.#workedAt.get(service) ?? 0) < endedMs(world.layout)) return
-    const open = [...this.#alerts.values()].filter((one) => one.openUntil >= now && one.services.has(service))
+    const open = this.#alerts
+      .values()
+      .filter((one) => one.openUntil >= now && one.services.has(service))
+      .toArray()
     const lacking = RECEIVERS.find((receiver) => !open.some((one) => one.receiver === receiver))
     world.rule('A7 lasting', brokenBy(lacking && `${service} still fails, but has no open alert at ${lacking}`))
   }

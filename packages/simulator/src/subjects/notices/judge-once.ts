@@ -55,7 +55,7 @@ export function judgeOnce(sample: NoticeSample): Ruling {
 function wasInterrupted({ world, history }: NoticeSample, { kind, service }: NoticedHarm, toldAt: number): boolean {
   if (kind !== 'no_address') return false
   if (hasAlias(history, service))
-    return [...world.calledDown].some(([id, at]) => at > toldAt && id.startsWith(`${service}/`))
+    return world.calledDown.entries().some(([id, at]) => at > toldAt && id.startsWith(`${service}/`))
   return world.layout.sites.some((site) => (world.joinedAt.get(ownerOf(history, service, site)) ?? 0) > toldAt)
 }
 
@@ -92,7 +92,9 @@ function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): 
   if (pool !== undefined && isLater && !open.some(({ text }) => text.includes(pool))) return true
   return unreachedIn(notice).some((site) => {
     const told = open.findLast((one) => unreachedIn(one).includes(site))
-    return told === undefined || [...world.calledUpAt].some(([id, at]) => at >= told.at && id.includes(`/${site}/`))
+    return (
+      told === undefined || world.calledUpAt.entries().some(([id, at]) => at >= told.at && id.includes(`/${site}/`))
+    )
   })
 }
 
@@ -105,7 +107,7 @@ function hasReturned(
   const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
   const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
   const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))
-  if ([...world.calledUpAt].some(([id, at]) => at >= toldAt && isOwn(id))) return true
+  if (world.calledUpAt.entries().some(([id, at]) => at >= toldAt && isOwn(id))) return true
   // No server logs the turns of an endpoint that is flapping.
   const since = toldAt - RISE_MS
   const wasRepaired = world.network.episodes.some(({ to }) => to >= since && to <= notice.at)
@@ -113,7 +115,7 @@ function hasReturned(
   const mayHaveRisen = (address: string): boolean =>
     (wasRepaired || world.network.origins.mayHaveRecovered(address, since)) &&
     states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
-  return [...world.calledFlapping].some((id) => isOwn(id) && mayHaveRisen(id.split('/').at(-1)!))
+  return world.calledFlapping.values().some((id) => isOwn(id) && mayHaveRisen(id.split('/').at(-1)!))
 }
 
 /** Whether the sender may have failed its connectivity test lately. */

@@ -83,7 +83,7 @@ export class RolloutJudge {
     const isOwnWrong = this.#operators.edits.some(
       (one) => isAmong(WRONG_CHECKS, one) && this.#ledger.mayOwn(one.number),
     )
-    outside.isMisconfigured ||= isOwnWrong || [...this.#ledger.doneAt.keys()].some(isWrong)
+    outside.isMisconfigured ||= isOwnWrong || this.#ledger.doneAt.keys().some(isWrong)
     const sure = shopAddresses(layout).filter((address) => this.#shop.upSince(address) === 0)
     if (outside.isMisconfigured) return 'ER5'
     if (sure.length === 0 || hasHad(world, 'starved', server.name, REJOIN_MS)) return 'ER7'
@@ -168,9 +168,9 @@ export class RolloutJudge {
   async #judgeLost(world: World, { server, fleet }: Shown, { id, reason, servers }: RolloutBody): Promise<Ruling> {
     const ledger = this.#ledger
     if (this.#wasCancelled(id)) return 'ER2'
-    const wasSeen = [...ledger.doneAt.keys()].some((later) =>
-      ledger.attemptOf(later).before.rollouts.some((one) => one.id === id && !isRunning(one)),
-    )
+    const wasSeen = ledger.doneAt
+      .keys()
+      .some((later) => ledger.attemptOf(later).before.rollouts.some((one) => one.id === id && !isRunning(one)))
     const agreed = servers.flatMap((one) => (one.state === 'agrees' ? one.server.split('/')[1]! : []))
     const isGone = agreed.every((name) => LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY)))
     if (isGone || wasSeen) return 'ER8'

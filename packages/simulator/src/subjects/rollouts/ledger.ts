@@ -65,7 +65,7 @@ export class Ledger {
 
   /** The rollout that an attempt has begun, also if its operator got no response. */
   rolloutOf({ reason }: Attempt): RolloutBody | undefined {
-    return [...this.#rollouts.values()].find((one) => one.reason === reason)
+    return this.#rollouts.values().find((one) => one.reason === reason)
   }
 
   attemptOf(id: string): Attempt {
@@ -87,7 +87,7 @@ export class Ledger {
 
   /** Whether some server may have read this edition from its own file. */
   mayOwn(edition: number): boolean {
-    return [...this.#own.values()].some((own) => own.has(edition))
+    return this.#own.values().some((own) => own.has(edition))
   }
 
   /** Whether some server may have read another change than these from its own file; by default other checks or pools. */
@@ -102,8 +102,7 @@ export class Ledger {
 
   /** Notes the edits that a server may have read from its own file (ER9). */
   #noteOwn({ network }: World, server: ServerMachine, edition: number | undefined): void {
-    const own = this.#own.get(server) ?? new Set([0])
-    this.#own.set(server, own)
+    const own = this.#own.getOrInsertComputed(server, () => new Set([0]))
     const hasLostDisk = network.episodes.some(
       ({ fault: { kind, at } }) => at === server.name && LOSE_DISK.includes(kind),
     )

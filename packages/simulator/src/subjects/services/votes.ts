@@ -117,7 +117,7 @@ export class Votes {
       mayBeSeenDown ||= mayBeDown
       hasFailed ||= isVoting && (machine === server || sentAt - blindAt >= DETAILS_MS)
     }
-    const count = (side: 0 | 1): Vote => [...places.values()].reduce((sum, one) => sum + weigh(one[side]), 0)
+    const count = (side: 0 | 1): Vote => places.values().reduce((sum, one) => sum + weigh(one[side]), 0)
     if (count(0) > 0) return 'up'
     if (count(1) < 0) return mayBeSeenUp ? 'disputed' : 'down'
     if (!this.#everPassed.has(address)) return hasFailed ? 'never' : undefined
@@ -131,7 +131,7 @@ export class Votes {
 
   #proberOf(machine: Machine): Prober {
     if (!this.#probers.has(machine)) {
-      const outcomes = new Map([...this.#timings.keys()].map((address) => [address, new Outcomes()]))
+      const outcomes = new Map(this.#timings.keys().map((address) => [address, new Outcomes()]))
       this.#probers.set(machine, { process: undefined, livedMs: 0, outcomes })
     }
     return this.#probers.get(machine)!

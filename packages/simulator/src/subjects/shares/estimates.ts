@@ -36,10 +36,9 @@ export class Estimates {
   /** By the name of the server. */
   get all(): ReadonlyMap<string, Estimate> {
     return new Map(
-      [...this.#sums].map(([{ name }, { failedMs, coveredMs }]) => [
-        name,
-        { share: failedMs / Math.max(1, coveredMs), coveredMs },
-      ]),
+      this.#sums
+        .entries()
+        .map(([{ name }, { failedMs, coveredMs }]) => [name, { share: failedMs / Math.max(1, coveredMs), coveredMs }]),
     )
   }
 }

@@ -44,7 +44,13 @@ export class Users {
 
   /** The failed share between two times on the timeline, of the users at one site or of all. */
   failedShare(from: number, to: number, site?: string): number {
-    if (site === undefined) return mean([...this.#sites.keys()].map((one) => this.failedShare(from, to, one)))
+    if (site === undefined)
+      return mean(
+        this.#sites
+          .keys()
+          .map((one) => this.failedShare(from, to, one))
+          .toArray(),
+      )
     const indexAfter = (at: number): number => Math.max(0, Math.floor(at / 1000) + 1)
     return mean(this.#sites.get(site)!.shares.slice(indexAfter(from), indexAfter(to)))
   }

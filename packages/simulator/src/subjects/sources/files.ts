@@ -119,8 +119,7 @@ export class EndpointFile {
     const recent = (one: ServerMachine): readonly Reading[] => this.#readings.recent(one)
     const witnesses = sure.filter((one) => this.#installed.size === 0 || this.#witnesses.has(one))
     const isRead = witnesses.some((one) => recent(one).every((reading) => reading?.includes(address)))
-    const listed = this.#listed.get(server.process) ?? new Set()
-    this.#listed.set(server.process, listed)
+    const listed = this.#listed.getOrInsertComputed(server.process, () => new Set())
     const isDenied = possible.some((one) => recent(one).some((reading) => reading?.includes(address) === false))
     if (isRead || (listed.has(address) && !isDenied)) {
       listed.add(address)

@@ -35,8 +35,9 @@ export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks)
         world.rule('S1', 'ES2')
         continue
       }
-      if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server, history.settings.rampMs ?? 0))
-      await watches.get(process)!.judge(moment, answer)
+      await watches
+        .getOrInsertComputed(process, () => new Watch(owner, checks, server, history.settings.rampMs ?? 0))
+        .judge(moment, answer)
     }
   })
 }
@@ -80,7 +81,10 @@ class Watch {
     }
     if (pool.fixed !== undefined && !this.#claims.has(pool.fixed))
       this.#claims.set(pool.fixed, { claim: 'listed', since: now })
-    const serving = [...this.#claims.keys()].filter((address) => this.#mustServe(address, now))
+    const serving = this.#claims
+      .keys()
+      .filter((address) => this.#mustServe(address, now))
+      .toArray()
     for (const address of serving) this.#servedAt.set(address, now)
     for (const [address, { claim }] of this.#claims) {
       if (claim !== 'lapsed') this.#heldAt.delete(address)
@@ -129,9 +133,9 @@ class Watch {
       return isChecked && serving.length === 0 ? 'ES10' : breaks(`${address} has no lease any more`)
     if (now - since > GRACE_MS + SLACK_MS)
       return breaks(`${address} was dropped before ${formatTime(since)}, and its grace period is over`)
-    const isAllUp = [...this.#claims].every(
-      ([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other),
-    )
+    const isAllUp = this.#claims
+      .entries()
+      .every(([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other))
     const isCalm = isAllUp && serving.length > 0 && this.#owner.mayBeSudden?.(address) === false
     return isCalm && now - since > SLACK_MS
       ? breaks(`${address} was dropped from a list whose other endpoints are up`)

@@ -145,8 +145,7 @@ export class SrvName {
     const has = (wanted: string) => (reading: Reading) => reading?.includes(wanted) === true
     const lacks = (wanted: string) => (reading: Reading) => Boolean(reading?.length) && !reading!.includes(wanted)
     const wins = (wanted: string): boolean => always(has(wanted)) >= Math.max(1, ever(lacks(wanted)))
-    const listed = this.#listed.get(server.process) ?? new Set()
-    this.#listed.set(server.process, listed)
+    const listed = this.#listed.getOrInsertComputed(server.process, () => new Set())
     if (ever(lacks(address)) > 0 && hasJustFoundStore(moment, server)) {
       listed.delete(address)
       return 'ES14'

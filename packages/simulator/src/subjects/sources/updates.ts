@@ -47,7 +47,7 @@ export class Updates {
       },
       claim: (_, server, address) => (ledgers.has(address) ? ledgers.get(address)!.claim(server, address) : 'removed'),
       savesUntil: (_, listedAt) =>
-        [...ledgers.values()].some((ledger) => ledger.isForcedAfter(listedAt)) ? 0 : listedAt + GRACE_MS,
+        ledgers.values().some((ledger) => ledger.isForcedAfter(listedAt)) ? 0 : listedAt + GRACE_MS,
     }))
   }
 

@@ -28,7 +28,10 @@ export class LossJudge {
       const lost = this.#ledger.listed.get(id)
       if (phase !== 'done' || own !== reason || lost === undefined || line.includes(id)) continue
       const isNamed = problems.some(({ kind, message }) => kind === 'revision_lost' && message.includes(id))
-      const others = [...this.#ledger.listed.values()].filter((one) => one !== lost && one.attempt.owner === owner)
+      const others = this.#ledger.listed
+        .values()
+        .filter((one) => one !== lost && one.attempt.owner === owner)
+        .toArray()
       const what = `${reason}, of ${owner}, was applied and is not in force`
       const knew = ({ attempt }: Listed): boolean => attempt.before.lost?.includes(id) === true
       if (others.some((one) => knew(one) && line.includes(one.rollout.id))) {

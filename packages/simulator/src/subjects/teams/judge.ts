@@ -60,9 +60,8 @@ export class TeamJudge {
   #judgeTurn({ reason, sentAt }: Attempt): Ruling {
     if (this.#hearing.wholeSince > sentAt - REJOIN_MS) return 'ET3'
     const { attempt } =
-      [...this.#ledger.listed.values()].find(
-        (one) => one.attempt.owner !== PLATFORM && one.listedAt > sentAt + QUEUED_MS,
-      ) ?? {}
+      this.#ledger.listed.values().find((one) => one.attempt.owner !== PLATFORM && one.listedAt > sentAt + QUEUED_MS) ??
+      {}
     return brokenBy(attempt && `${attempt.reason}, of ${attempt.owner}, began while ${reason} of the platform waited`)
   }
 
@@ -89,8 +88,7 @@ export class TeamJudge {
     const running = fleet.rollouts.find(isRunning)
     if (running?.team === undefined) return
     const key = `${server.name} ${server.process!.startedAt} ${running.id}`
-    const since = this.#runningSince.get(key) ?? now
-    this.#runningSince.set(key, since)
+    const since = this.#runningSince.getOrInsert(key, now)
     const flaw =
       now > since + HOLD_MS && `${running.reason}, of ${running.team}, has held ${server.name} for ${HOLD_MS / 1000}s`
     world.rule('T5', hasHad(world, 'starved', server.name, now - since) ? 'ET2' : brokenBy(flaw))

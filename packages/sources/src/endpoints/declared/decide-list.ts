@@ -113,12 +113,12 @@ function mayEmpty(situation: Situation, { isOwn, server }: CurrentVersion): bool
 }
 
 function isStillRead({ others, listed }: Situation): boolean {
-  return [...others.values()].some(({ digest }) => digest === listed.digest)
+  return others.values().some(({ digest }) => digest === listed.digest)
 }
 
 /** Undefined for a moment after the list has changed, until the servers that agreed with the last one have shared their readings. */
 function countVotes({ own, listed, others }: Situation): readonly ListedEndpoint[] | undefined {
-  const differing = [...others.values()].some(({ digest }) => digest !== own.digest)
+  const differing = others.values().some(({ digest }) => digest !== own.digest)
   if (!differing) return own.endpoints
   const votes = [own, ...others.values()].map(
     ({ digest, endpoints }) => endpoints ?? [own, listed].find((one) => one.digest === digest)?.endpoints,

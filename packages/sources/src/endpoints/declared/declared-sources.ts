@@ -38,7 +38,7 @@ export function followDeclaredSources(server: WithSources): void {
   function adopt(): void {
     const { configuration } = served.current.compiled
     const before = followed
-    const publishers = new Map([...before.values()].map(({ publisher }) => [publisher.key, publisher]))
+    const publishers = new Map(before.values().map(({ publisher }) => [publisher.key, publisher]))
     followed = new Map()
     for (const given of configuration.declaredSources.values()) {
       const hasNoResolvers = given.kind === 'srv' && given.resolvers.length === 0

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Fleet, fieldsOf, guardOf, type SharedPart, type TypeGuard } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/system'
 import * as z from 'zod'
@@ -65,7 +65,7 @@ export class Readings {
 }
 
 export function digestOf(endpoints: readonly ListedEndpoint[]): string {
-  return createHash('sha256').update(JSON.stringify(endpoints)).digest('base64url').slice(0, 16)
+  return hash('sha256', JSON.stringify(endpoints), 'base64url').slice(0, 16)
 }
 
 /**
@@ -85,7 +85,7 @@ export function vote(readings: readonly (readonly ListedEndpoint[])[]): readonly
 function agreeOn(readings: readonly (readonly ListedEndpoint[])[]): readonly ListedEndpoint[] {
   const voting = readings.filter(({ length }) => length > 0)
   const weights = new Map<string, number[]>()
-  for (const { address, weight = 1 } of voting.flat()) weights.set(address, [...(weights.get(address) ?? []), weight])
+  for (const { address, weight = 1 } of voting.flat()) weights.getOrInsert(address, []).push(weight)
   const agreed = [...weights].filter(([, { length }]) => 2 * length >= voting.length)
   return (agreed.length > 0 ? agreed : [...weights])
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -122,9 +122,10 @@ export function holdDropped(
   const wanted = new Set(listed.map(({ address }) => address))
   const replaced = new Set(list.edits?.replaced)
   const isDeleted = (address: string): boolean => list.edits?.at[address] !== undefined && !replaced.has(address)
-  const dropped = [...present.values()].filter(
-    ({ address }) => !wanted.has(address) && !held.has(address) && !isDeleted(address),
-  )
+  const dropped = present
+    .values()
+    .filter(({ address }) => !wanted.has(address) && !held.has(address) && !isDeleted(address))
+    .toArray()
   const measured = measureShrinkage([...present.values()], listed)
   // The writer of a whole site has measured all its lists together. That stands unless it did not know the last version.
   const shrinkage = list.isWhole && !hasMissed(list, before.list) ? { ...measured, isSudden: false } : measured

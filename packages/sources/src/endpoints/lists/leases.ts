@@ -61,7 +61,7 @@ function toOverdue(state: ListState, endsAt: number, health: HealthView): ListSt
     if (health.now - since < FAILING_MS) downSince.set(address, since)
     return downSince.has(address)
   })
-  const isSame = before?.size === downSince.size && [...downSince.keys()].every((address) => before.has(address))
+  const isSame = before?.size === downSince.size && downSince.keys().every((address) => before.has(address))
   return isSame ? state : { ...state, listed, lease: { phase: 'overdue', endsAt, downSince } }
 }
 

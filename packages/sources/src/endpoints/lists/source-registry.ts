@@ -96,7 +96,10 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 
   /** The lists that have endpoints, including those in reserve. */
   get inForce(): readonly ListState[] {
-    return [...this.#entries.values()].map(({ state }) => state)
+    return this.#entries
+      .values()
+      .map(({ state }) => state)
+      .toArray()
   }
 
   /** All lists, including tombstones. There may be tens of thousands of those, so code that runs often reads `inForce`. */
@@ -267,8 +270,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const isListed = (key: string, address: string): boolean => {
       const state = batch.get(key) ?? this.#entries.get(key)?.state
       if (state === undefined || state.listed.length <= 1) return state?.listed[0]?.address === address
-      if (!listed.has(key)) listed.set(key, new Set(state.listed.map((one) => one.address)))
-      return listed.get(key)!.has(address)
+      return listed.getOrInsertComputed(key, () => new Set(state.listed.map((one) => one.address))).has(address)
     }
     return viewHealth(this.server.verdicts, isListed, this.clock.now())
   }

@@ -40,7 +40,7 @@ export function shareSources(
     const key = listKey(list)
     if (replaced !== undefined) left.get(replaced.server)?.delete(key)
     if (list.server === self || !isLeftToServer(list, replaced)) levels.set(key, list)
-    else left.set(list.server, (left.get(list.server) ?? new Set<string>()).add(key))
+    else left.getOrInsertComputed(list.server, () => new Set<string>()).add(key)
   }
 
   function passOn(keys: Set<string>, isDue: (list: SourceList) => boolean): void {

@@ -9,7 +9,10 @@ export class Tombstones {
   #dueAt = Number.POSITIVE_INFINITY
 
   get lists(): readonly SourceList[] {
-    return [...this.#entries.values()].map(({ list }) => list)
+    return this.#entries
+      .values()
+      .map(({ list }) => list)
+      .toArray()
   }
 
   get(key: string): SeenList | undefined {

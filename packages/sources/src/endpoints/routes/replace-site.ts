@@ -59,7 +59,7 @@ export async function replaceSite(
     } else refuse(service, excess)
   }
   const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
-  const refused = new Map([...problems].map(([entry, problem]) => [services.get(entry) ?? entry.host!, problem]))
+  const refused = new Map(problems.entries().map(([entry, problem]) => [services.get(entry) ?? entry.host!, problem]))
   const isAddressless = (own: readonly Entry[]): boolean =>
     own.some(({ lacksAddress }) => lacksAddress) && own.every(({ endpoints }) => endpoints.length === 0)
   const body = await replaceLists(server, caller, {

@@ -150,8 +150,7 @@ function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]):
     const matched = sources.filter((source) => containsAddress(source, address)).map(formatPrefix)
     for (const port of ports) {
       const key = [address.length, port, isAlone, ...matched].join()
-      if (!groups.has(key)) groups.set(key, { port, networks: [], addresses: [] })
-      groups.get(key)!.addresses.push(address)
+      groups.getOrInsert(key, { port, networks: [], addresses: [] }).addresses.push(address)
       if (!isAlone) groups.get(key)!.networks.push(network)
     }
   }

@@ -13,7 +13,7 @@ export interface SampledPrefix {
 export function samplePrefixes(prefixes: readonly Prefix[]): SampledPrefix[] {
   const ranges = prefixes
     .map((prefix) => {
-      const first = BigInt(`0x${Buffer.from(prefix.address).toString('hex')}`)
+      const first = BigInt(`0x${prefix.address.toHex()}`)
       return { prefix, first, free: first, end: first + (1n << BigInt(8 * prefix.address.length - prefix.length)) }
     })
     .sort((a, b) => Number(a.first - b.first) || a.prefix.length - b.prefix.length)

@@ -36,8 +36,10 @@ export function writeTrails(all: ReadonlyMap<string, Trail>): object | undefined
       ...(footprint.heirs !== undefined && { heirs: place(footprint.heirs) }),
     }))
     const written = { ...trail, footprints }
-    if (!OCTETS.has(trail)) OCTETS.set(trail, id.length + JSON.stringify(written).length)
-    const more = digests.slice(count).reduce((sum, { length }) => sum + length, OCTETS.get(trail)!)
+    const more = digests.slice(count).reduce(
+      (sum, { length }) => sum + length,
+      OCTETS.getOrInsertComputed(trail, () => id.length + JSON.stringify(written).length),
+    )
     if (octets + more > NOTES_OCTETS) {
       digests.length = count
       return false
